@@ -18,9 +18,9 @@ from supportable.evidence.readers import open_reader
 from supportable.facts.assembly import assemble, fact_of, list_accepted
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, item_of
 from supportable.facts.derived import is_derived
-from supportable.facts.fact import ABSENT, REMARK, USER_INPUT, Fact, Interpretation, Listed, Observation, Source, Unsettled, Value
+from supportable.facts.fact import ABSENT, USER_INPUT, Fact, Interpretation, Listed, Observation, Source, SourceKind, Unsettled, Value
 from supportable.facts.field_names import NODE_RELEASE, NODES, RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, PROGRAMS, UNCLEAR
+from supportable.facts.fields import FIELDS, LISTINGS, PROGRAMS
 from supportable.facts.item_names import item_key
 from supportable.facts.node_releases import agreed_release
 from supportable.facts.programs import Program
@@ -218,9 +218,9 @@ def _read_tree(tree: Table, *, is_strict: bool) -> list[Entry]:
 
 def _quote_entry(entry: Entry) -> str:
     """Return the text that an entry cites as its source, since there is no file and line."""
-    if entry.source.place in (UNCLEAR, REMARK):
-        # The answer recognises such facts by their place.
-        return entry.source.place
+    if entry.source.kind in (SourceKind.UNCLEAR_WORDS, SourceKind.REMARK):
+        # The answer recognises such facts by the kind of their source, which follows from this text.
+        return entry.source.place or ""
     if isinstance(entry, Observation):
         value = "none" if entry.value is ABSENT else str(entry.value)
         written = entry.written or (value.lower() if isinstance(entry.value, bool) else value)

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment, Item
-from supportable.facts.fact import LABELLED_LINE
+from supportable.facts.fact import SourceKind
 from supportable.facts.field_names import NODES, SYSTEM
 from supportable.facts.item_names import UNNAMED_MACHINE, item_key
 from supportable.facts.updating import stated_facts, with_newer
@@ -29,10 +29,10 @@ def _without_labelled_machine(old: Deployment) -> Deployment:
     """Remove the unnamed machine of a line such as `OS: RHEL 9`. It is no further node."""
     nodes = []
     for node in old.nodes:
-        places = {source.place for fact in stated_facts(node.facts).values() for source in fact.sources}
-        if node.name != UNNAMED_MACHINE or places != {LABELLED_LINE}:
+        kinds = {source.kind for fact in stated_facts(node.facts).values() for source in fact.sources}
+        if node.name != UNNAMED_MACHINE or kinds != {SourceKind.LABELLED_LINE}:
             nodes.append(node)
-    unattributed = tuple(entry for entry in old.unattributed if entry.source.place != LABELLED_LINE)
+    unattributed = tuple(entry for entry in old.unattributed if entry.source.kind is not SourceKind.LABELLED_LINE)
     return old.with_nodes(nodes)._replace(unattributed=unattributed)
 
 

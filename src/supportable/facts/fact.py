@@ -8,6 +8,47 @@ from enum import Enum
 from typing import NamedTuple, TypeGuard, TypeVar
 
 
+class SourceKind(Enum):
+    """The sources whose facts are treated in a special way.
+
+    Each value is the text that such a source shows as its `place`. Stored sources are recognised by it, so it must not change.
+    """
+
+    ORDINARY = None
+    CLIENT_PROGRAM = "the client"
+    """A release that a client program printed. The server may have another."""
+    PROGRAM_ON_PATH = "postgres --version"
+    """A release that a server's program printed, which does not show that it runs."""
+    LABELLED_LINE = "labelled line"
+    """A line of free text such as `OS: RHEL 9`."""
+    REMARK = "remark"
+    """What a line of a deployment file such as `cores: 16` says in passing."""
+    UNCLEAR_WORDS = "unclear"
+    """The key of a deployment file that lists words which were not fully understood."""
+    NODE_LIST = "nodes"
+    """The list of nodes in a cluster's status or in a deployment file."""
+    DAG_MEMBERS = "Get-DatabaseAvailabilityGroup.Servers"
+    """Exchange's own list of a group's members."""
+    REDHAT_RELEASE = "redhat-release"
+    """The file `/etc/redhat-release`."""
+    TRENTO_HOST = "hostname"
+    """The name of a machine, as the agent of SUSE's console Trento reports it."""
+    TRENTO_PROVIDER = "Provider"
+    """The platform, as Trento's agent reports it."""
+    TRENTO_SAPTUNE = "result.virtualization"
+    """The platform, as saptune reports it."""
+    INSTALLED_PROGRAM = "only installed"
+    """A program that is installed and does not run, in data stored up to 0.8.0."""
+    LISTED_INSTANCE = "one of several instances"
+    """An instance that an inventory listed, in data stored up to 0.8.0."""
+
+    # `Enum.__hash__` is implemented in Python, and slow.
+    __hash__ = object.__hash__
+
+
+_KIND_BY_PLACE = {kind.value: kind for kind in SourceKind}
+
+
 class Source(NamedTuple):
     """The origin of a fact: file (relative to the user's argument), 1-based line, and location in it (`nvpair stonith-enabled`)."""
 
@@ -18,6 +59,15 @@ class Source(NamedTuple):
     def __str__(self) -> str:
         where = self.file if self.line is None else f"{self.file}:{self.line}"
         return f"{where} ({self.place})" if self.place else where
+
+    @property
+    def kind(self) -> SourceKind:
+        """The kind of source. It follows from `place`, so that a stored source, which has only three values, equals the live one."""
+        return _KIND_BY_PLACE.get(self.place, SourceKind.ORDINARY)
+
+    def as_json(self) -> dict[str, str | int | None]:
+        """Return the source as the object that JSON outputs show."""
+        return {"file": self.file, "line": self.line, "place": self.place}
 
 
 class Absence(Enum):
@@ -44,14 +94,6 @@ USER_INPUT = "(question)"
 
 INFERRED = Source(USER_INPUT, None, "inferred")
 """The source of a fact that a deployment file only implies. It gives way to any other, and stored facts are recognised by it."""
-
-OF_CLIENT = "the client"
-"""The `Source.place` of a release that a client program showed."""
-LABELLED_LINE = "labelled line"
-"""The `Source.place` of a fact from a line such as `OS: RHEL 9`. Stored facts are recognised by it."""
-
-REMARK = "remark"
-"""The `Source.place` of what a line such as `cores: 16` says in passing. Stored facts are recognised by it."""
 
 THIS_MACHINE = ""
 """The `item` of an observation about the machine that a file came from, if the file has no host name."""

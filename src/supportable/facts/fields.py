@@ -8,6 +8,7 @@ from collections.abc import Collection, ItemsView, Iterable, Iterator, KeysView,
 from typing import Any
 
 from supportable.facts.catalogue import SHIPPED, active_scope, per_catalogue
+from supportable.facts.fact import SourceKind
 from supportable.facts.field_types import LISTING_NAMES
 from supportable.facts.field_types import THIRD_PARTY as THIRD_PARTY
 from supportable.facts.field_types import Field as Field
@@ -107,7 +108,7 @@ class _Fields(Mapping[str, Field]):
         return active_scope().catalogue.fields.items()
 
 
-UNCLEAR = "unclear"
+UNCLEAR = SourceKind.UNCLEAR_WORDS.value
 """The key of a deployment file for words of a question that were read in part."""
 ASSUMED = "assumed"
 """The key of a deployment file for facts that nobody has confirmed."""

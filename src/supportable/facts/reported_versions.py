@@ -12,7 +12,7 @@ from collections.abc import Collection
 from supportable.facts.builds import DIRECTORY_BUILD
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.derived import is_derived
-from supportable.facts.fact import OF_CLIENT, USER_INPUT, Known, Unknown
+from supportable.facts.fact import USER_INPUT, Known, SourceKind, Unknown
 from supportable.facts.field_names import NODE_RELEASE, NODES, ON_NODE, PRODUCT, RELEASE, SYSTEM, VERSION_ON_NODE
 from supportable.facts.item_names import item_key
 from supportable.facts.node_releases import list_finer_fields
@@ -58,11 +58,11 @@ def _without_clients_release(new: Deployment, old: Deployment) -> Deployment:
     """Drop a new release that only a client program showed, if the servers of a cluster showed theirs earlier."""
     if len(old.nodes) < 2:
         return new
-    is_only_of_client = {source.place for source in new.fact(RELEASE).sources} == {OF_CLIENT}
+    is_only_of_client = {source.kind for source in new.fact(RELEASE).sources} == {SourceKind.CLIENT_PROGRAM}
     if not is_only_of_client:
         return new
     old_releases = (old.fact(RELEASE), *(node.fact(NODE_RELEASE) for node in old.nodes))
-    was_shown_by_server = any(source.place != OF_CLIENT for fact in old_releases for source in fact.sources)
+    was_shown_by_server = any(source.kind is not SourceKind.CLIENT_PROGRAM for fact in old_releases for source in fact.sources)
     return new.without([RELEASE]) if was_shown_by_server else new
 
 

@@ -107,21 +107,31 @@ def program_from(plain: Mapping[str, Any]) -> Program:
 
 
 def _record(record: Unsettled) -> dict[str, Any]:
-    might = [[field, _value(value)] for field, value in record.might]
+    # The choices of an unknown value are stored with the deployment's words.
     return {
-        # The choices of an unknown value are stored with the deployment's words.
-        **{key: value for key, value in record._asdict().items() if key != "choices"},
         "fields": list(record.fields),
+        "reason": record.reason,
         "source": list(record.source),
-        "might": might,
+        "might": [[field, _value(value)] for field, value in record.might],
+        "words": record.words,
+        "remedy": record.remedy,
+        "item": record.item,
         "obstacle": record.obstacle.value,
+        "service": record.service,
     }
 
 
 def _record_from(plain: Mapping[str, Any]) -> Unsettled:
-    might = tuple((field, _value_from(value)) for field, value in plain["might"])
-    return Unsettled(**plain)._replace(
-        fields=tuple(plain["fields"]), source=Source(*plain["source"]), might=might, obstacle=Obstacle(plain["obstacle"])
+    return Unsettled(
+        fields=tuple(plain["fields"]),
+        reason=plain["reason"],
+        source=Source(*plain["source"]),
+        might=tuple((field, _value_from(value)) for field, value in plain["might"]),
+        words=plain["words"],
+        remedy=plain["remedy"],
+        item=plain["item"],
+        obstacle=Obstacle(plain["obstacle"]),
+        service=plain["service"],
     )
 
 

@@ -61,7 +61,7 @@ def _waiver_of(waiver_status: WaiverStatus) -> dict[str, Any]:
     names = ("clause", "issuer", "reference", "approver", "reason", "granted", "until", "clause_digest")
     values: dict[str, Any] = {name: getattr(waiver, name) for name in names}
     values |= {"deployments": list(waiver.deployments), "leaves": waiver.leaves or None}
-    return {**values, "counts": waiver_status.counts, "why_not": waiver_status.why, "source": waiver.source._asdict()}
+    return {**values, "counts": waiver_status.counts, "why_not": waiver_status.why, "source": waiver.source.as_json()}
 
 
 def _levels_of(verdict: Verdict) -> dict[str, Any]:
@@ -157,7 +157,7 @@ def _table_rows_of(finding: Finding) -> dict[str, Any]:
 
 
 def _fact_of(read: Read) -> dict[str, Any]:
-    sources = [source._asdict() for source in read.fact.sources]
+    sources = [source.as_json() for source in read.fact.sources]
     return {**_place_of(read), "value": read.fact.value if isinstance(read.fact, Known) else None, "sources": sources}
 
 

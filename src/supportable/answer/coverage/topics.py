@@ -21,7 +21,7 @@ from supportable.answer.problems.sentences import Placeholders
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import follows_from_a_component
-from supportable.facts.fact import REMARK
+from supportable.facts.fact import SourceKind
 from supportable.facts.fields import FIELDS, topics_in
 from supportable.facts.topic_fields import Definition, definitions
 from supportable.facts.topic_spellings import fields_saying, owners_of
@@ -135,7 +135,7 @@ def _needs_a_rule(topic: str, known: Deployment) -> bool:
     fact = known.fact(topic)
     if follows_from_a_component(fact):
         return False  # The component is shown as not checked.
-    is_only_a_remark = {source.place for source in fact.sources} == {REMARK}
+    is_only_a_remark = {source.kind for source in fact.sources} == {SourceKind.REMARK}
     if is_only_a_remark:
         return False
     return not all(is_part_of_the_design(topic, values) or is_ordinary(topic, values) for values in known.node_views())

@@ -20,7 +20,7 @@ from supportable.answer.stack_row import StackRow
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, Status
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, LABELLED_LINE, Known, Unsettled
+from supportable.facts.fact import ABSENT, Known, SourceKind, Unsettled
 from supportable.facts.field_names import NODES, RELEASE, SERVICE, SYSTEM, SYSTEM_EDITION
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster
@@ -175,7 +175,7 @@ def assume_lines_are_right(deployment: Deployment) -> tuple[Assumption, ...]:
     facts = [(RELEASE, deployment.fact(RELEASE)), *((SYSTEM, node.fact(SYSTEM)) for node in deployment.nodes)]
     names = {}
     for field, fact in facts:
-        if isinstance(fact, Known) and {source.place for source in fact.sources} == {LABELLED_LINE}:
+        if isinstance(fact, Known) and {source.kind for source in fact.sources} == {SourceKind.LABELLED_LINE}:
             names[field] = f"{name_of(field, fact.value)} ({fact.sources[0]._replace(place=None)})"
     if not names:
         return ()

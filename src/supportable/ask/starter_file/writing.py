@@ -40,7 +40,7 @@ from supportable.ask.starter_file.field_lines import (
 from supportable.evidence.exported_values import write_program
 from supportable.facts.deployment import Deployment, Item, values_of
 from supportable.facts.derived import conclude, rules
-from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Interpretation, Unsettled, Value
+from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Interpretation, SourceKind, Unsettled, Value
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, UNCLEAR, USES, topics_in
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import Found, listed, named
@@ -282,7 +282,7 @@ def is_saved_as_unknown(words: Interpretation) -> bool:
     """Return whether these are unrecognised words of a question, which a file keeps under `unclear`."""
     if words.fields or words.text or words.disputed:
         return False
-    return not words.field or words.source.place == UNCLEAR
+    return not words.field or words.source.kind is SourceKind.UNCLEAR_WORDS
 
 
 def _write_unread(unknown: Sequence[str], deployment: Deployment) -> Iterator[str]:

@@ -175,7 +175,7 @@ def _deployment_of(deployment: Deployment) -> dict[str, Any]:
 
 def _fact_of(read: Read) -> dict[str, Any]:
     fact = read.fact
-    sources = [{"file": source.file, "line": source.line, "place": source.place} for source in fact.sources]
+    sources = [source.as_json() for source in fact.sources]
     state = "absent"
     if isinstance(fact, Known):
         state = "known"

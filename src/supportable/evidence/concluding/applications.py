@@ -13,9 +13,8 @@ from supportable.evidence.concluding.machines import Machines
 from supportable.evidence.findings import Findings
 from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, find_product, name_application, order_application
 from supportable.evidence.names.written import Facts
-from supportable.evidence.readers.marks import PROGRAM_ON_PATH
 from supportable.evidence.readers.reader import RUNS, Hint
-from supportable.facts.fact import OF_CLIENT, Absence, Observation, Value
+from supportable.facts.fact import Absence, Observation, SourceKind, Value
 from supportable.facts.field_names import OF_CLUSTER, PRODUCT, RELEASE
 from supportable.facts.programs import Program
 
@@ -41,7 +40,7 @@ class _Server(NamedTuple):
 
 def with_one_application(found: Findings, written: Collection[str]) -> Findings:
     """Return the findings with a name in place of the facts of each further server. `written` are the deployment files."""
-    releases = [entry for entry in found.about(RELEASE, Observation) if entry.source.place != OF_CLIENT]
+    releases = [entry for entry in found.about(RELEASE, Observation) if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
     if len({entry.value for entry in releases}) < 2:
         return found
     servers = _list_servers(found, releases)
@@ -105,7 +104,7 @@ def _runs_beside(server: _Server, main: _Server, machines: Machines) -> bool:
         return True
     one, other = server.release, main.release
     # `instances.py` judges those that have names, and two programs on the path need not both run.
-    if one.instance or one.source.place == PROGRAM_ON_PATH or one.value == other.value:
+    if one.instance or one.source.kind is SourceKind.PROGRAM_ON_PATH or one.value == other.value:
         return False
     is_same_query = (one.source.file, one.source.place) == (other.source.file, other.source.place)
     return is_same_query and machines.key_of(one) == machines.key_of(other)

@@ -24,17 +24,7 @@ from supportable.evidence.readers.reader import INSTALLED_PROGRAM, Found, Hint, 
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides, Remark
 from supportable.facts.assembly import assemble
-from supportable.facts.fact import (
-    INFERRED,
-    LABELLED_LINE,
-    Collected,
-    Interpretation,
-    Listed,
-    Observation,
-    Unread,
-    Unsettled,
-    is_unknown_value,
-)
+from supportable.facts.fact import INFERRED, Collected, Interpretation, Listed, Observation, SourceKind, Unread, Unsettled, is_unknown_value
 from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.programs import Program
 
@@ -211,7 +201,7 @@ def _resolve_hints_and_lines(found: Findings, remarks: list[Remark]) -> tuple[Fi
 
 def _note_labelled_lines(unread: Sequence[Unread], observations: Sequence[Found]) -> tuple[Unread, ...]:
     """Return the unread files. Where labelled lines of one gave facts, its reason says so."""
-    files = {entry.source.file for entry in observations if entry.source.place == LABELLED_LINE}
+    files = {entry.source.file for entry in observations if entry.source.kind is SourceKind.LABELLED_LINE}
     noted = []
     for file, reason in unread:
         noted.append(Unread(file, f"apart from its labelled lines, {reason}" if file in files else reason))

@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from supportable.evidence.names.parsing import read_text
 from supportable.facts.asides import Remark
 from supportable.facts.deployment import Deployment, Values
-from supportable.facts.fact import ABSENT, LABELLED_LINE, THIS_MACHINE, Observation, Source, Unsettled
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, SourceKind, Unsettled
 from supportable.facts.field_names import NODES, OF_THE_SYSTEM, RELEASE, SERVICE, SYSTEM
 
 _SUBJECTS = {SYSTEM: OF_THE_SYSTEM, RELEASE: "workload.", SERVICE: "cluster."}
@@ -46,7 +46,7 @@ def read_labelled_lines(remarks: Sequence[Remark], shown: Deployment, unrecognis
     gives_release = False
     for source, values in lines.items():
         if not any(_contradict(values, other) for other in all_values):
-            stated += _observe(values, source._replace(place=LABELLED_LINE), fields_shown)
+            stated += _observe(values, source._replace(place=SourceKind.LABELLED_LINE.value), fields_shown)
             # A release counts even if another file confirms it, or that file would take the other lines away.
             gives_release |= SYSTEM in values or RELEASE in values
     return stated if gives_release else []

@@ -7,9 +7,8 @@ system unknown.
 from __future__ import annotations
 
 from supportable.evidence.findings import Findings
-from supportable.evidence.readers.marks import REDHAT_RELEASE
 from supportable.evidence.readers.reader import INSTALLED, Found, Hint
-from supportable.facts.fact import Observation, Unsettled
+from supportable.facts.fact import Observation, SourceKind, Unsettled
 from supportable.facts.field_names import HYPERVISOR, SYSTEM
 from supportable.facts.fields import THIRD_PARTY
 from supportable.facts.named_components import LOADED
@@ -41,7 +40,7 @@ def _find_borrowed_from_rhel(found: Findings) -> list[Observation]:
     oracle_machines = set(map(found.machine_of, _list_systems(found, "oracle-linux-")))
     if not oracle_machines:
         return []
-    from_redhat_release = [entry for entry in found.of(Observation) if entry.source.place == REDHAT_RELEASE]
+    from_redhat_release = [entry for entry in found.of(Observation) if entry.source.kind is SourceKind.REDHAT_RELEASE]
     return [entry for entry in from_redhat_release if found.machine_of(entry) in oracle_machines]
 
 

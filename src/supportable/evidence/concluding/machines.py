@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Hint
-from supportable.facts.fact import LABELLED_LINE, THIS_MACHINE, Collected, CollectedBy, Observation, Source
+from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Observation, Source, SourceKind
 from supportable.facts.field_names import NODES, OF_CLUSTER
 from supportable.facts.item_names import UNNAMED_MACHINE
 
@@ -46,7 +46,7 @@ class Machines:
 
         The first of these counts: the node or server that the output names, the host in its prompt, and the machine of its file.
         """
-        if entry.source.file in self._written or entry.source.place == LABELLED_LINE:
+        if entry.source.file in self._written or entry.source.kind is SourceKind.LABELLED_LINE:
             return entry.seen_on
         named_in_output = entry.item if entry.field.startswith(NODES) else self._by_output.get(entry.source)
         name = named_in_output or self._by_prompt.get(entry.source) or self._by_file.get(entry.source.file)

@@ -18,13 +18,12 @@ from typing import NamedTuple
 
 from supportable.evidence.concluding.machines import Machines
 from supportable.evidence.findings import Findings
-from supportable.evidence.readers.marks import PROGRAM_ON_PATH
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.assembly import fact_of
 from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import DIRECTORY_BUILD
 from supportable.facts.conditions import Order, holds
-from supportable.facts.fact import OF_CLIENT, Observation, Source, Unknown
+from supportable.facts.fact import Observation, Source, SourceKind, Unknown
 from supportable.facts.field_names import EDITION, OF_CLUSTER, PRODUCT, RELEASE, VERSION_ON_NODE
 from supportable.facts.instances import EXPRESS
 from supportable.facts.node_releases import list_finer_fields
@@ -39,7 +38,7 @@ def choose_server_versions(found: Findings, written: Collection[str]) -> Finding
     Otherwise a package gives way to a release from any source (`fitting_hints.py`), because old ones are often left behind.
     """
     releases = found.showing(RELEASE)
-    of_servers = [entry for entry in releases if entry.source.place != OF_CLIENT]
+    of_servers = [entry for entry in releases if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
     if len({entry.value for entry in releases}) < 2 or not of_servers:
         return found
     by_machine = _group_by_machine(of_servers, Machines(found, written))
@@ -47,7 +46,7 @@ def choose_server_versions(found: Findings, written: Collection[str]) -> Finding
 
     version_hints = [hint for hint in found.of(Hint) if hint.field in VERSION_ON_NODE]
     packages = [hint for hint in version_hints if hint.source in package_sources]
-    clients = [entry for entry in found.about(RELEASE, Observation) if entry.source.place == OF_CLIENT]
+    clients = [entry for entry in found.about(RELEASE, Observation) if entry.source.kind is SourceKind.CLIENT_PROGRAM]
     return found.without(clients).replace((hint, [hint._replace(overrules=True)]) for hint in packages)
 
 
@@ -83,7 +82,7 @@ def _list_packages_that_count(machines: Sequence[_OnMachine]) -> Iterator[_Relea
     for machine in machines:
         newer = [package for package in machine.packages if _is_newer_than_all(package, machine.programs)]
         # Where two releases are installed, the program on the path need not be the one that runs.
-        may_run_another = all(program.source.place == PROGRAM_ON_PATH for program in machine.programs)
+        may_run_another = all(program.source.kind is SourceKind.PROGRAM_ON_PATH for program in machine.programs)
         if may_run_another or newer == machine.packages:
             yield from newer
 
@@ -193,6 +192,6 @@ def _find_unsure(found: Findings, shown: Sequence[Observation], machines: Machin
         with_express = {machines.key_of(entry) for entry in editions if entry.value == EXPRESS} - {""}
     unsure = set()
     for entry in shown:
-        if entry.source.place == OF_CLIENT or machines.key_of(entry) in with_express:
+        if entry.source.kind is SourceKind.CLIENT_PROGRAM or machines.key_of(entry) in with_express:
             unsure.add(entry.source)
     return unsure

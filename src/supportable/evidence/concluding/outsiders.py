@@ -13,9 +13,8 @@ from supportable.evidence.concluding.exchange_groups import keep_groups, list_gr
 from supportable.evidence.concluding.exchange_servers import find_meant_groups, find_meant_servers, list_servers, without_marks
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import find_member, find_unlisted
-from supportable.evidence.readers.marks import DAG_MEMBERS
 from supportable.facts.asides import OTHER_GROUP
-from supportable.facts.fact import Observation, Source
+from supportable.facts.fact import Observation, Source, SourceKind
 from supportable.facts.field_names import NODE_RELEASE, RELEASE, TOPOLOGY
 
 
@@ -73,7 +72,7 @@ def _assign(entry: Observation, server: str, others: set[str], members: Sequence
 
 def _find_outside_dag(asked_for: Mapping[Source, str], found: Findings) -> dict[Source, str]:
     """Return the servers that Exchange's own list of members lacks. That list uses the same names, so they are certainly no members."""
-    dag_lists = [listed for listed in found.member_lists() if listed.source.place == DAG_MEMBERS]
+    dag_lists = [listed for listed in found.member_lists() if listed.source.kind is SourceKind.DAG_MEMBERS]
     members = [name for listed in dag_lists for name in listed.names]
     if not members:
         return {}

@@ -11,9 +11,9 @@ from collections.abc import Iterable, Iterator
 
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import find_member, find_unlisted
-from supportable.evidence.readers.marks import OF_AGENT, TRENTO_HOST, TRENTO_PROVIDER, TRENTO_SAPTUNE
+from supportable.evidence.readers.marks import OF_AGENT
 from supportable.evidence.readers.reader import Found, Hint
-from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Listed, Observation, ReportUse, Source
+from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Listed, Observation, ReportUse, Source, SourceKind
 
 
 class _Agent:
@@ -21,7 +21,7 @@ class _Agent:
 
     def __init__(self, found: Findings) -> None:
         self.found = found
-        names = (entry.item for entry in found.of(Observation) if entry.source.place == TRENTO_HOST)
+        names = (entry.item for entry in found.of(Observation) if entry.source.kind is SourceKind.TRENTO_HOST)
         self.host = next(names, None) or THIS_MACHINE
         self.members = next((listed.names for listed in found.of(Listed)), ())
         self.cluster_name = next((str(entry.value) for entry in found.about("cluster.name", Observation)), "")
@@ -93,9 +93,9 @@ def _assign_to_host(agent: _Agent, *, has_named_host: bool) -> Iterator[Found]:
     """Yield an agent's findings, with the name of its host in those about the machine."""
     host = agent.host
     # saptune sees only the technology, such as KVM for Nutanix.
-    knows_provider = any(entry.source.place == TRENTO_PROVIDER for entry in agent.found)
+    knows_provider = any(entry.source.kind is SourceKind.TRENTO_PROVIDER for entry in agent.found)
     for entry in agent.found:
-        if knows_provider and entry.source.place == TRENTO_SAPTUNE:
+        if knows_provider and entry.source.kind is SourceKind.TRENTO_SAPTUNE:
             continue
         if not isinstance(entry, (Observation, Hint)) or entry.item != THIS_MACHINE:
             yield entry

@@ -17,9 +17,9 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Absence, Interpretation, Value
+from supportable.facts.fact import Absence, Interpretation, SourceKind, Value
 from supportable.facts.field_names import TOPOLOGY, VIRTUAL
-from supportable.facts.fields import FIELDS, TOPIC_LIST, UNCLEAR, UNKNOWN_KEY, USES
+from supportable.facts.fields import FIELDS, TOPIC_LIST, UNKNOWN_KEY, USES
 
 _ESSENTIAL = (PRODUCT_FIELDS - {"workload.file_system"}) | {VIRTUAL, "nodes.hypervisor_host", "cluster.shared_storage"}
 PARTS_OF_SAFEGUARDS = ("witness", "quorum", "fenc", "sbd", "watchdog")
@@ -67,7 +67,7 @@ def list_accepted_words(deployment: Deployment) -> list[Interpretation]:
 def name_statement(phrase: Interpretation, deployment: Deployment) -> str:
     """Return the name of an unread statement. Words of a description are accepted with their clause, which the answer quotes."""
     # A saved description has the words that were read only in part under the key `unclear`.
-    is_value_of_field = phrase.field and phrase.source.place != UNCLEAR
+    is_value_of_field = phrase.field and phrase.source.kind is not SourceKind.UNCLEAR_WORDS
     if is_value_of_field:
         return complete_word(phrase, deployment)
     return next((clause for clause in deployment.unchecked if phrase.words in clause), phrase.words)

@@ -143,7 +143,7 @@ def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unrea
         listings[listing] = {"complete": members.complete, "items": [item.name for item in members.items], "reason": members.reason}
 
     document: dict[str, object] = {"schema": "supportable/facts/1", "deployment": deployment.name, "facts": facts, "listings": listings}
-    document["programs"] = [{**write_program(program), "source": program.source._asdict()} for program in deployment.programs]
+    document["programs"] = [{**write_program(program), "source": program.source.as_json()} for program in deployment.programs]
     document["read"] = [{"file": file, "reader": reader} for file, reader in read]
     document["unread"] = [{"file": skipped.file, "reason": skipped.reason} for skipped in unread]
     document["unattributed"] = [{"field": entry.field, "source": str(entry.source)} for entry in deployment.unattributed]
@@ -155,5 +155,5 @@ def _fact_as_json(name: str, item: str | None, fact: Fact) -> dict[str, Any]:
     plain["value"] = fact.value if isinstance(fact, Known) else None
     if isinstance(fact, Unknown):
         plain |= {"reason": fact.reason, "collect": collect(name)}
-    plain["sources"] = [{"file": source.file, "line": source.line, "place": source.place} for source in fact.sources]
+    plain["sources"] = [source.as_json() for source in fact.sources]
     return plain

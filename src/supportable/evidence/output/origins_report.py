@@ -174,4 +174,4 @@ def _observation_as_json(observation: Observation, readers: dict[str, str]) -> d
 
 
 def _source_as_json(source: Source, readers: dict[str, str]) -> dict[str, Any]:
-    return {"file": source.file, "line": source.line, "place": source.place, "reader": readers.get(source.file)}
+    return {**source.as_json(), "reader": readers.get(source.file)}

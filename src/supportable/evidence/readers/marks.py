@@ -1,7 +1,7 @@
 """Marks that readers put on what they report, so that the code in `evidence/concluding/` can tell where each value is from.
 
-There are two kinds. A fixed text in a source's `place` names the output, such as `postgres --version`. And a `Hint` whose field is no
-real field is a label for the entry beside it: `Hint(OF_SERVER, "EX1", source)` says that what has this source is about the server EX1.
+A `Hint` whose field is no real field is a label for the entry beside it: `Hint(OF_SERVER, "EX1", source)` says that what has this source
+is about the server EX1.
 """
 
 from __future__ import annotations
@@ -11,21 +11,6 @@ from collections.abc import Iterable, Iterator
 from supportable.evidence.readers.reader import Found, Hint
 from supportable.facts.fact import Observation
 
-# Values of `Source.place`.
-REDHAT_RELEASE = "redhat-release"
-"""A value from `/etc/redhat-release`."""
-DAG_MEMBERS = "Get-DatabaseAvailabilityGroup.Servers"
-"""Exchange's own list of a group's members."""
-PROGRAM_ON_PATH = "postgres --version"
-"""A release that a server's program printed, which does not show that it runs."""
-TRENTO_HOST = "hostname"
-TRENTO_MEMBERS = "Cib Nodes"
-TRENTO_PROVIDER = "Provider"
-"""The platform, as Trento's agent reports it."""
-TRENTO_SAPTUNE = "result.virtualization"
-"""The platform, as saptune reports it."""
-
-# Fields of hints that state no fact.
 OF_SERVER = "server"
 """The findings with this hint's source are about one of several servers, which its value names."""
 OF_ONLY_SERVER = "only server"

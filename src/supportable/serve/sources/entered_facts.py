@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.evidence.node_reports.precedence import Entered, is_newer
 from supportable.facts.assembly import fact_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, LABELLED_LINE, REMARK, USER_INPUT, Collected, Fact, Known, Observation, Source, Unknown
+from supportable.facts.fact import ABSENT, USER_INPUT, Collected, Fact, Known, Observation, Source, SourceKind, Unknown
 from supportable.facts.updating import outdated_by
 from supportable.serve import clock
 from supportable.serve.identifying.citations import is_live
@@ -47,7 +47,7 @@ def list_entered(deployment: Deployment) -> set[tuple[str, Fact]]:
     entered = set()
     for (_, _, field), fact in every_fact(without_assumed(deployment)):
         for source in fact.sources:
-            is_inferred_or_remark = source in implied_sources or source.place in (LABELLED_LINE, REMARK)
+            is_inferred_or_remark = source in implied_sources or source.kind in (SourceKind.LABELLED_LINE, SourceKind.REMARK)
             if not (is_inferred_or_remark or is_live(source) or _find_reports(source, deployment)):
                 entered.add((field, fact))
     return entered

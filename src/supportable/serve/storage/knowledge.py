@@ -34,6 +34,7 @@ from supportable.facts.fact import (
     Observation,
     Obstacle,
     Source,
+    SourceKind,
     Unread,
     Unsettled,
 )
@@ -56,7 +57,6 @@ from supportable.serve.storage.collection_dates import (
     with_set_aside,
 )
 
-_STORED_INSTANCE = "one of several instances"
 BYTES_MAX = 2_000_000
 ITEMS_MAX = 100
 """The limit for one list, such as nodes. Deployments are judged in the server's process, so their size bounds its response time."""
@@ -200,7 +200,7 @@ def knowledge_from_json(text: str) -> Knowledge:
     as_programs = {(program.name, program.source) for program in deployment.programs}
     words = tuple(phrase for phrase in words if phrase.fields or (phrase.words, phrase.source) not in as_programs)
     # So was each of the instances that an inventory listed.
-    instances = [phrase for phrase in words if phrase.source.place == _STORED_INSTANCE]
+    instances = [phrase for phrase in words if phrase.source.kind is SourceKind.LISTED_INSTANCE]
     words = tuple(phrase for phrase in words if phrase not in instances)
     converted = (write_program(dict(phrase.fields), phrase.source._replace(place=None)) for phrase in instances)
     deployment = deployment.with_programs((*deployment.programs, *converted))
@@ -254,7 +254,7 @@ def _separate_installed(stored: Iterable[Observation]) -> tuple[tuple[Observatio
     """Return the servers outside the cluster, and the installed programs, which were stored among them up to 0.8.0."""
     outsiders, installed = [], []
     for entry in stored:
-        if entry.source.place != "only installed":
+        if entry.source.kind is not SourceKind.INSTALLED_PROGRAM:
             outsiders.append(entry)
         elif entry.field == RELEASE:
             source = entry.source._replace(place=None)

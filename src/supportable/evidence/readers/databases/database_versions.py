@@ -13,13 +13,13 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 
 from supportable.evidence.readers.databases.database_servers import Server, product_facts, server_facts, server_of
-from supportable.evidence.readers.marks import PROGRAM_ON_PATH
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import OF_CLIENT, Observation, Source
+from supportable.facts.fact import Observation, Source, SourceKind
 
 _THREE_NUMBERS = r"(?P<version>\d{1,2}\.\d{1,2}\.\d{1,3})"
 _POSTGRESQL_NUMBER = r"(?P<version>\d{1,2}\.\d{1,2}(?:\.\d{1,2})?)"
+_SERVER_PROGRAM = rf"\b(?:postgres|postmaster|pg_ctl) \(PostgreSQL\) {_POSTGRESQL_NUMBER}"
 # "14.5 (Ubuntu 14.5-1)"
 _PACKAGED = rf"{_POSTGRESQL_NUMBER}(?: \([^()\n]{{1,80}}\))?"
 _FIVE_NUMBERS = r"\d{1,2}(?:\.\d{1,6}){4}"
@@ -95,7 +95,7 @@ _VERSION_LINES: tuple[tuple[str, str, str, _Facts], ...] = (
     ("MySQL ", _MYSQL_VARIABLES, "SHOW VARIABLES", _facts_for("mysql")),
     ("Percona ", rf"(?:{_MYSQL_BANNER}|version_comment[ |\t]{{1,200}})Percona (?:Server|XtraDB)", "server version", _percona),
     ("PostgreSQL ", _POSTGRESQL, "version()", _facts_for("postgresql")),
-    ("(PostgreSQL)", rf"\b(?:postgres|postmaster|pg_ctl) \(PostgreSQL\) {_POSTGRESQL_NUMBER}", PROGRAM_ON_PATH, _facts_for("postgresql")),
+    ("(PostgreSQL)", _SERVER_PROGRAM, SourceKind.PROGRAM_ON_PATH.value, _facts_for("postgresql")),
     ("psql (", rf"^psql \([^\n]{{1,80}}?, server {_POSTGRESQL_NUMBER}", "psql banner", _facts_for("postgresql")),
     ("psql (", rf'^psql \({_PACKAGED}\)\n(?:SSL [^\n]{{1,200}}\n)?Type "help"', "psql banner", _facts_for("postgresql")),
     ("Database ", _ORACLE, "v$version", _oracle_banner),
@@ -121,7 +121,7 @@ def servers_in(lines: Sequence[str], file: str) -> list[Server]:
     client = _MARIADB_CLIENT.search(text) or _MARIADB_PROMPT.search(text)
     if client is None:
         return []
-    source = Source(file, text.count("\n", 0, client.start()) + 1, OF_CLIENT)
+    source = Source(file, text.count("\n", 0, client.start()) + 1, SourceKind.CLIENT_PROGRAM.value)
     return [server_of(product_facts("mariadb", client.groupdict().get("version", ""), source, exact=False))]
 
 

@@ -13,13 +13,12 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.exchange.exchange_builds import ExchangeBuild, exchange_build
-from supportable.evidence.readers.marks import DAG_MEMBERS
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.reader import Hint, InGroup
 from supportable.evidence.readers.windows.windows_settings import settings_of
-from supportable.facts.fact import ABSENT, Listed, Observation, Source
+from supportable.facts.fact import ABSENT, Listed, Observation, Source, SourceKind
 
 # The texts of Microsoft.Exchange.Data.ServerEditionType that have a value in `workload.edition`.
 EDITIONS = {
@@ -106,7 +105,7 @@ def _group_facts(group: PowerShellObject) -> Iterator[Observation | Listed]:
         yield observed("cluster.dac_mode", _ACTIVATION_MODES[mode.text], mode, f"{command}.DatacenterActivationMode")
     names, whole = _member_names(group)
     servers = _get_servers(group) or group
-    yield from nodes_named(names, Source(servers.file, servers.line, DAG_MEMBERS), whole=whole)
+    yield from nodes_named(names, Source(servers.file, servers.line, SourceKind.DAG_MEMBERS.value), whole=whole)
     witness = group.get("WitnessServer")
     if witness is None:
         return

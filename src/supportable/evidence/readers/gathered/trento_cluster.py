@@ -15,7 +15,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.evidence.fencing.records import Detail
-from supportable.evidence.readers.marks import TRENTO_MEMBERS
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
@@ -60,7 +59,7 @@ def cluster_facts(payload: Node, file: str) -> Iterator[Found]:
     remote = {text_at(node, "Name") for node in rows(at(payload, "Crmmon", "Nodes")) if text_at(node, "Type") == "remote"}
     members = [machine_name(text_at(node, "Uname")) for node in rows(nodes) if text_at(node, "Uname") not in remote]
     if nodes is not None:
-        yield from nodes_named(members, Source(file, line_of(nodes), TRENTO_MEMBERS), whole=True)
+        yield from nodes_named(members, Source(file, line_of(nodes), "Cib Nodes"), whole=True)
     yield from _resource_facts(at(configuration, "Resources"), members, file)
     yield from _sbd_facts(at(payload, "SBD", "Config"), file)
 

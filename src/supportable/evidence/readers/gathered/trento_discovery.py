@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterator
 
 from supportable.evidence.readers.gathered.trento_cluster import cluster_facts
 from supportable.evidence.readers.linux.suse_products import status_facts
-from supportable.evidence.readers.marks import TRENTO_HOST, TRENTO_PROVIDER, TRENTO_SAPTUNE, of_agent
+from supportable.evidence.readers.marks import of_agent
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, release_of
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.names import observed_by_name
@@ -25,7 +25,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA, TI
 from supportable.evidence.readers.parsing.json_files import at, line_of, opens_object, read_document, rows, scalar, text_at, with_source
 from supportable.evidence.readers.parsing.texts import observe_listed
 from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader
-from supportable.facts.fact import THIS_MACHINE, Observation, Source
+from supportable.facts.fact import THIS_MACHINE, Observation, Source, SourceKind
 from supportable.files.yaml_nodes import Items, Node
 
 _KIND = re.compile(r'"discovery_type"\s{0,4}:\s{0,4}"\w{1,40}_discovery"')
@@ -56,7 +56,7 @@ def _host(payload: Node, file: str) -> Iterator[Found]:
     name, version = scalar(payload, "hostname"), scalar(payload, "os_version")
     machine = machine_name(text_at(payload, "hostname"))
     if name is not None and machine:
-        yield Observation("nodes", machine, Source(file, line_of(name), TRENTO_HOST), machine)
+        yield Observation("nodes", machine, Source(file, line_of(name), SourceKind.TRENTO_HOST.value), machine)
     yield from observe_listed("nodes.os.architecture", ARCHITECTURES, with_source(scalar(payload, "arch"), "arch"), machine)
     if version is not None and (numbers := _SUSE_VERSION.fullmatch(version.text)):
         # SUSE's desktop writes its version in the same way, but is no node of a cluster.
@@ -66,7 +66,8 @@ def _host(payload: Node, file: str) -> Iterator[Found]:
 
 def _provider(payload: Node, file: str) -> Iterator[Found]:
     if (name := scalar(payload, "Provider")) is not None:
-        yield from observed_by_name("evidence/trento-providers", name.text, Source(file, line_of(name), TRENTO_PROVIDER), THIS_MACHINE)
+        source = Source(file, line_of(name), SourceKind.TRENTO_PROVIDER.value)
+        yield from observed_by_name("evidence/trento-providers", name.text, source, THIS_MACHINE)
 
 
 def _cluster(payload: Node, file: str) -> Iterator[Found]:
@@ -76,7 +77,8 @@ def _cluster(payload: Node, file: str) -> Iterator[Found]:
 
 def _saptune(payload: Node, file: str) -> Iterator[Found]:
     if (name := scalar(payload, "status", "result", "virtualization")) is not None:
-        yield from observed_by_name("evidence/virtualisation", name.text, Source(file, line_of(name), TRENTO_SAPTUNE), THIS_MACHINE)
+        source = Source(file, line_of(name), SourceKind.TRENTO_SAPTUNE.value)
+        yield from observed_by_name("evidence/virtualisation", name.text, source, THIS_MACHINE)
 
 
 def _sap_systems(payload: Node, file: str) -> Iterator[Found]:

@@ -13,7 +13,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.evidence.readers.marks import REDHAT_RELEASE
 from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, machine_kind, virtual_machine
 from supportable.evidence.readers.naming.kernel_releases import running_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, release_in_words
@@ -23,7 +22,7 @@ from supportable.evidence.readers.naming.other_systems import or_other_system, r
 from supportable.evidence.readers.naming.signs import shown_by
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.facts.fact import THIS_MACHINE, Observation, Source
+from supportable.facts.fact import THIS_MACHINE, Observation, Source, SourceKind
 
 _BYTES_MAX = 2000
 # `Linux db1 5.14.0-427.el9.x86_64 #1 SMP x86_64 GNU/Linux`. The groups are the host and the processor.
@@ -82,7 +81,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield from _node_named(name, source)
         yield from read_system_name(_name_unix(unix[1], release=unix[3], version=unix[4]), source, machine=name)
     elif _RELEASE.fullmatch(text):
-        source = Source(evidence.name, number, REDHAT_RELEASE if text.startswith("Red Hat") else "release")
+        source = Source(evidence.name, number, SourceKind.REDHAT_RELEASE.value if text.startswith("Red Hat") else "release")
         yield from or_other_system(release_in_words(text, source, THIS_MACHINE, with_pack=True), text, source=source, machine=THIS_MACHINE)
     elif dmi_file is not None:
         yield from _firmware(dmi_file[1], SourcedText(text, Source(evidence.name, number, dmi_file[1])))

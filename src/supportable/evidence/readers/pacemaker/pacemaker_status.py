@@ -23,7 +23,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource,
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.parsing.completeness import Line, nodes_named
 from supportable.evidence.readers.reader import Found
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import Listed, Observation, Source, SourceKind
 
 _CONTROLLER = re.compile(
     r"Current DC: (?P<node>\S{1,255})(?: \([0-9]{1,12}\))?(?: \(version (?P<version>[^()]{1,200})\))?"
@@ -103,7 +103,7 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
         # The designated controller is always a member.
         yield from _list_members([controller.name], controller.source, node_count)
     else:
-        yield from _list_members(names, Source(file, first_name_line, "nodes"), node_count)
+        yield from _list_members(names, Source(file, first_name_line, SourceKind.NODE_LIST.value), node_count)
 
 
 def _list_members(names: list[str], source: Source, node_count: _NodeCount | None) -> Iterator[Found]:

@@ -27,7 +27,7 @@ from supportable.evidence.readers.pacemaker.status_fencing import read_listed_de
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader, head_has
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import Listed, Observation, Source, SourceKind
 
 _AGAIN = "run `pcs status` again and save its output"
 # With `_OPENS`, recognises text with the sections that `pcs` adds, or that starts with the cluster's name and the summary of `crm_mon`.
@@ -102,7 +102,7 @@ def _read_daemons(lines: list[str], file: str, checker: LineChecker, status_fact
     if not names or _has_complete_list(status_facts):
         return
     observations = [fact for fact in status_facts if isinstance(fact, Observation)]
-    status_names = {fact.item for fact in observations if fact.source.place == "nodes"}
+    status_names = {fact.item for fact in observations if fact.source.kind is SourceKind.NODE_LIST}
     # The list is complete only if another section follows or the same nodes appear above.
     has_end = section != "PCSD Status:" or set(names) == status_names
     yield from nodes_named(names, Source(file, pcsd_heading_line, "PCSD Status"), whole=checker.of(pcsd_lines, _PCSD_LINE) and has_end)

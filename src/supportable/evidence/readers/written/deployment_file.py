@@ -30,9 +30,8 @@ from supportable.evidence.readers.written.deployment_mentions import list_mentio
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_walk import Walk
 from supportable.facts.asides import KeyNotes
-from supportable.facts.fact import Interpretation, Listed, Observation, Unsettled
+from supportable.facts.fact import Interpretation, Listed, Observation, SourceKind, Unsettled
 from supportable.facts.field_names import NODES, SERVICE
-from supportable.facts.fields import UNCLEAR
 from supportable.facts.vocabulary import per_catalogue
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.redaction.text import SECRET, names_secret
@@ -67,7 +66,7 @@ def _rules_out_inference(entry: Entry) -> bool:
         return entry.field in (SERVICE, "nodes.hypervisor_host") and bool(entry.value)
     if type(entry) is Unsettled:
         # The file has the cluster software under `leaves_open`.
-        return entry.source.place == UNCLEAR and SERVICE in entry.fields and not entry.might
+        return entry.source.kind is SourceKind.UNCLEAR_WORDS and SERVICE in entry.fields and not entry.might
     return False
 
 

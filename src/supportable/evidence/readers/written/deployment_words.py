@@ -32,7 +32,7 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import NOTES, is_null
 from supportable.facts.component_tables import products_in
-from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, REMARK, Interpretation, Unsettled
+from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, Interpretation, SourceKind, Unsettled
 from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, SERVICE, TOPOLOGY, VIRTUAL
 from supportable.facts.fields import FIELDS, THIRD_PARTY, TOPICS, USES, topic_called, topics_in
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -149,7 +149,7 @@ def doubt_value(text: str, line: Line, facts: WrittenFacts) -> None:
 
 def _doubt_line(key: str, value: str, quoted: Scalar, facts: WrittenFacts) -> None:
     meanings = [meaning for meaning in read_line(key, value, facts.values()) if _is_about_the_cluster(meaning, key, value)]
-    _record_doubts(meanings, _quote(quoted.text), Line(quoted.place, REMARK), facts)
+    _record_doubts(meanings, _quote(quoted.text), Line(quoted.place, SourceKind.REMARK.value), facts)
 
 
 def record_remark(key: Scalar, node: Node, item: str | None, facts: WrittenFacts) -> bool:
@@ -157,7 +157,7 @@ def record_remark(key: Scalar, node: Node, item: str | None, facts: WrittenFacts
     are_all_read = True
     for inner_keys, value in list_values(node):
         quotation = _quote(": ".join((key.text, *inner_keys, value.text)))
-        line = Line(value.place, REMARK, value.text)
+        line = Line(value.place, SourceKind.REMARK.value, value.text)
         all_meanings = read_line(" ".join((*inner_keys, key.text)), value.text, facts.values(item))
         meanings = [meaning for meaning in all_meanings if _is_about_the_cluster(meaning, key.text, value.text)]
         # The key, `type` and `mode` need no meaning of their own: `memory: dynamic type`.
@@ -208,7 +208,7 @@ def doubt_beside_products(key: Scalar, node: Node, facts: WrittenFacts) -> None:
         rest = blanked(value.text, [(start, end) for start, end, _ in products_in(value.text)])
         meaning = read_words(f"{key.text}: {rest}", facts.values())
         if _is_about_the_cluster(meaning, key.text, rest):
-            _record_doubts([meaning], _quote(f"{key.text}: {value.text}"), Line(value.place, REMARK), facts)
+            _record_doubts([meaning], _quote(f"{key.text}: {value.text}"), Line(value.place, SourceKind.REMARK.value), facts)
 
 
 def record_installed(name: Scalar, facts: WrittenFacts) -> None:
