@@ -11,7 +11,8 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Matrix, Row
 from supportable.facts.dates import UNDATED
-from supportable.policy.engine.clauses import Clause, Pack
+from supportable.policy.engine.clauses import Clause, Pack, Tier
+from supportable.policy.engine.documents import Document
 
 ADDED, REMOVED, CHANGED = "added", "removed", "changed"
 
@@ -48,19 +49,17 @@ _Entries = Mapping[str, Mapping[str, object]]
 def pack_changes(before: Pack, after: Pack) -> list[Change]:
     """Return all changes, in a fixed order."""
     changes: list[Change] = []
-    head_parts = _differing_parts(before, after, ("id", "issuer", "subject", "revision"))
+    head_parts = _differing_parts(_parts_of_head(before), _parts_of_head(after))
     if head_parts:
         changes.append(Change(what="pack", id=after.id, how=CHANGED, parts=head_parts))
 
-    old_tiers = {tier.id: tier._asdict() for tier in before.tiers}
-    new_tiers = {tier.id: tier._asdict() for tier in after.tiers}
+    old_tiers, new_tiers = ({tier.id: _parts_of_tier(tier) for tier in pack.tiers} for pack in (before, after))
     changes += _compare("tier", old_tiers, new_tiers)
     old_order, new_order = [tier.id for tier in before.tiers], [tier.id for tier in after.tiers]
     if sorted(old_order) == sorted(new_order) and old_order != new_order:
         changes.append(Change(what="pack", id=after.id, how=CHANGED, parts=(Part("order of tiers", old_order, new_order),)))
 
-    old_documents = {document.id: document._asdict() for document in before.documents}
-    new_documents = {document.id: document._asdict() for document in after.documents}
+    old_documents, new_documents = ({document.id: parts_of_document(document) for document in pack.documents} for pack in (before, after))
     changes += _compare("document", old_documents, new_documents)
 
     old_clauses = {clause.id: _parts_of_clause(clause) for clause in before.clauses}
@@ -70,33 +69,103 @@ def pack_changes(before: Pack, after: Pack) -> list[Change]:
     return changes
 
 
-def _differing_parts(before: object, after: object, names: tuple[str, ...]) -> tuple[Part, ...]:
-    parts = [Part(name, getattr(before, name), getattr(after, name)) for name in names]
-    return tuple(part for part in parts if part.before != part.after)
+def _differing_parts(old: Mapping[str, object], new: Mapping[str, object]) -> tuple[Part, ...]:
+    return tuple(Part(key, old.get(key), value) for key, value in new.items() if old.get(key) != value)
 
 
 def _compare(what: str, before: _Entries, after: _Entries) -> Iterator[Change]:
     for name, new in after.items():
         if name not in before:
             yield Change(what, name, ADDED)
-            continue
-        old = before[name]
-        parts = tuple(Part(key, old.get(key), value) for key, value in new.items() if old.get(key) != value)
-        if parts:
+        elif parts := _differing_parts(before[name], new):
             yield Change(what=what, id=name, how=CHANGED, parts=parts)
     yield from (Change(what, name, REMOVED) for name in before if name not in after)
 
 
-_CITATION_PARTS = ("document", "section", "words", "sentences")
+def _parts_of_head(pack: Pack) -> dict[str, object]:
+    return {"id": pack.id, "issuer": pack.issuer, "subject": pack.subject, "revision": pack.revision}
+
+
+def _parts_of_tier(tier: Tier) -> dict[str, object]:
+    return {"label": tier.label, "level": tier.level, "why": tier.why, "means": tier.means, "provided": tier.provided, "basis": tier.basis}
+
+
+def parts_of_document(document: Document) -> dict[str, object]:
+    """Return a document's values by the keys that reports and JSON show."""
+    return {
+        "id": document.id,
+        "title": document.title,
+        "address": document.address,
+        "revision": document.revision,
+        "published": document.published,
+        "not_before": document.not_before,
+        "effective_from": document.effective_from,
+        "effective_until": document.effective_until,
+        "retrieved": document.retrieved,
+        "confidence": document.confidence,
+        "note": document.note,
+        "procedure": document.procedure,
+        "replaced": document.replaced,
+        "complete_for": document.complete_for,
+        "pinned": document.pinned,
+        "current_on": document.current_on,
+        "final": document.final,
+        "author": document.author,
+        "lab": document.lab,
+    }
 
 
 def _parts_of_clause(clause: Clause) -> dict[str, object]:
     """Return a clause's parts as its file has them: the keys of its effects and of its citation stand beside the others."""
-    parts = {key: value for key, value in clause._asdict().items() if key not in ("id", "place", "digest", "examples", "citation")}
-    del parts["effects"]
-    parts |= clause.effects._asdict()
-    parts["sets"] = tuple(f"{field}: {', '.join(map(str, values))}" for field, values in clause.effects.sets)
-    return parts | {key: getattr(clause.citation, key) for key in _CITATION_PARTS}
+    return {
+        "kind": clause.kind,
+        "applies": clause.applies,
+        "requires": clause.requires,
+        "caps": clause.caps,
+        "says": clause.says,
+        "why": clause.why,
+        "confidence": clause.confidence,
+        "party": clause.party,
+        "modality": clause.modality,
+        "act": clause.act,
+        "layer": clause.layer,
+        "when": clause.when,
+        "until": clause.until,
+        "documents": clause.documents,
+        "yields_to": clause.yields_to,
+        "dates": clause.dates,
+        "failed": clause.failed,
+        "fix": clause.fix,
+        "answers": clause.answers,
+        "offer": clause.offer,
+        "stance": clause.stance,
+        "asked": clause.asked,
+        "part_of": clause.part_of,
+        "provided": clause.provided,
+        "components": clause.components,
+        "brief": clause.brief,
+        "act_aliases": clause.act_aliases,
+        "level_words": clause.level_words,
+        "evaluated_by": clause.evaluated_by,
+        "cannot_work": clause.cannot_work,
+        "our_reading": clause.our_reading,
+        "fix_for": clause.fix_for,
+        "life_cycle": clause.life_cycle,
+        "checks": clause.checks,
+        "move": clause.move,
+        "in_short": clause.in_short,
+        "sets": tuple(f"{field}: {', '.join(map(str, values))}" for field, values in clause.effects.sets),
+        "impact": clause.effects.impact,
+        "first": clause.effects.first,
+        "document": clause.citation.document,
+        "section": clause.citation.section,
+        "words": clause.citation.words,
+        "sentences": clause.citation.sentences,
+    }
+
+
+def _parts_of_table(table: Matrix) -> dict[str, object]:
+    return {"columns": table.columns, "unlisted": table.unlisted}
 
 
 def _compare_tables(before: Pack, after: Pack) -> Iterator[Change]:
@@ -105,7 +174,7 @@ def _compare_tables(before: Pack, after: Pack) -> Iterator[Change]:
         if name not in old:
             yield Change("table", name, ADDED)
             continue
-        differing = _differing_parts(old[name], table, ("columns", "unlisted"))
+        differing = _differing_parts(_parts_of_table(old[name]), _parts_of_table(table))
         if differing:
             yield Change(what="table", id=name, how=CHANGED, parts=differing)
         yield from _compare_rows(old[name], table)

@@ -64,6 +64,6 @@ def parse_scopes(tree: Node, problems: Problems) -> tuple[Scope, ...]:
 
 
 def _scope(entry: Table, problems: Problems) -> Scope:
-    known_keys(entry, Scope._fields, problems)
+    known_keys(entry, ("product", "packs", "covers", "lacks"), problems)
     product, covers, lacks = (text_of(entry, key, problems) for key in ("product", "covers", "lacks"))
     return Scope(product, tuple(texts_of(entry, "packs", problems)), covers, lacks)

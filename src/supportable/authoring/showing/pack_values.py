@@ -13,6 +13,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from supportable.answer.problems.sentences import cell_in_words
+from supportable.authoring.comparing.diff import parts_of_document
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Matrix, Row
@@ -80,7 +81,7 @@ def pack_values(pack: Pack) -> dict[str, Any]:
 
 def _document_values(document: Document) -> dict[str, Any]:
     lists = {"complete_for": list(document.complete_for), "lab": [need.text for need in document.lab]}
-    return document._asdict() | lists | {"last_current": document.last_current}
+    return parts_of_document(document) | lists | {"last_current": document.last_current}
 
 
 def _tier_values(tier: Tier) -> dict[str, Any]:

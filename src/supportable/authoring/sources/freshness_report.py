@@ -132,7 +132,10 @@ def render_json(report: Freshness) -> str:
     """Return the documents as JSON."""
     documents = [_document_json(document) for document in report.followed]
     clones = [_clone_json(clone, report.sources) for clone in report.clones]
-    unwatched = [document._asdict() for document in report.unwatched]
+    unwatched = [
+        {"read_on": manual.read_on, "pack": manual.pack, "document": manual.document, "title": manual.title, "address": manual.address}
+        for manual in report.unwatched
+    ]
     whole = {"schema": SCHEMA, "documents": documents, "clones": clones, "unwatched": unwatched}
     return json.dumps(whole, indent=2, ensure_ascii=False) + "\n"
 
@@ -145,7 +148,7 @@ def _document_json(document: DocumentComparison) -> dict[str, object]:
         "path": document.source.path,
         "commit": document.source.commit or None,
         "state": document.state,
-        "clauses": [touched._asdict() for touched in document.touched],
+        "clauses": [{"clause": touched.clause, "why": touched.why} for touched in document.touched],
         "difference": list(document.lines),
         "items": [item_json(item) for item in document.items],
         "note": document.note or None,
@@ -155,4 +158,5 @@ def _document_json(document: DocumentComparison) -> dict[str, object]:
 
 
 def _clone_json(clone: Clone, sources: str) -> dict[str, object]:
-    return {**clone._asdict(), "day": clone.day or None, "command": _clone_command(clone, sources)}
+    command = _clone_command(clone, sources)
+    return {"repository": clone.repository, "documents": clone.documents, "day": clone.day or None, "command": command}

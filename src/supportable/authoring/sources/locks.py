@@ -49,7 +49,10 @@ def parse_lock(data: bytes, name: str) -> dict[str, Entry]:
             raise ValueError(lock["schema"])
         entries = {}
         for document, entry in lock["documents"].items():
-            entries[document] = Entry(**{key: _parse_snapshot(written) for key, written in entry.items()})
+            snapshots = {key: _parse_snapshot(written) for key, written in entry.items()}
+            entries[document] = Entry(accepted=snapshots.pop("accepted", None), pending=snapshots.pop("pending", None))
+            if snapshots:
+                raise ValueError(snapshots)
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
         hint = "restore it from version control, or delete it and review the pack's documents again"
         raise SupportableError(f"`{name}` is damaged, or was written by a newer version", hint=hint) from None
@@ -57,7 +60,7 @@ def parse_lock(data: bytes, name: str) -> dict[str, Entry]:
 
 
 def _parse_snapshot(written: Mapping[str, Any]) -> Snapshot:
-    has_only_strings = all(isinstance(written[key], str) for key in Snapshot._fields)
+    has_only_strings = all(isinstance(written[key], str) for key in ("address", "day", "etag", "modified", "found", "missing", "text"))
     if not has_only_strings or not is_date(written["day"]) or not written["text"].strip():
         raise ValueError(written)
     return Snapshot(
@@ -75,7 +78,9 @@ def lock_text(entries: Mapping[str, Entry]) -> str:
     """Return the text of a lock file."""
     documents = {}
     for document, entry in sorted(entries.items()):
-        snapshots = {key: _snapshot_json(snapshot) for key, snapshot in entry._asdict().items() if snapshot}
+        snapshots = {
+            key: _snapshot_json(snapshot) for key, snapshot in (("accepted", entry.accepted), ("pending", entry.pending)) if snapshot
+        }
         if snapshots:
             documents[document] = snapshots
     return json.dumps({"schema": _SCHEMA, "documents": documents}, indent=2) + "\n"
@@ -83,7 +88,10 @@ def lock_text(entries: Mapping[str, Entry]) -> str:
 
 def _snapshot_json(snapshot: Snapshot) -> dict[str, str]:
     return {
-        **snapshot._asdict(),
+        "address": snapshot.address,
+        "day": snapshot.day,
+        "etag": snapshot.etag,
+        "modified": snapshot.modified,
         "found": " ".join(sorted(snapshot.found)),
         "missing": " ".join(sorted(snapshot.missing)),
         "text": " ".join(mark.role + mark.digest for mark in snapshot.text),

@@ -131,6 +131,6 @@ def _result_json(result: Result) -> dict[str, object]:
         "state": result.state,
         "note": result.note or None,
         "items": [item_json(item) for item in result.items],
-        "clauses": [affected._asdict() for affected in result.citations.affected_by(result.items)],
+        "clauses": [{"clause": affected.clause, "why": affected.why} for affected in result.citations.affected_by(result.items)],
         "cited_by": [clause.id for clause in result.citations.rules],
     }

@@ -210,11 +210,11 @@ def _rules_out(other: Row, row: Row) -> bool:
 
 def _row_mutants(row: Row, matrix: Matrix) -> Iterator[tuple[Row, str, str]]:
     """Yield a row with one date moved by a day, or with one cell emptied or changed; each with a description and a hint."""
-    for name, day in row.dates._asdict().items():
+    for name, field, day in zip(("since", "until", "published", "withdrawn"), row.dates._fields, row.dates, strict=True):
         if day is not None:
             hint = _date_hint(name, day)
             for days, words in ((-1, "a day earlier"), (1, "a day later")):
-                yield row._replace(dates=row.dates._replace(**{name: add_days(day, days)})), f"`{name}` {words}", hint
+                yield row._replace(dates=row.dates._replace(**{field: add_days(day, days)})), f"`{name}` {words}", hint
     for number, cell in enumerate(row.cells):
         if cell is None:
             continue
