@@ -112,9 +112,20 @@ def focus_reply(advice: Advice) -> Reply:
     """Return the verdict on the focus: the few facts, such as BitLocker, that the assistant asked about."""
     focus = advice.focus
     assert focus is not None
-    rules = [rule._asdict() for rule in focus.rules]
-    for rule in rules:
-        rule.pop("issuer", None)
+    rules = [
+        {
+            "rule": rule.rule,
+            "outcome": rule.outcome,
+            "text": rule.text,
+            "status": rule.status,
+            "fix": rule.fix,
+            "unless": rule.unless,
+            "provided": rule.provided,
+            "assumes": rule.assumes,
+            "missing": rule.missing,
+        }
+        for rule in focus.rules
+    ]
     return {
         "focus_status": focus.status,
         "focus_rules": rules,

@@ -275,7 +275,10 @@ class Tools:
             "choices": [choice.name for choice in advice.choices],
         }
         if full:
-            reply["alternatives"] = [step._asdict() for step in advice.alternatives]
+            reply["alternatives"] = [
+                {"rule": step.rule, "text": step.text, "document": step.document, "address": step.address, "revision": step.revision}
+                for step in advice.alternatives
+            ]
             reply["system"] = advice.system
         letter = {"reply": advice.reply}
         return truncated_to_fit(reply, first=("rules",), room=None if full else REPLY_BYTES_MAX - size_of(letter)) | letter
@@ -357,7 +360,17 @@ def _describe_table(table: DemandTable, *, full: bool) -> Reply:
 
 
 def _cited_rule_reply(rule: CitedRule, *, full: bool) -> Reply:
-    whole = {**rule._asdict(), "our_reading": rule.our_reading or None}
+    whole = {
+        "rule": rule.rule,
+        "text": rule.text,
+        "quotation": rule.quotation,
+        "document": rule.document,
+        "address": rule.address,
+        "revision": rule.revision,
+        "our_reading": rule.our_reading or None,
+        "note": rule.note,
+        "source_age": rule.source_age,
+    }
     if full:
         return whole
     left_out = ["document", "revision"]

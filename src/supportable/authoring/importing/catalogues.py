@@ -21,7 +21,7 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 MATCHES = ("exactly", "equal-or-later")
 LEVELS = ("full", "limited", "unsupported")
 UNLISTED = ("fails", "unknown")
-_DATES = {"from": "since", "until": "until", "published": "published", "withdrawn": "withdrawn"}
+_DATES = dict(zip(("from", "until", "published", "withdrawn"), Dates._fields, strict=True))
 """The keys under `dates` in a mapping, with their fields in `Dates`."""
 _KEYS = (
     "issuer",

@@ -25,10 +25,15 @@ from supportable.policy.parsing.parse_values import flag_of, optional_text, tabl
 FILE = SHIPPED / "life-cycle-products.yaml"
 _CODE_NAME = re.compile(r" '[^']*'")
 """As at the end of `2017 'vNext'`."""
+_KEYS = (
+    "name", "issuer", "title", "workload", "release", "pattern", "of_label", "renamed", "addition", "addition_years", "after",
+    "product_alone", "bought", "included", "not_sold", "limits", "way_out", "way_out_for", "note", "earlier", "ends", "former_ends", "file",
+    "rules", "release_pages", "has_short_term", "ends_are_months",
+)  # fmt: skip
 
 
 class Product(NamedTuple):
-    """An entry of the file, whose keys are these fields. Conditions are YAML text, which is copied into the generated rules."""
+    """An entry of the file. Conditions are YAML text, which is copied into the generated rules."""
 
     name: str
     """Its name at endoflife.date."""
@@ -121,8 +126,8 @@ class Product(NamedTuple):
 
 
 def _parse_product(entry: Table, problems: Problems) -> Product:
-    known_keys(entry, Product._fields, problems)
-    texts = {key: optional_text(entry, key) or "" for key in Product._fields}
+    known_keys(entry, _KEYS, problems)
+    texts = {key: optional_text(entry, key) or "" for key in _KEYS}
     _check_entry(entry, texts, problems)
     years = int(texts["addition_years"]) if texts["addition_years"].isdecimal() else None
     ends = _texts_by_key(entry, "ends") or {"support": "eol", "extended": "eoes"}

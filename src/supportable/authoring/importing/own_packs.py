@@ -97,9 +97,13 @@ def _write_program(program: OwnDates, dating: Dating) -> str:
     product, source = program.product, program.cycles[0].own_file
     assert source is not None
     lines = [f"  - id: {quoted(product.id)}", f"    title: {quoted(product.title)}"]
-    for key in ("names", "ordinary_names", "vendor_words", "packages"):
-        if texts := getattr(product, key):
-            lines.append(f"    {key}: {_write_list(texts)}")
+    lists = {
+        "names": product.names,
+        "ordinary_names": product.ordinary_names,
+        "vendor_words": product.vendor_words,
+        "packages": product.packages,
+    }
+    lines += [f"    {key}: {_write_list(texts)}" for key, texts in lists.items() if texts]
     if product.is_appliance:
         lines.append("    appliance: true")
     lines.append(f"    file: {quoted(source.name)}")
