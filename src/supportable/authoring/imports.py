@@ -27,15 +27,14 @@ from supportable.authoring.importing.own_packs import Dating
 from supportable.authoring.importing.own_products import on_one_line
 from supportable.authoring.importing.own_tables import is_table, read_table
 from supportable.authoring.own_dates import OwnInputs, import_own
-from supportable.authoring.packs import named_packs, run_examples
+from supportable.authoring.packs import check_generated_pack, named_packs
 from supportable.authoring.sources.checkouts import checkout_around
-from supportable.errors import CatalogueError, ErrorDetail, LifeCycleError, PackError, Place, UsageError
+from supportable.errors import CatalogueError, ErrorDetail, LifeCycleError, Place, UsageError
 from supportable.facts.catalogue import Scope
 from supportable.files.yaml_checks import Problems
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.folders.pack_writing import write_folder
-from supportable.policy.packs import parse_files
 from supportable.policy.vocabularies import add_stored
 
 
@@ -46,17 +45,13 @@ def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published:
     """
     # The names in a list are compared with the built-in ones only, and the new ones stay out of the caller's catalogue.
     with Scope().activate():
-        _load_waiting_vocabulary(folder)
+        # The releases of a new life cycle would otherwise load only beside the `pack.yaml` that is yet to be written.
+        if files := read_waiting_vocabulary(folder):
+            add_stored(files)
         if inputs := _read_own_inputs(paths):
             return import_own(inputs, folder, Dating(retrieved, published, revision))
         life_cycles = _read_life_cycles(paths, retrieved, has_date=published is not None)
         return _import_life_cycles(life_cycles, folder, retrieved, published, revision)
-
-
-def _load_waiting_vocabulary(folder: Path) -> None:
-    """Load the releases of a new life cycle, which otherwise load only beside the `pack.yaml` that is yet to be written."""
-    if files := read_waiting_vocabulary(folder):
-        add_stored(files)
 
 
 def _read_own_inputs(paths: Sequence[Path]) -> OwnInputs | None:
@@ -129,14 +124,12 @@ def _import_life_cycles(life_cycles: Sequence[LifeCycle], folder: Path, retrieve
     _check_one_pack_can_hold(life_cycles)
     name = folder.resolve().name
     files = pack_files(name, life_cycles, retrieved, published, revision)
-    run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
-    if run.problems:
-        raise PackError(run.problems)
+    examples = check_generated_pack(name, files)
     notes = save_pack(folder, files)
     is_undated = any(find_day_of_data(life_cycle, published, revision) is None for life_cycle in life_cycles)
     if is_undated and folder.resolve().parent == SHIPPED.resolve():
         notes += "the input has no date, so `policy update --dates` will not renew it; import from a git clone, or use `--published`\n"
-    return notes + _import_report(life_cycles, folder, run.examples)
+    return notes + _import_report(life_cycles, folder, examples)
 
 
 def _with_git_dates(life_cycle: LifeCycle, path: Path, retrieved: str) -> LifeCycle:
@@ -199,14 +192,12 @@ def import_catalogue(path: Path, mapping_path: Path, folder: Path, retrieved: st
         raise CatalogueError(_with_file(problem, path) for problem in problems)
     name = folder.resolve().name
     files = catalogue_packs.pack_files(name, mapping, entries, retrieved)
-    run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
-    if run.problems:
-        raise PackError(run.problems)
+    examples = check_generated_pack(name, files)
     notes = save_pack(folder, files)
     duplicates = len(rows) - len(entries)
     skipped = f" ({duplicates} skipped as duplicates)" if duplicates else ""
     summary = f"{mapping.source.title}: {len(entries)} rows{skipped}"
-    return f"{notes}{summary}\nwrote the pack `{folder}` ({run.examples} examples); use it with `--pack {folder}`\n"
+    return f"{notes}{summary}\nwrote the pack `{folder}` ({examples} examples); use it with `--pack {folder}`\n"
 
 
 def _with_file(problem: ErrorDetail, path: Path) -> ErrorDetail:
@@ -225,9 +216,8 @@ def _check_documents(life_cycles: Sequence[LifeCycle]) -> None:
         if twice is not None:
             raise LifeCycleError([ErrorDetail(f"two documents describe the release `{twice}`", file, "keep one of them")])
         if all(row.until is None for row in life_cycle.rows):
-            raise LifeCycleError(
-                [ErrorDetail("no document gives an end-of-support date for a known release", file, "import it when one is announced")]
-            )
+            message = "no document gives an end-of-support date for a known release"
+            raise LifeCycleError([ErrorDetail(message, file, "import it when one is announced")])
 
 
 def _check_one_pack_can_hold(life_cycles: Sequence[LifeCycle]) -> None:
@@ -236,9 +226,8 @@ def _check_one_pack_can_hold(life_cycles: Sequence[LifeCycle]) -> None:
     names = [life_cycle.product.name for life_cycle in life_cycles]
     issuers = list(dict.fromkeys(life_cycle.product.issuer for life_cycle in life_cycles))
     if len(issuers) > 1:
-        raise UsageError(
-            f"a pack has one issuer, but these files have {' and '.join(issuers)}", hint="import the files of each issuer separately"
-        )
+        hint = "import the files of each issuer separately"
+        raise UsageError(f"a pack has one issuer, but these files have {' and '.join(issuers)}", hint=hint)
     if len(set(names)) < len(names):
         twice = next(name for name in names if names.count(name) > 1)
         raise UsageError(f"two files describe the product `{twice}`", hint="specify only one of them")

@@ -21,8 +21,8 @@ from supportable.authoring.checks.date_flaws import copied_date_flaws, unread_re
 from supportable.authoring.checks.dead_ends import dead_ends
 from supportable.authoring.checks.default_flaws import default_flaws
 from supportable.authoring.checks.document_flaws import Answering, run_cases, tested_flaws
-from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw
-from supportable.authoring.checks.flaws_report import Checked, Compared, Ending
+from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw, flaw_in
+from supportable.authoring.checks.flaws_report import Checked, Compared
 from supportable.authoring.checks.outdated import newest_day, outdated_flaws
 from supportable.authoring.checks.phrase_flaws import phrase_flaws
 from supportable.authoring.checks.procedure_flaws import procedure_flaws
@@ -125,7 +125,7 @@ def policy_lint(
 
     issuers = _group_by_issuer(linted)
     compared = [_compare_documents(issuer_packs, as_of) for issuer_packs in issuers] if deep else []
-    ending = [_find_dead_ends(issuer_packs, as_of) for issuer_packs in issuers] if ends else []
+    ending = [dead_ends(issuer_packs, as_of, load_model(None, as_of), make=planner_for) for issuer_packs in issuers] if ends else []
 
     found = flaws_report.FoundFlaws(checked, compared, ending, as_of, _check_typical_systems(linted, cache))
     report = flaws_report.render_json(found) if form == "json" else flaws_report.render(found, notes, width)
@@ -209,11 +209,6 @@ def _list_topics(pack_name: str) -> list[str]:
     return [topic.name for topic in vocabulary.topics] if vocabulary else []
 
 
-def _find_dead_ends(packs: Sequence[Pack], as_of: str) -> Ending:
-    found = dead_ends(packs, as_of, load_model(None, as_of), make=planner_for)
-    return Ending(issuer=packs[0].issuer, flaws=found.flaws, values=found.looked_at, unfinished=found.unfinished)
-
-
 def _check_pack(loaded: _LoadedPack) -> Checked:
     """Run a pack's examples, and the checks that need no whole answer."""
     folder, pack, _ = loaded
@@ -287,9 +282,7 @@ def _unknown_questions(pack: Pack) -> Iterator[Flaw]:
     for tier in pack.tiers:
         if tier.provided and tier.provided not in known:
             message = f"the tier `{tier.id}` has `provided: {tier.provided}`, but no question has that id"
-            yield Flaw(
-                severity=ERROR, kind="unknown question", message=message, hint=near(tier.provided, known, "use an id from `questions`")
-            )
+            yield Flaw(ERROR, "unknown question", message, hint=near(tier.provided, known, "use an id from `questions`"))
 
 
 def _missing_messages(pack: Pack) -> Iterator[Flaw]:
@@ -298,14 +291,7 @@ def _missing_messages(pack: Pack) -> Iterator[Flaw]:
         missing = [f"`{name}`" for name, text in (("failed", clause.failed), ("fix", clause.fix)) if not text]
         if clause.kind == "requirement" and missing:
             hint = "describe the problem and its fix, in one sentence each"
-            yield Flaw(
-                severity=NOTE,
-                kind="no words for a failure",
-                message=f"`{clause.id}` has no {' and no '.join(missing)}",
-                hint=hint,
-                place=clause.place,
-                clauses=(clause.id,),
-            )
+            yield flaw_in(clause, NOTE, "no words for a failure", f"`{clause.id}` has no {' and no '.join(missing)}", hint)
 
 
 def _find_outdated_parts(linted: Sequence[_LoadedPack], packs: Sequence[Path | str], day: str) -> list[list[Flaw]]:

@@ -24,7 +24,7 @@ _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 def new_pack(source: Path, folder: Path, about: DocumentInfo, words: int) -> str:
     """Create a pack from the text of a document, and return the next steps. The work list shows `words` words of each sentence."""
     name = folder.resolve().name
-    document = about.document or _slug(source.stem)
+    document = about.document or re.sub(r"[^a-z0-9.]+", "-", source.stem.lower()).strip("-.")
     hint = "use letters, digits, dots and hyphens"
     if not _NAME.fullmatch(name):
         raise UsageError(f"`{name}` is not a valid pack name", hint=hint)
@@ -68,10 +68,6 @@ def diff_packs(before: str, after: str, as_of: str, form: str, width: int) -> Di
         diff_report.render_json(names, changes, effects) if form == "json" else diff_report.render(names, packs, changes, effects, width)
     )
     return Diff(report, diff_report.witnesses(effects), effects.whole)
-
-
-def _slug(text: str) -> str:
-    return re.sub(r"[^a-z0-9.]+", "-", text.lower()).strip("-.")
 
 
 def _text_of(source: Path) -> str:

@@ -24,12 +24,11 @@ from supportable.authoring.importing.own_products import (
     identifier_of,
     skip_built_in,
 )
-from supportable.authoring.packs import run_examples
-from supportable.errors import ErrorDetail, LifeCycleError, PackError, Place, UsageError
+from supportable.authoring.packs import check_generated_pack
+from supportable.errors import ErrorDetail, LifeCycleError, Place, UsageError
 from supportable.files.yaml_checks import Problems
 from supportable.pages.words import counted, day_in_words
 from supportable.policy.folders.pack_files import BASE, pack_folders
-from supportable.policy.packs import parse_files
 from supportable.program_dates.records import ENDED, OwnDates
 
 _WIDTH = 100
@@ -64,9 +63,7 @@ def import_own(inputs: OwnInputs, folder: Path, dating: Dating) -> str:
         raise LifeCycleError(problems)
 
     files = own_pack_files(name, lists, products, inputs.programs, dating)
-    run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
-    if run.problems:
-        raise PackError(run.problems)
+    check_generated_pack(name, files)
     for release in find_unrecognised(products):
         hint = "write one release in a row, with letters and numbers, such as `7.5` or `R2024`"
         problems.add(f"`{release.name}` cannot be recognised as one release", release.place, hint)

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from supportable.authoring.testing.example_facts import example_deployment
 from supportable.authoring.testing.examples import ExampleRun, MutantDetector
-from supportable.errors import UsageError, nearest, reason_of
+from supportable.errors import PackError, UsageError, nearest, reason_of
 from supportable.files.decoding import decode
 from supportable.pages.words import wrap_lines
 from supportable.policy.cache import Cache
@@ -21,7 +21,7 @@ from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.topics import with_all_topics
 from supportable.policy.folders.pack_files import pack_folders
 from supportable.policy.load import check_documents, compiled_packs, of_each, prepare, whole_packs
-from supportable.policy.packs import load_pack
+from supportable.policy.packs import load_pack, parse_files
 from supportable.policy.question import PolicyQuery
 
 
@@ -83,6 +83,14 @@ def run_examples(pack: Pack, mutate: bool = False) -> ExampleRun:
     return run
 
 
+def check_generated_pack(name: str, files: Mapping[str, str]) -> int:
+    """Load a pack from its texts and return the number of its examples. Raise `PackError` if it does not load, or an example fails."""
+    run = run_examples(parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items()], name))
+    if run.problems:
+        raise PackError(run.problems)
+    return run.examples
+
+
 def policy_mutate(names: Sequence[str], packs: Sequence[Path | str], width: int) -> tuple[str, bool]:
     """Mutate every requirement and report the mutants that its examples do not detect, with the examples to add."""
     lines: list[str] = []
@@ -134,12 +142,13 @@ def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: st
 
     compiled = prepare(whole_packs(packs, ()), documents, as_of, as_of)
     found = find_gaps(compiled)
-    missing = [] if documents else not_found_of_makers(selected.pack for selected in compiled)
-    makers = [] if documents else silent_makers([selected.pack for selected in compiled])
+    in_force = [selected.pack for selected in compiled]
+    missing = [] if documents else not_found_of_makers(in_force)
+    makers = [] if documents else silent_makers(in_force)
     if form == "json":
         report = gaps_report.render_json(found, as_of, not_found=missing, makers=makers)
     else:
-        report = gaps_report.render(found, [selected.pack for selected in compiled], as_of, width, not_found=missing, makers=makers)
+        report = gaps_report.render(found, in_force, as_of, width, not_found=missing, makers=makers)
     return Gaps(report, {gaps_report.name_of(number): gaps_report.witness_file(gap, number) for number, gap in enumerate(found.gaps, 1)})
 
 

@@ -7,7 +7,7 @@ its first words. A sentence is done once a clause, a table row or `no_rule` name
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.authoring.coverage.sentences import sentences
@@ -159,24 +159,6 @@ def parse_work_list(text: str) -> list[Listed]:
     return found
 
 
-class Uncovered(NamedTuple):
-    """The uncovered sentences of one document, and its total number of sentences."""
-
-    document: str
-    sentences: tuple[Listed, ...]
-    of: int
-
-
-def left_over(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> Iterator[Uncovered]:
-    """Yield for each work list the sentences that neither a clause, nor a row, nor `no_rule` names."""
-    for document, listed in lists.items():
-        citations = [clause.citation for clause in pack.clauses if clause.citation.document == document]
-        covered = {sentence for citation in citations for sentence in citation.sentences}
-        covered |= {sentence for row_document, sentence, _ in pack.row_sentences if row_document == document}
-        covered |= {rule.sentence for rule in pack.no_rules if rule.document == document}
-        yield Uncovered(document, tuple(sentence for sentence in listed if sentence.hash not in covered), len(listed))
-
-
 def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:
     """Return a pack's remaining tasks: TO DO markers and uncovered sentences."""
     found = []
@@ -191,14 +173,23 @@ def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:
     if marked:
         found.append(f"fill in `pack.yaml`: {', '.join(marked)}")
     known = {document.id for document in pack.documents}
-    for left in left_over(pack, lists):
-        if left.document not in known:
-            found.append(f"`sentences/{left.document}.txt` does not match any document of the pack; rename or remove it")
-        elif left.sentences:
-            sentence = left.sentences[0]
+    for document, listed in lists.items():
+        if document not in known:
+            found.append(f"`sentences/{document}.txt` does not match any document of the pack; rename or remove it")
+        elif uncovered := _list_uncovered(pack, document, listed):
+            sentence = uncovered[0]
             first = f"the next is {sentence.hash}" + (f' "{sentence.words}"' if sentence.words else "")
             found.append(
-                f"{len(left.sentences)} of {left.of} sentences of `{left.document}` are not covered; {first} "
-                f"(line {sentence.line} of `sentences/{left.document}.txt`)"
+                f"{len(uncovered)} of {len(listed)} sentences of `{document}` are not covered; {first} "
+                f"(line {sentence.line} of `sentences/{document}.txt`)"
             )
     return found
+
+
+def _list_uncovered(pack: Pack, document: str, listed: Sequence[Listed]) -> list[Listed]:
+    """Return the sentences of a work list that neither a clause, nor a row, nor `no_rule` names."""
+    citations = [clause.citation for clause in pack.clauses if clause.citation.document == document]
+    covered = {sentence for citation in citations for sentence in citation.sentences}
+    covered |= {sentence for row_document, sentence, _ in pack.row_sentences if row_document == document}
+    covered |= {rule.sentence for rule in pack.no_rules if rule.document == document}
+    return [sentence for sentence in listed if sentence.hash not in covered]

@@ -42,14 +42,11 @@ def reading_of(facts: Mapping[str, Any] | None, evidence: str | Mapping[str, str
     """Return facts and evidence as one deployment. A key `nodes.FIELD` applies to every node, and `nodes` may be a count."""
     if not facts and not evidence:
         raise UsageError("no facts or evidence given", hint="pass `facts`; `supportable facts --fields` finds their names")
-    tree, node_facts = _split(facts or {})
-    if not evidence and _has_node_count(node_facts):
-        # These describe the whole system, so they are read and completed as a file is.
-        tree, node_facts = tree | node_facts, {}
+    tree, node_facts = _split(facts or {}, has_evidence=bool(evidence))
     reading = Reading(deployment_from(tree, name=NAME), (), ())
     if evidence:
         stated = {"facts.json": json.dumps({"deployment": NAME, **tree}).encode()} if tree else {}
-        reading = _read_evidence(stated, dict(_evidence_files(evidence)))
+        reading = _read_evidence(stated, _evidence_files(evidence))
     deployment = with_answers(reading.deployment, node_facts)
     for name, listing in deployment.listings.items():
         if len(listing.items) > ITEMS_MAX:
@@ -57,7 +54,7 @@ def reading_of(facts: Mapping[str, Any] | None, evidence: str | Mapping[str, str
     return reading._replace(deployment=deployment)
 
 
-def _split(facts: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+def _split(facts: Mapping[str, Any], *, has_evidence: bool) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return the facts in the form of a deployment file, and those that are about every node."""
     _check_size(facts)
     system_facts, node_facts = {}, {}
@@ -67,11 +64,11 @@ def _split(facts: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
             node_facts[key] = value
         else:
             system_facts[key] = value
+    has_node_count = str(node_facts.get("nodes")) in map(str, range(1, ITEMS_MAX + 1))
+    if has_node_count and not has_evidence:
+        # These facts describe the whole system, so they are read and completed as a file is.
+        return _nest_workload(system_facts) | node_facts, {}
     return _nest_workload(system_facts), node_facts
-
-
-def _has_node_count(node_facts: Mapping[str, Any]) -> bool:
-    return str(node_facts.get("nodes")) in map(str, range(1, ITEMS_MAX + 1))
 
 
 def _read_evidence(stated: Mapping[str, bytes], texts: Mapping[str, bytes]) -> Reading:
@@ -157,9 +154,7 @@ def _nest_workload(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 def unrecognised_in(facts: Mapping[str, Any]) -> list[ErrorDetail]:
     """Return the words in facts that were not recognised, each with what to write instead. An assistant can try again."""
-    tree, node_facts = _split(facts)
-    if _has_node_count(node_facts):
-        tree, node_facts = tree | node_facts, {}
+    tree, node_facts = _split(facts, has_evidence=False)
     deployment = with_answers(deployment_from(tree, name=NAME), node_facts)
     accepted = list_accepted_words(deployment)
     if other_systems(deployment):  # A node has no release, and the words name an operating system that no pack knows.
@@ -201,11 +196,11 @@ def _instead_of(words: Interpretation) -> str:
     return f"{choice}. If none fits, keep the word, and tell the user that it was not checked"
 
 
-def _evidence_files(evidence: str | Mapping[str, str]) -> list[tuple[str, bytes]]:
+def _evidence_files(evidence: str | Mapping[str, str]) -> dict[str, bytes]:
     texts = {"pasted": evidence} if isinstance(evidence, str) else evidence
     characters = sum(map(len, texts.values()))
     has_long_name = any(len(name) > _FILE_NAME_MAX for name in texts)
     if len(texts) > FILES_MAX or characters > EVIDENCE_MAX or has_long_name:
         hint = f"send at most {FILES_MAX} texts under short names, {EVIDENCE_MAX} characters in total"
         raise UsageError("`evidence` is too large", hint=hint)
-    return [(name, text.encode(errors="replace")) for name, text in texts.items()]
+    return {name: text.encode(errors="replace") for name, text in texts.items()}

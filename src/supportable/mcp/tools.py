@@ -317,9 +317,7 @@ class Tools:
 def _is_mistake_in_facts(problem: ErrorDetail) -> bool:
     """A place in `facts` has no line, unlike one in a file. Unrecognised words (at `UNREAD`) already have their own hint."""
     place = problem.place
-    if not place:
-        return False
-    return place.line is None and place.file != UNREAD
+    return place is not None and place.line is None and place.file != UNREAD
 
 
 def _unread_files(reading: Reading) -> list[str]:
@@ -403,5 +401,4 @@ def _describe_extent(subjects: Sequence[Subject]) -> str:
     if any(subject.undated for subject in subjects):
         undated = " and undated" if years else ", undated"
     count = sum(subject.rules for subject in subjects)
-    noun = "rule" if count == 1 else "rules"
-    return f"{count} {noun}{span}{undated}"
+    return f"{count} {'rule' if count == 1 else 'rules'}{span}{undated}"

@@ -21,7 +21,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, TOPICS, USES, Field
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import stem_of
-from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue
+from supportable.reference.rule_catalogue import Product, RuleCatalogue
 from supportable.search.query import word_list, words_of
 from supportable.search.scope import SCOPE_FIELDS
 
@@ -60,7 +60,8 @@ def fields_for(words: str, catalogue: RuleCatalogue, closest: Sequence[Rule], pr
     for name in stated:
         scores[name] = scores.get(name, 0.0) + RECOGNISED
     for place, rule in enumerate(closest, 1):
-        names = _tested_fields(catalogue[rule.clause])
+        # The fields that only say which products a rule is for do not count.
+        names = [name for name in catalogue[rule.clause].fields if name in FIELDS and name not in SCOPE_FIELDS]
         for name in names:
             scores[name] = scores.get(name, 0.0) + IN_A_RULE / place / len(names) ** 0.5
     rule_counts: Counter[str] = Counter()
@@ -84,11 +85,6 @@ def _keyword_scores(stems: set[str]) -> dict[str, float]:
             scores[name] = scores.get(name, 0.0) + weight * rarity
     best = max(scores.values(), default=1)
     return {name: score / best for name, score in scores.items()}
-
-
-def _tested_fields(entry: CatalogueEntry) -> list[str]:
-    """Return the fields that a rule reads, without those that say which products it is for."""
-    return [name for name in entry.fields if name in FIELDS and name not in SCOPE_FIELDS]
 
 
 def _describe_field(field: Field, stems: set[str], stated: object, rules: int) -> FoundField:

@@ -17,7 +17,7 @@ from datetime import date, timedelta
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of
-from supportable.facts.conditions import All, Matrix, Row, holds
+from supportable.facts.conditions import All, Row, holds
 from supportable.facts.dates import next_date
 from supportable.facts.fact import Value
 from supportable.facts.field_names import RELEASE, SYSTEM
@@ -141,7 +141,7 @@ def life_cycles_in(packs: Sequence[Pack]) -> list[LifeCycle]:
 def _life_cycles_of_pack(pack: Pack) -> Iterator[LifeCycle]:
     if not any(clause.life_cycle for clause in pack.clauses):
         return
-    tables = {matrix.id: _listed_rows(matrix) for matrix in pack.matrices}
+    tables = {matrix.id: [row for row in matrix.rows if row.listed and is_current(row)] for matrix in pack.matrices}
     unreleased_rows: list[Row] = []
     offer_rows: list[_OfferRow] = []
     for table, (role, offer) in table_roles(pack).items():
@@ -158,10 +158,6 @@ def _life_cycles_of_pack(pack: Pack) -> Iterator[LifeCycle]:
         releases.sort(key=_release_order, reverse=True)
         offers = _offer_clauses(pack, releases, offer_rows)
         yield LifeCycle(product, pack.id, pack.issuer, tuple(dict.fromkeys(documents)), offers, tuple(releases))
-
-
-def _listed_rows(matrix: Matrix) -> list[Row]:
-    return [row for row in matrix.rows if row.listed and is_current(row)]
 
 
 def _group_prevailing(ends: Sequence[_End]) -> dict[str, dict[str, list[_End]]]:

@@ -87,7 +87,9 @@ def product_called(text: str, catalogue: RuleCatalogue) -> Product:
     meanings: list[Mapping[str, Value | Absence]] = [mention.fields for mention in understood.mentions]
     for question in understood.questions:
         meanings += question.meanings
-    values = _values_by_field([*meanings, _implied_product(understood.fields)])
+    # Of the facts that a release implies, only the product counts. The others would match the rules of other products.
+    meanings.append({field: value for field, value in understood.fields.items() if field in (PRODUCT, "nodes.hypervisor")})
+    values = _values_by_field(meanings)
     issuer = issuer_called(text)
     has_unknown_words = bool(understood.left)
     is_product_name = bool(understood.mentions) and not has_unknown_words
@@ -111,11 +113,6 @@ def _values_by_field(meanings: Sequence[Mapping[str, Value | Absence]]) -> dict[
     if all_releases:
         values.setdefault(RELEASE, all_releases)
     return {field: tuple(dict.fromkeys(its_values)) for field, its_values in values.items()}
-
-
-def _implied_product(fields: Mapping[str, Value | Absence]) -> dict[str, Value | Absence]:
-    """Return the product that a release implies. Other implied facts would match the rules of other products."""
-    return {field: value for field, value in fields.items() if field in (PRODUCT, "nodes.hypervisor")}
 
 
 def _unknown_product_error(text: str, partly: Mapping[str, Collection[Value]], issuers: Collection[str]) -> UsageError:

@@ -187,7 +187,7 @@ def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: 
         tables = [matrix for matrix in tables if _is_life_cycle_table_for(matrix, named)]
         rows = rows_of(tables, products, question)
     else:
-        tables = [matrix for matrix in tables if _is_compatibility_table(matrix, named)]
+        tables = [matrix for matrix in tables if not named.isdisjoint(matrix.columns) and any(map(_is_release, matrix.columns))]
         # A row need not name the product that the whole rule is written for.
         beyond_scope = [product for product in products if not product.is_subject_of(entry)]
         rows = rows_of(tables, products, question, naming=beyond_scope)
@@ -205,10 +205,6 @@ def _is_life_cycle_table_for(matrix: Matrix, named: set[str]) -> bool:
     """Return whether a life-cycle table is for the named products: an application's policy may also date its operating system."""
     groups = {column.rpartition(".")[0] for column in matrix.columns if _is_release(column)}
     return not groups or any(field.rpartition(".")[0] in groups for field in named)
-
-
-def _is_compatibility_table(matrix: Matrix, named: set[str]) -> bool:
-    return not named.isdisjoint(matrix.columns) and any(map(_is_release, matrix.columns))
 
 
 def _has_release(product: Product) -> bool:

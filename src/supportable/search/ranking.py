@@ -87,7 +87,7 @@ def search(index: Index, text: str, question: PolicyQuery, *, limit: int, issuer
     has_terms = bool(query.words or query.name_words)
     hits = []
     for number, entry in index.entries(best).items():
-        if _is_published(entry, question) and (not issuers or entry.rule.issuer in issuers):
+        if entry.dates.known_on(question.known) and (not issuers or entry.rule.issuer in issuers):
             weight = _weight(entry, query, question) if has_terms else 1.0
             hits.append(Hit(entry.rule, entry, number, scores[number] * weight))
     similarities: dict[int, float] = {}
@@ -109,7 +109,7 @@ def _rank(hits: Sequence[Hit], similarities: Mapping[int, float]) -> list[Hit]:
 def rules_of_documents(index: Index, documents: Collection[str], query: Query, question: PolicyQuery) -> list[Rule]:
     """Return every rule of some documents, in their order."""
     entries = index.entries(index.numbers_in(documents))
-    return [as_shown(entry, query, question) for _, entry in sorted(entries.items()) if _is_published(entry, question)]
+    return [as_shown(entry, query, question) for _, entry in sorted(entries.items()) if entry.dates.known_on(question.known)]
 
 
 def as_shown(entry: Entry, query: Query, question: PolicyQuery) -> Rule:
@@ -180,10 +180,6 @@ def _weight(entry: Entry, query: Query, question: PolicyQuery) -> float:
 
 def _is_overruled(entry: Entry, as_of: str) -> bool:
     return entry.overruled_from is not None and entry.overruled_from <= as_of
-
-
-def _is_published(entry: Entry, question: PolicyQuery) -> bool:
-    return entry.dates.known_on(question.known)
 
 
 def _is_named(row: Values, named: Values) -> bool:

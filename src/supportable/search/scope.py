@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
-from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Row, Some, holds
+from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Some, holds
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS
@@ -85,7 +85,7 @@ def _find_possible_values(condition: Condition, matrices: Mapping[str, Matrix], 
             return _find_possible_values(condition.part, matrices, wanted=wanted)
         case InMatrix(name) if wanted and matrices[name].unlisted is FALSE:
             # A table that rules out whatever it does not list is the same as "one of its rows holds".
-            rows = tuple(_as_condition(row) for row in matrices[name].rows if row.listed)
+            rows = tuple(All(tuple(filter(None, row.cells))) for row in matrices[name].rows if row.listed)
             return _find_possible_values(Any(rows), matrices, wanted=True)
         case All(parts) | Any(parts):
             per_part = [_find_possible_values(part, matrices, wanted=wanted) for part in parts]
@@ -94,10 +94,6 @@ def _find_possible_values(condition: Condition, matrices: Mapping[str, Matrix], 
             return _intersect(per_part) if needs_every_part else _unite(per_part)
         case _:
             return {}
-
-
-def _as_condition(row: Row) -> All:
-    return All(tuple(cell for cell in row.cells if cell is not None))
 
 
 def _intersect(per_part: Sequence[dict[str, set[str]]]) -> dict[str, set[str]]:

@@ -16,8 +16,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations
 from typing import NamedTuple
 
-from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw
-from supportable.authoring.testing.witnesses import TRIES_MAX, Search, clause_of, fails, find, not_failed
+from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw, flaw_in
+from supportable.authoring.testing.examples import tables_read
+from supportable.authoring.testing.witnesses import TRIES_MAX, Search, Witness, clause_of, fails, find, not_failed
 from supportable.facts.conditions import Always, Condition, Is, Matrix, Not, conjuncts
 from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import Absence, Value
@@ -27,8 +28,6 @@ from supportable.policy.engine.clauses import Clause, Pack, calendar_of, fields_
 
 DAYS_MAX = 30
 """A clause whose tables have more dates than this is checked only by its examples."""
-
-_PRECEDENCE_HINT = "use `yields_to` to say which takes precedence and why, or narrow the `applies` of one of them"
 
 
 class Flaws(NamedTuple):
@@ -48,7 +47,6 @@ class _Finder:
         self.unfinished = 0
 
     def ask(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> Search:
-        """Run one search."""
         found = find(conditions, matrices, self.limit)
         self.searches += 1
         self.unfinished += not found.whole
@@ -80,7 +78,7 @@ def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
         if not applies_to_an_example and finder.is_never_met([clause.applies], table_versions):
             dead_ids.add(clause.id)
             message = f"`{clause.id}` applies to no deployment"
-            flaws.append(_clause_flaw(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
+            flaws.append(flaw_in(clause, ERROR, "dead clause", message, "fix `applies` in the clause or at the top of the file"))
         elif clause.requires is not None:
             flaws += _constant_outcome_flaws(clause, clause.requires, example_kinds, table_versions, finder)
         flaws += _precedence_flaws(clause, clauses, pack, finder)
@@ -90,8 +88,7 @@ def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
 
 def _list_table_versions(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]:
     """Return a clause's tables as they are on each date on which a row changes; nothing if there are too many dates."""
-    matrix_ids = matrices_read(clause)
-    tables = tuple(matrix for matrix in pack.matrices if matrix.id in matrix_ids)
+    tables = tables_read(clause, pack.matrices)
     if not any(table.dated for table in tables):
         return [tables]
     calendar = calendar_of(pack._replace(documents=(), clauses=(), matrices=tables))
@@ -111,26 +108,27 @@ def _constant_outcome_flaws(
     must_be_able_to_hold = "holds" not in example_kinds and requires != Always(FALSE)
     if must_be_able_to_hold and finder.is_never_met([clause.applies, requires], table_versions):
         message = f"`{clause.id}` never holds where it applies"
-        yield _clause_flaw(clause, ERROR, "never holds", message, "fix `requires`, or write `requires: never` if that is intended")
+        yield flaw_in(clause, ERROR, "never holds", message, "fix `requires`, or write `requires: never` if that is intended")
 
     # A table that says nothing about what it does not list need never fail.
     has_open_table = any(table.unlisted is UNKNOWN for tables in table_versions for table in tables)
     must_be_able_to_fail = "fails" not in example_kinds and requires != Always(TRUE) and not has_open_table
     if must_be_able_to_fail and finder.is_never_met([clause.applies, Not(requires)], table_versions):
         message = f"`{clause.id}` never fails where it applies"
-        yield _clause_flaw(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
+        yield flaw_in(clause, ERROR, "never fails", message, "fix `requires`, or make it a statement if it requires nothing")
 
 
 def _precedence_flaws(clause: Clause, clauses: dict[str, Clause], pack: Pack, finder: _Finder) -> Iterator[Flaw]:
     """Yield a flaw if a clause gives precedence (`yields_to`) to another one, although the two can never meet."""
     for other in clause.yields_to:
         prevailing = clauses[other.clause]
-        if not _do_overlap(_period(clause, pack), _period(prevailing, pack)):
+        period, other_period = _period(clause, pack), _period(prevailing, pack)
+        if max(period.since, other_period.since) > min(period.until, other_period.until):
             message = f"`{clause.id}` yields to `{other.clause}`, but the two are never in force on the same date"
-            yield _clause_flaw(clause, NOTE, "yields to nobody", message, "remove `yields_to`, or fix the dates")
+            yield flaw_in(clause, NOTE, "yields to nobody", message, "remove `yields_to`, or fix the dates")
         elif finder.ask([clause.applies, prevailing.applies], pack.matrices).impossible:
             message = f"`{clause.id}` yields to `{other.clause}`, but the two never apply to the same deployment"
-            yield _clause_flaw(clause, ERROR, "yields to nobody", message, "remove `yields_to`, or fix one of the conditions")
+            yield flaw_in(clause, ERROR, "yields to nobody", message, "remove `yields_to`, or fix one of the conditions")
 
 
 def _tier_flaws(pack: Pack, dead_ids: set[str], finder: _Finder) -> Iterator[Flaw]:
@@ -143,12 +141,8 @@ def _tier_flaws(pack: Pack, dead_ids: set[str], finder: _Finder) -> Iterator[Fla
     for rank, tier in enumerate(pack.tiers[1:], 1):
         tier_clauses = [clause for clause in live_requirements if clause.caps == tier.id]
         if not tier_clauses:
-            yield Flaw(
-                severity=ERROR,
-                kind="no clause leads there",
-                message=f"pack `{pack.id}`: no clause leads to the tier `{tier.id}`",
-                hint="remove the tier, or add a clause that caps at it",
-            )
+            message = f"pack `{pack.id}`: no clause leads to the tier `{tier.id}`"
+            yield Flaw(ERROR, "no clause leads there", message, hint="remove the tier, or add a clause that caps at it")
             continue
         worse_clauses = [clause for clause in main_requirements if pack.tier_rank(clause.caps or "") > rank]
         if all(_never_fails_alone(clause, worse_clauses, pack, finder) for clause in tier_clauses):
@@ -229,15 +223,7 @@ def _find_contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, .
     if search.witness is None or finder.ask([*both, other.requires], matrices).witness is None:
         return None
     message = f"`{clause.id}` and `{other.id}` apply to the same deployment and cannot both hold"
-    return Flaw(
-        severity=_severity(clause, other),
-        kind="documents contradict",
-        message=message,
-        hint=_PRECEDENCE_HINT,
-        place=other.place,
-        clauses=(clause.id, other.id),
-        facts=search.witness,
-    )
+    return _conflict_flaw(clause, other, "documents contradict", message, search.witness)
 
 
 def _find_different_levels(
@@ -256,20 +242,14 @@ def _find_different_levels(
     if search.witness is None:
         return None
     message = f"`{clause.id}` and `{other.id}` have the same requirement, but one caps at {level.word} and the other at {other_level.word}"
-    return Flaw(
-        severity=_severity(clause, other),
-        kind="documents disagree",
-        message=message,
-        hint=_PRECEDENCE_HINT,
-        place=other.place,
-        clauses=(clause.id, other.id),
-        facts=search.witness,
-    )
+    return _conflict_flaw(clause, other, "documents disagree", message, search.witness)
 
 
-def _severity(clause: Clause, other: Clause) -> str:
-    """Return an error if both have the same scope, otherwise a note: the lower level may be intended."""
-    return ERROR if _and_parts(clause.applies) == _and_parts(other.applies) else NOTE
+def _conflict_flaw(clause: Clause, other: Clause, kind: str, message: str, witness: Witness) -> Flaw:
+    """Return an error if both clauses have the same scope, otherwise a note: the lower level may be intended."""
+    severity = ERROR if _and_parts(clause.applies) == _and_parts(other.applies) else NOTE
+    hint = "use `yields_to` to say which takes precedence and why, or narrow the `applies` of one of them"
+    return Flaw(severity, kind, message, hint, other.place, (clause.id, other.id), witness)
 
 
 def _and_parts(condition: Condition) -> frozenset[Condition]:
@@ -300,11 +280,3 @@ def _period(clause: Clause, pack: Pack) -> _Period:
     since = max(document.effective_from or "", clause.dates.since or "")
     until = min(document.effective_until or NO_DATE, clause.dates.until or NO_DATE)
     return _Period(since, until)
-
-
-def _do_overlap(first: _Period, other: _Period) -> bool:
-    return max(first.since, other.since) <= min(first.until, other.until)
-
-
-def _clause_flaw(clause: Clause, severity: str, kind: str, message: str, hint: str) -> Flaw:
-    return Flaw(severity=severity, kind=kind, message=message, hint=hint, place=clause.place, clauses=(clause.id,))

@@ -38,8 +38,9 @@ TRIES_MAX = 4_000
 
 
 class DeadEnds(NamedTuple):
-    """The flaws, the number of values whose support ends in time, and the values whose search reached its limit."""
+    """The result for one vendor: the flaws, the number of values whose support ends in time, and those whose search reached its limit."""
 
+    issuer: str
     flaws: tuple[Flaw, ...]
     looked_at: int
     unfinished: tuple[str, ...]
@@ -81,21 +82,30 @@ def dead_ends(
         else:
             unfinished.append(in_words(expiring.start))
     flaws = tuple(_flaw(packs[0].issuer, similar, day) for similar in _group_by_cause(found))
-    return DeadEnds(flaws, len(all_expiring), tuple(unfinished))
+    return DeadEnds(packs[0].issuer, flaws, len(all_expiring), tuple(unfinished))
 
 
 def _find_expiring_deployments(packs: Sequence[Pack], day: str, limit: int) -> Iterator[_Expiring]:
     """Yield a supported deployment for each value of the main fields, if it loses support within `YEARS`."""
     today = [select(pack, (), day, day) for pack in packs]
     supported = _build_query_for_support(today)
-    ends = _EndOfSupportFinder(packs, day)
+    last_day = f"{int(day[:4]) + YEARS}{day[4:]}"
+    all_change_days = {change_day for pack in packs for change_day in calendar_of(pack).as_of} - {NO_DATE}
+    change_days = sorted(change_day for change_day in all_change_days if day < change_day <= last_day)
+
+    @cache
+    def requirements_on(later_day: str) -> list[tuple[Clause, Pack]]:
+        return list_requirements([select(pack, as_of=later_day, known=day) for pack in packs])
+
     for start in starts(list_requirements(today)):
         witness = supported.ask(start, limit).witness
         if witness is None:
             continue
         deployment = deployment_from(witness)
-        if end := ends.find_end(deployment):
-            yield _Expiring(start, witness, deployment, end)
+        for end in change_days:
+            if any(_fails(clause, pack, deployment) for clause, pack in requirements_on(end)):
+                yield _Expiring(start, witness, deployment, end)
+                break
 
 
 def _build_query_for_support(packs: Sequence[Pack]) -> WitnessQuery:
@@ -129,30 +139,6 @@ def _group_by_cause(found: Sequence[_DeadEnd]) -> list[list[_DeadEnd]]:
     return list(groups.values())
 
 
-class _EndOfSupportFinder:
-    """Finds the first date on which a supported deployment loses support, by today's policy data."""
-
-    def __init__(self, packs: Sequence[Pack], today: str) -> None:
-        last_day = f"{int(today[:4]) + YEARS}{today[4:]}"
-        change_days = {day for pack in packs for day in calendar_of(pack).as_of} - {NO_DATE}
-        self._days = sorted(day for day in change_days if today < day <= last_day)
-        self._packs, self._today = packs, today
-        self._requirements_by_day: dict[str, list[tuple[Clause, Pack]]] = {}
-
-    def find_end(self, deployment: Deployment) -> str | None:
-        """Return the date, or `None` if there is none within `YEARS`."""
-        for day in self._days:
-            if any(_fails(clause, pack, deployment) for clause, pack in self._requirements_on(day)):
-                return day
-        return None
-
-    def _requirements_on(self, day: str) -> list[tuple[Clause, Pack]]:
-        if day not in self._requirements_by_day:
-            packs = [select(pack, (), day, self._today) for pack in self._packs]
-            self._requirements_by_day[day] = list_requirements(packs)
-        return self._requirements_by_day[day]
-
-
 def _fails(clause: Clause, pack: Pack, deployment: Deployment) -> bool:
     matrices = {matrix.id: matrix for matrix in pack.matrices}
     if evaluate(clause.applies, deployment, matrices).truth is FALSE:
@@ -173,11 +159,8 @@ def _flaw(issuer: str, similar: Sequence[_DeadEnd], day: str) -> Flaw:
         severity=NOTE,
         kind="dead end",
         message=message,
-        hint=_HINT,
+        hint="expected if the issuer ends a product without a successor; otherwise check the listed clauses",
         place=blocking[0].place if blocking else None,
         clauses=tuple(clause.id for clause in blocking),
         facts=facts,
     )
-
-
-_HINT = "expected if the issuer ends a product without a successor; otherwise check the listed clauses"

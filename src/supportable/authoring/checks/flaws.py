@@ -7,8 +7,9 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from supportable.authoring.testing.witnesses import Witness
 from supportable.errors import Place
-from supportable.facts.fact import Absence, Value
+from supportable.policy.engine.clauses import Clause, TopicRule
 
 ERROR, NOTE = "error", "note"
 
@@ -58,7 +59,7 @@ KINDS = {
 class Flaw(NamedTuple):
     """A flaw: one of `KINDS`, its message, a hint on how to fix it, and the ids of the clauses (rules) concerned.
 
-    `facts` describes a deployment that shows the flaw, if there is one, as pairs of `(field, item)` and value: see `testing/witnesses.py`.
+    `facts` describes a deployment that shows the flaw, if there is one.
     """
 
     severity: str
@@ -67,4 +68,9 @@ class Flaw(NamedTuple):
     hint: str
     place: Place | None = None
     clauses: tuple[str, ...] = ()
-    facts: tuple[tuple[tuple[str, str | None], Value | Absence], ...] = ()
+    facts: Witness = ()
+
+
+def flaw_in(clause: Clause | TopicRule, severity: str, kind: str, message: str, hint: str) -> Flaw:
+    """Return a flaw that concerns one clause, at that clause's line."""
+    return Flaw(severity, kind, message, hint, clause.place, (clause.id,))

@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from itertools import count
 from typing import Any, NamedTuple
 
-from supportable.authoring.checks.dead_ends import YEARS
+from supportable.authoring.checks.dead_ends import YEARS, DeadEnds
 from supportable.authoring.checks.flaws import ERROR, KINDS, NOTE, Flaw
 from supportable.authoring.coverage.deployment_files import witness_file, witness_in_short
 from supportable.errors import ErrorDetail
@@ -58,27 +58,18 @@ class Compared(NamedTuple):
     unfinished_values: tuple[str, ...]
 
 
-class Ending(NamedTuple):
-    """The results of `--dead-ends` for one issuer: flaws, the number of expiring values, and unfinished searches."""
-
-    issuer: str
-    flaws: tuple[Flaw, ...]
-    values: int
-    unfinished: tuple[str, ...]
-
-
 class FoundFlaws(NamedTuple):
     """All results: per pack, for the typical systems and, if requested, per issuer."""
 
     checked: Sequence[Checked]
     compared: Sequence[Compared]
-    ending: Sequence[Ending]
+    ending: Sequence[DeadEnds]
     as_of: str
     systems: tuple[Flaw, ...] = ()
 
     @property
     def flaws(self) -> tuple[Flaw, ...]:
-        results: list[Checked | Compared | Ending] = [*self.checked, *self.compared, *self.ending]
+        results: list[Checked | Compared | DeadEnds] = [*self.checked, *self.compared, *self.ending]
         flaws = [flaw for result in results for flaw in result.flaws]
         return (*flaws, *self.systems)
 
@@ -153,9 +144,9 @@ def _count_unshown(topics: Sequence[str]) -> str:
     return f"evidence cannot show {counted(len(topics), 'forbidden topic')}"
 
 
-def _dead_ends_summary(ending: Ending, as_of: str) -> str:
+def _dead_ends_summary(ending: DeadEnds, as_of: str) -> str:
     text = (
-        f"{ending.issuer}, on {as_of}: of {counted(ending.values, 'value')} whose support ends within {YEARS} years, "
+        f"{ending.issuer}, on {as_of}: of {counted(ending.looked_at, 'value')} whose support ends within {YEARS} years, "
         f"{counted(len(ending.flaws), 'dead end')}"
     )
     return text + (f"; search limit reached: {'; '.join(ending.unfinished)}" if ending.unfinished else "")
@@ -195,7 +186,6 @@ def _deep_summary(compared: Compared, as_of: str, width: int) -> Iterator[str]:
 
 
 def render_json(found: FoundFlaws) -> str:
-    """Return the results as JSON."""
     # One counter runs through all sections, so that each witness has the name that `witnesses` gives it.
     witness_numbers = count(1)
     packs = [_pack_as_data(result, witness_numbers) for result in found.checked]
@@ -233,12 +223,12 @@ def _deep_as_data(compared: Compared, as_of: str, witness_numbers: Iterator[int]
     }
 
 
-def _ending_as_data(ending: Ending, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
+def _ending_as_data(ending: DeadEnds, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
     return {
         "issuer": ending.issuer,
         "as_of": as_of,
         "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in ending.flaws],
-        "values": ending.values,
+        "values": ending.looked_at,
         "unfinished": list(ending.unfinished),
     }
 

@@ -94,14 +94,11 @@ def _flaw(issuer: str, similar: Sequence[Start], blockers: Sequence[Clause], day
         severity=NOTE,
         kind="no way out",
         message=message,
-        hint=_HINT,
+        hint="expected if the issuer has ended support; otherwise check the listed clauses",
         place=blockers[0].place if blockers else None,
         clauses=tuple(clause.id for clause in blockers),
         facts=witness_of(similar[0]),
     )
-
-
-_HINT = "expected if the issuer has ended support; otherwise check the listed clauses"
 
 
 def _reduce_blockers(

@@ -15,7 +15,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.answer.evaluation.required_questions import can_answer
-from supportable.authoring.checks.flaws import Flaw
+from supportable.authoring.checks.flaws import Flaw, flaw_in
 from supportable.authoring.checks.reachability import list_requirements
 from supportable.authoring.checks.release_gaps import required_tables
 from supportable.evidence.names import name_of
@@ -153,14 +153,11 @@ def _find_unanswered(products: Sequence[Value], table: Matrix, others: Sequence[
     systems = [system for row in listed_rows for system in _values_named(row.cells[column])]
     for product in products:
         for system in systems:
-            deployment = _one_node_deployment({PRODUCT: product, RELEASE: _newest_release(product), SYSTEM: system})
+            newest_release = FIELDS[RELEASE].family(str(product))[-1]
+            deployment = _one_node_deployment({PRODUCT: product, RELEASE: newest_release, SYSTEM: system})
             if not any(_applies_to(clause, pack, deployment) is TRUE for clause, pack in others):
                 return name_of(PRODUCT, str(product)), name_of(SYSTEM, str(system))
     return None
-
-
-def _newest_release(product: Value) -> str:
-    return FIELDS[RELEASE].family(str(product))[-1]
 
 
 def _applies_to(clause: Clause, pack: Pack, deployment: Deployment) -> Truth:
@@ -169,9 +166,7 @@ def _applies_to(clause: Clause, pack: Pack, deployment: Deployment) -> Truth:
 
 def _too_wide_flaw(severity: str, message: str, clause: Clause) -> Flaw:
     hint = "list the releases that the document names; a statement about the product as a whole does not cover each release"
-    return Flaw(
-        severity=severity, kind="table used beyond what it says", message=message, hint=hint, place=clause.place, clauses=(clause.id,)
-    )
+    return flaw_in(clause, severity, "table used beyond what it says", message, hint)
 
 
 def _requirements_without_life_cycles(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:

@@ -13,7 +13,8 @@ from typing import NamedTuple
 
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.answer.notes.missing_documents import would_cover
-from supportable.authoring.checks.flaws import NOTE, Flaw
+from supportable.authoring.checks.flaws import NOTE, Flaw, flaw_in
+from supportable.authoring.testing.examples import tables_read
 from supportable.evidence.names import name_of
 from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always, Count, Is, Matrix, Row, walk
@@ -22,7 +23,7 @@ from supportable.facts.fact import Listed, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
-from supportable.policy.engine.clauses import Clause, Pack, fields_read, matrices_read
+from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.compile import CODE_FALSE
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.engine.looked_for import LookedFor
@@ -55,7 +56,7 @@ def release_gaps(packs: Sequence[Pack], looked_for: Sequence[LookedFor] = ()) ->
         supported = _find_supported_releases(field, packs)
         for subject in _group_by_subject(packs):
             # A clause whose `applies` does not read the release covers all releases, so its subject has no gap.
-            if not all(field in _fields_of_scope(clause, pack) for clause, pack in subject.clauses):
+            if not all(field in fields_in(clause.applies, pack.matrices) for clause, pack in subject.clauses):
                 continue
             covered = {release for release, deployment in supported.items() if _may_apply(subject, deployment)}
             missing = _find_omitted(field, supported, covered, _recorded_searches(subject, looked_for))
@@ -85,7 +86,7 @@ def _flaw(severity: str, kind: str, clause: Clause, field: str, releases: Sequen
     names = ", ".join(name_of(field, release) for release in releases)
     message = _MESSAGES[kind].format(clause.id, names)
     hint = "read the newest revision of the document, or record the unsuccessful search in `upkeep.yaml`"
-    return Flaw(severity=severity, kind=kind, message=message, hint=hint, place=clause.place, clauses=(clause.id,))
+    return flaw_in(clause, severity, kind, message, hint)
 
 
 def _group_by_subject(packs: Sequence[Pack], ignored_fields: frozenset[str] = frozenset()) -> list[Subject]:
@@ -107,15 +108,9 @@ def _group_by_subject(packs: Sequence[Pack], ignored_fields: frozenset[str] = fr
     return [Subject(*key, tuple(clauses)) for key, clauses in groups.items()]
 
 
-def _fields_of_scope(clause: Clause, pack: Pack) -> list[str]:
-    """Return the fields that decide where a clause applies."""
-    return fields_read(clause._replace(requires=None), pack.matrices)
-
-
 def required_tables(clause: Clause, pack: Pack, field: str) -> list[Matrix]:
     """Return the tables in a clause's `requires` that have a column for a field."""
-    matrix_ids = matrices_read(clause._replace(applies=Always(TRUE)))
-    tables = [matrix for matrix in pack.matrices if matrix.id in matrix_ids]
+    tables = tables_read(clause._replace(applies=Always(TRUE)), pack.matrices)
     return [table for table in tables if field in table.columns]
 
 
@@ -183,10 +178,8 @@ def _is_in_support(deployment: Deployment, packs: Sequence[Pack]) -> bool:
 
 def _listed_rows(clauses: Sequence[tuple[Clause, Pack]]) -> Iterator[Row]:
     for clause, pack in clauses:
-        matrix_ids = matrices_read(clause)
-        for matrix in pack.matrices:
-            if matrix.id in matrix_ids:
-                yield from (row for row in matrix.rows if row.listed)
+        for matrix in tables_read(clause, pack.matrices):
+            yield from (row for row in matrix.rows if row.listed)
 
 
 def _row_names_release(row: Row, deployment: Deployment) -> bool:

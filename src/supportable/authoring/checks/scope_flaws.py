@@ -14,15 +14,15 @@ from collections.abc import Iterator, Sequence
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.status import SUPPORTED
 from supportable.authoring.checks.document_flaws import Answering
-from supportable.authoring.checks.flaws import Flaw
+from supportable.authoring.checks.flaws import Flaw, flaw_in
 from supportable.authoring.testing.example_facts import example_deployment
-from supportable.authoring.testing.examples import ReadyExample
+from supportable.authoring.testing.examples import ReadyExample, tables_read
 from supportable.errors import DeploymentFileError
 from supportable.facts.conditions import Always, Any, Is, Order, walk
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import TRUE
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
-from supportable.policy.engine.clauses import Clause, Example, Level, Pack, conditions_read, fields_in, fields_read, matrices_read
+from supportable.policy.engine.clauses import Clause, Example, Level, Pack, conditions_read, fields_in, fields_read
 from supportable.policy.parsing.upkeep import Reviewed
 
 _RELEASE_FIELDS = ("nodes.os.release", "workload.release")
@@ -44,7 +44,7 @@ def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], answering: Answering, 
                 "add these releases to `applies`, even if their document words the rule more softly; "
                 f"if the restriction has ended, {_review_hint(clause, releases)}"
             )
-            yield Flaw(severity, "lifted on the next release", message, hint, clause.place, (clause.id,))
+            yield flaw_in(clause, severity, "lifted on the next release", message, hint)
 
         # A review without `values` confirms that the document excludes everything else.
         if any(not review.values for review in reviews):
@@ -56,7 +56,7 @@ def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], answering: Answering, 
                 "if the document does not exclude them, narrow `applies` or allow them in `requires`; "
                 f"if it does, {_review_hint(clause, values)}"
             )
-            yield Flaw(severity, "closed list", message, hint, clause.place, (clause.id,))
+            yield flaw_in(clause, severity, "closed list", message, hint)
 
 
 def _review_hint(clause: Clause, values: Sequence[str]) -> str:
@@ -70,7 +70,7 @@ class _FailingExamples:
 
     def __init__(self, clause: Clause, pack: Pack) -> None:
         self._clause = clause
-        self._tables = tuple(matrix for matrix in pack.matrices if matrix.id in matrices_read(clause))
+        self._tables = tables_read(clause, pack.matrices)
         self._examples = [example for example in clause.examples if example.kind == "fails"]
         self._required_fields = fields_in(clause.requires, self._tables)
 
@@ -129,7 +129,7 @@ class _FailingExamples:
                 if len(part_fields) > 1:
                     alternatives.update(part_fields)
         fields = [field for field in self._required_fields if field not in alternatives]
-        return [field for field in fields if _takes_names(field)]
+        return [field for field in fields if field in FIELDS and FIELDS[field].kind == "name"]
 
     def _is_the_cause(self, example: Example, field: str) -> bool:
         """Whether an example fails because of this field: it would hold with one of the values that the rule names."""
@@ -163,10 +163,6 @@ class _FailingExamples:
         except DeploymentFileError:
             # The new value contradicts another fact of the example.
             return ""
-
-
-def _takes_names(field: str) -> bool:
-    return field in FIELDS and FIELDS[field].kind == "name"
 
 
 def _neighbours(field: str, release: str) -> tuple[str, ...]:

@@ -179,9 +179,8 @@ def _row_pair_flaws(grid: Grid, place: Place | None) -> Iterator[_KeyedFlaw]:
             continue  # A narrower row that rules something out is an exception to the wider one, not a flaw.
         else:
             message = f"row `{allowing.id}` lists, and row `{excluding.id}` rules out, the same combination; ruling out takes precedence"
-            flaw = _flaw(
-                NOTE, "table rows overlap", table, place, message, "narrow one of them if that is not intended", grid.facts(common)
-            )
+            hint = "narrow one of them if that is not intended"
+            flaw = _flaw(NOTE, "table rows overlap", table, place, message, hint, grid.facts(common))
         yield ("pair", allowing.id, excluding.id), flaw
 
 

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from supportable.authoring.checks.flaws import NOTE, Flaw
+from supportable.authoring.checks.flaws import NOTE, Flaw, flaw_in
 from supportable.authoring.testing.topic_examples import examples_of_rule
 from supportable.authoring.testing.topic_mutants import own_conditions
 from supportable.facts.fields import USES, topics_in
@@ -50,7 +50,7 @@ def missing_examples(pack: Pack) -> Iterator[Flaw]:
     for rule in pack.topic_rules:
         if missing := missing_kinds(rule):
             hint = "add `examples:` with the facts that differ from the example of its group"
-            yield Flaw(NOTE, NO_EXAMPLE, f"`{rule.id}` has no example for {', '.join(missing)}", hint, rule.place, (rule.id,))
+            yield flaw_in(rule, NOTE, NO_EXAMPLE, f"`{rule.id}` has no example for {', '.join(missing)}", hint)
 
 
 def unevaluated_conditions(pack: Pack, severity: str) -> Iterator[Flaw]:
@@ -62,7 +62,7 @@ def unevaluated_conditions(pack: Pack, severity: str) -> Iterator[Flaw]:
         if named and rule.id not in checked and not rule.unchecked:
             message = f'the `provided` of `{rule.id}` says "{named[0]}", but no fact is compared with it'
             hint = "add the condition under `checked`, or say in `unchecked` why no field expresses it"
-            yield Flaw(severity, ONLY_TEXT, message, hint, rule.place, (rule.id,))
+            yield flaw_in(rule, severity, ONLY_TEXT, message, hint)
 
 
 def missing_kinds(rule: TopicRule) -> list[str]:

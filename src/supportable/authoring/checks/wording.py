@@ -15,9 +15,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.authoring.checks.flaws import ERROR, Flaw
+from supportable.authoring.checks.flaws import ERROR, Flaw, flaw_in
 from supportable.files.yaml_checks import near
-from supportable.policy.engine.clauses import Basis, Clause, Level, Pack, Tier, TopicRule, matrices_read
+from supportable.policy.engine.clauses import Basis, Clause, Level, Pack, Tier, matrices_read
 
 WRONG_LEVEL, NOT_EVALUATED = "level against the wording", "prohibition not evaluated"
 
@@ -61,20 +61,20 @@ def wording_flaws(pack: Pack, severity: str) -> Iterator[Flaw]:
 
     A topic rule evaluates a part of a clause for deployments that use something, such as MPIO.
     """
-    lowering_rules = [rule for rule in pack.topic_rules if _lowers_support(rule, pack)]
+    lowering_rules = [rule for rule in pack.topic_rules if rule.caps and pack.tier(rule.caps).level is not Level.FULL]
     ids_with_rule = {rule.part_of for rule in pack.topic_rules}
     ids_with_lowering_rule = {rule.part_of for rule in lowering_rules}
     for clause in pack.clauses:
         if clause.kind == "statement" and clause.id not in ids_with_rule and _needs_evaluation(clause):
             hint = "make it a requirement, add a topic rule, name what evaluates it in `evaluated_by`, or give a step `stance: process`"
             message = f"`{clause.id}` forbids or requires something, but nothing evaluates it"
-            yield Flaw(severity, NOT_EVALUATED, message, hint, clause.place, (clause.id,))
+            yield flaw_in(clause, severity, NOT_EVALUATED, message, hint)
         elif mismatch := _find_mismatch(clause, pack, has_lowering_rule=clause.id in ids_with_lowering_rule):
-            yield Flaw(severity, WRONG_LEVEL, f"`{clause.id}` {mismatch}", _HINTS[mismatch], clause.place, (clause.id,))
+            yield flaw_in(clause, severity, WRONG_LEVEL, f"`{clause.id}` {mismatch}", _HINTS[mismatch])
     for rule in lowering_rules:
         if _is_only_advice(_normalise(rule.words)):
             hint = "set `caps` to a tier with `level: full`, or quote the words that forbid it"
-            yield Flaw(severity, WRONG_LEVEL, f"`{rule.id}` {_ONLY_ADVICE}", hint, rule.place, (rule.id,))
+            yield flaw_in(rule, severity, WRONG_LEVEL, f"`{rule.id}` {_ONLY_ADVICE}", hint)
 
 
 def unknown_evaluators(packs: Sequence[Pack]) -> Iterator[tuple[str, Flaw]]:
@@ -90,13 +90,7 @@ def unknown_evaluators(packs: Sequence[Pack]) -> Iterator[tuple[str, Flaw]]:
                 if name not in known_ids:
                     message = f"`{clause.id}` has `{name}` in `evaluated_by`, but no evaluated clause has that id"
                     hint = near(name, known_ids, "use the id of a requirement")
-                    yield pack.id, Flaw(ERROR, NOT_EVALUATED, message, hint, clause.place, (clause.id,))
-
-
-def _lowers_support(rule: TopicRule, pack: Pack) -> bool:
-    if not rule.caps:
-        return False
-    return pack.tier(rule.caps).level is not Level.FULL
+                    yield pack.id, flaw_in(clause, ERROR, NOT_EVALUATED, message, hint)
 
 
 def _normalise(text: str) -> str:

@@ -12,12 +12,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from textwrap import wrap
 from typing import Any
 
-from supportable.authoring.comparing.diff import ADDED, REMOVED, Change, Part
+from supportable.authoring.comparing.diff import Change, Part
 from supportable.authoring.comparing.diff_effects import Effect, Effects
 from supportable.authoring.coverage.deployment_files import witness_file, witness_in_short
-from supportable.facts.conditions import All as _All
-from supportable.facts.conditions import Always, Condition, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some
-from supportable.facts.conditions import Any as _Any
+from supportable.facts.conditions import Condition
 from supportable.facts.dates import Dates
 from supportable.facts.truth import Truth
 from supportable.pages.words import counted, wrap_lines
@@ -26,7 +24,6 @@ from supportable.policy.engine.condition_words import condition_lines
 from supportable.verdict.judge import Verdict
 
 SCHEMA = "supportable/pack-diff/1"
-_CONDITIONS = (Always, _All, _Any, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some)
 _HEADINGS = {"pack": "Pack", "tier": "Tiers", "document": "Documents", "clause": "Clauses", "table": "Tables", "row": "Table rows"}
 _DATE_NAMES = ("from", "until", "published", "withdrawn")
 _OUTCOMES = {"true": "holds", "false": "does not hold", "unknown": "is unknown", "not-applicable": "does not apply"}
@@ -45,7 +42,6 @@ def witnesses(effects: Effects) -> dict[str, str]:
 
 
 def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[Change], effects: Effects, width: int) -> str:
-    """Return the comparison as text."""
     lines = wrap_lines(f"{names[0]} -> {names[1]}: {_tally(changes)}", width, 0, 2)
     says = {clause.id: f" ({clause.kind}): {clause.says}" for pack in packs for clause in pack.clauses}
     for what, title in _HEADINGS.items():
@@ -115,9 +111,8 @@ def level(verdict: Verdict) -> str:
 
 def because(verdict: Verdict, effect: Effect) -> str:
     """Describe the outcome of an effect's clause in a verdict."""
-    return next(
-        (_OUTCOMES[finding.outcome] for finding in verdict.findings if finding.clause.id == effect.clause), "is absent or not in force"
-    )
+    outcomes = (_OUTCOMES[finding.outcome] for finding in verdict.findings if finding.clause.id == effect.clause)
+    return next(outcomes, "is absent or not in force")
 
 
 def _part_lines(part: Part, width: int) -> Iterator[str]:
@@ -130,13 +125,8 @@ def _part_lines(part: Part, width: int) -> Iterator[str]:
     yield f"    {part.name}"
     for word, lines in (("was", before), ("is", after)):
         for number, line in enumerate(lines):
-            yield from wrap(
-                line,
-                width,
-                initial_indent=f"      {word + ':' if number == 0 else '':<5}",
-                subsequent_indent=" " * 13,
-                break_on_hyphens=False,
-            )
+            label = f"{word}:" if number == 0 else ""
+            yield from wrap(line, width, initial_indent=f"      {label:<5}", subsequent_indent=" " * 13, break_on_hyphens=False)
 
 
 def in_words(value: object) -> list[str]:
@@ -155,16 +145,12 @@ def in_words(value: object) -> list[str]:
         case Dates():
             days = [f"{name} {day}" for name, day in zip(_DATE_NAMES, value, strict=True) if day is not None]
             return [", ".join(days) or "no dates"]
-        case _ if isinstance(value, _CONDITIONS):
-            return condition_lines(_condition(value))
+        case _ if isinstance(value, Condition):
+            return condition_lines(value)
         case tuple() | list():
             return ["; ".join(_item_text(item) for item in value)]
         case _:
             return [str(value)]
-
-
-def _condition(value: object) -> Condition:
-    return value  # type: ignore[return-value]
 
 
 def _item_text(value: object) -> str:
@@ -172,7 +158,6 @@ def _item_text(value: object) -> str:
 
 
 def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effects) -> str:
-    """Return the comparison as JSON."""
     document = {
         "schema": SCHEMA,
         "before": names[0],
@@ -192,7 +177,7 @@ def _change_as_data(change: Change) -> Mapping[str, Any]:
         "what": change.what,
         "id": change.id,
         "how": change.how,
-        "changes_meaning": change.how in (ADDED, REMOVED) or change.means,
+        "changes_meaning": change.means,
         "parts": [{"part": part.name, "before": in_words(part.before), "after": in_words(part.after)} for part in change.parts],
     }
 

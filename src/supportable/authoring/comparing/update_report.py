@@ -28,7 +28,7 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
     yield f"{after.id}: revision {before.revision}, now {after.revision}"
     before = with_all_topics(before)
     changes = [change for change in pack_changes(before, after) if change.what in _NOUNS]
-    listed = [change for change in changes if not _is_rewording(change)]
+    listed = [change for change in changes if change.what != "clause" or change.means]
     says = {clause.id: clause.says for pack in (before, after) for clause in pack.clauses}
     for change in listed[:CHANGES_MAX]:
         yield printable(f"  {change.how} {_NOUNS[change.what]} {change.id}{_detail(change)} {says.get(change.id, '')}".rstrip(": "))
@@ -38,10 +38,6 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
         yield f"  {counted(len(changes) - len(listed), 'rule')} reworded"
     elif not changes:
         yield "  no rule changed"
-
-
-def _is_rewording(change: Change) -> bool:
-    return change.what == "clause" and not change.means
 
 
 def _detail(change: Change) -> str:

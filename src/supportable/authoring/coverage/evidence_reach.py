@@ -102,7 +102,6 @@ class Showable(NamedTuple):
 class Reach(NamedTuple):
     """How many rules of a pack forbid or limit something, and how many of them evidence can reach."""
 
-    pack: str
     rules: int
     reached: int
 
@@ -147,7 +146,7 @@ def _with_consequences(evidence: Showable) -> Showable:
 def reach_of(pack: Pack, evidence: Showable) -> Reach:
     """Count the requirements of a pack, topic rules included, and those that evidence can make fail."""
     forbidding = forbidding_rules(pack)
-    return Reach(pack.id, len(forbidding), sum(_can_fail(clause, pack, evidence) for clause in forbidding))
+    return Reach(len(forbidding), sum(_can_fail(clause, pack, evidence) for clause in forbidding))
 
 
 def forbidding_rules(pack: Pack) -> list[Clause]:

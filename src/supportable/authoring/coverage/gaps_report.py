@@ -94,9 +94,8 @@ def _gap_lines(number: int, support_gap: SupportGap, pack_of_clause: Mapping[str
     yield from wrap_lines(support_gap.gap.why, width, 3, 3)
     if support_gap.issue:
         groups = f"in {counted(support_gap.groups, 'group')} of deployments"
-        yield from wrap_lines(
-            f"{issuer_name(support_gap.provider)} as the support provider, an issue {RELATED[support_gap.issue]}; {groups}", width, 3, 3
-        )
+        provider = issuer_name(support_gap.provider)
+        yield from wrap_lines(f"{provider} as the support provider, an issue {RELATED[support_gap.issue]}; {groups}", width, 3, 3)
     if support_gap.gap.course:
         yield from wrap_lines("after", width, 3, 3)
         yield from course_lines(support_gap.gap.course, width, 5)

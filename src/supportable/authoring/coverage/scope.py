@@ -33,10 +33,7 @@ class Scope(NamedTuple):
 
     def own(self, packs: Sequence[Pack]) -> list[Pack]:
         """Return the packs of this product."""
-        return [pack for pack in packs if self._includes(pack)]
-
-    def _includes(self, pack: Pack) -> bool:
-        return any(fnmatchcase(pack.id, pattern) for pattern in self.packs)
+        return [pack for pack in packs if any(fnmatchcase(pack.id, pattern) for pattern in self.packs)]
 
     def cells(self, packs: Sequence[Pack]) -> tuple[str, ...]:
         """Return the product's row, in the order of `COLUMNS`. "Rules" are those that `check` evaluates."""

@@ -25,9 +25,8 @@ def is_address(source: str) -> bool:
 
 def is_feed(source: str) -> bool:
     """Return whether a source must be verified. A partial feed counts as a feed, so that it never loads as unsigned."""
-    return is_address(source) or any(
-        any(Path(source).glob(part)) for part in (FIRST_ROOT, "metadata/timestamp.json", f"targets/*.{ARCHIVE}")
-    )
+    parts = (FIRST_ROOT, "metadata/timestamp.json", f"targets/*.{ARCHIVE}")
+    return is_address(source) or any(any(Path(source).glob(part)) for part in parts)
 
 
 def require_libraries() -> None:

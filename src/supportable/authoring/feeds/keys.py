@@ -36,9 +36,8 @@ def create_key(path: Path, password: str) -> None:
         raise UsageError(f"`{path}` already exists", None, "omit `--new-key` to sign with it")
     check_places([path], replace=False)
     protection = serialization.BestAvailableEncryption(password.encode()) if password else serialization.NoEncryption()
-    save_files(
-        [(path, Ed25519PrivateKey.generate().private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, protection))]
-    )
+    pem = Ed25519PrivateKey.generate().private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, protection)
+    save_files([(path, pem)])
 
 
 def load_signer(path: Path, password: str) -> CryptoSigner:

@@ -46,9 +46,8 @@ def publish(packs: Mapping[str, Mapping[str, bytes]], feed: Path, signer: Crypto
             with write_atomically(feed / name) as temporary:
                 temporary.write_bytes(data)
     except OSError as error:
-        raise SupportableError(
-            f"`{feed}` cannot be written: {reason_of(error)}", None, "the previously published feed is unchanged"
-        ) from None
+        hint = "the previously published feed is unchanged"
+        raise SupportableError(f"`{feed}` cannot be written: {reason_of(error)}", hint=hint) from None
 
 
 def published_archive(feed: Path, signer: CryptoSigner) -> Path | None:

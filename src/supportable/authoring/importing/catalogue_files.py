@@ -53,13 +53,13 @@ def _csv_rows(text: str, name: str, problems: Problems) -> list[RawRow]:
                 if len(set(header)) < len(header):
                     problems.add("two columns have the same name", place, "give each column its own name")
                     return []
-            elif any(cell.strip() for cell in cells):
-                if len(cells) != len(header):
-                    problems.add(
-                        f"the row has {len(cells)} cells, but the header has {len(header)}", place, "quote cells that contain the delimiter"
-                    )
-                else:
-                    rows.append(RawRow(dict(zip(header, cells, strict=True)), place))
+            elif not any(cell.strip() for cell in cells):
+                continue
+            elif len(cells) != len(header):
+                hint = "quote cells that contain the delimiter"
+                problems.add(f"the row has {len(cells)} cells, but the header has {len(header)}", place, hint)
+            else:
+                rows.append(RawRow(dict(zip(header, cells, strict=True)), place))
     except csv.Error as error:
         problems.add(f"the file is not CSV: {error}", Place(name, reader.line_num), "quote cells that contain quotes or line breaks")
     return rows

@@ -7,11 +7,11 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Sequence
 
 from supportable.authoring.importing.catalogue_examples import list_examples, write_value
 from supportable.authoring.importing.catalogues import CatalogueMapping, Column, Entry, Grade
+from supportable.authoring.importing.life_cycle_tables import quoted
 
 MADE_BY = "# Made by `supportable policy import-catalogue`; import again instead of editing."
 _WORDS = "[the row of the list]"
@@ -31,9 +31,9 @@ def _write_head(name: str, mapping: CatalogueMapping, retrieved: str) -> str:
     source = mapping.source
     lines = [
         MADE_BY,
-        f"pack: {_quote(name)}",
-        f"issuer: {_quote(mapping.issuer)}",
-        f"subject: {_quote(mapping.subject)}",
+        f"pack: {quoted(name)}",
+        f"issuer: {quoted(mapping.issuer)}",
+        f"subject: {quoted(mapping.subject)}",
         f'revision: "{source.published or retrieved}"',
         "",
         "tiers:",
@@ -42,11 +42,11 @@ def _write_head(name: str, mapping: CatalogueMapping, retrieved: str) -> str:
         "",
         "documents:",
         f"  - id: {source.id}",
-        f"    title: {_quote(source.title)}",
-        f"    address: {_quote(source.address)}",
+        f"    title: {quoted(source.title)}",
+        f"    address: {quoted(source.address)}",
     ]
     if source.published:
-        lines += [f"    revision: {_quote(source.published)}", f'    published: "{source.published}"']
+        lines += [f"    revision: {quoted(source.published)}", f'    published: "{source.published}"']
     else:
         lines.append('    revision: "a file without a date"')
     lines += [
@@ -58,7 +58,7 @@ def _write_head(name: str, mapping: CatalogueMapping, retrieved: str) -> str:
 
 
 def _tier_lines(name: str, grade: Grade) -> list[str]:
-    return [f"  - id: {name}", f"    label: {_quote(grade.label)}", f"    level: {grade.level}", f"    why: {_quote(grade.why)}"]
+    return [f"  - id: {name}", f"    label: {quoted(grade.label)}", f"    level: {grade.level}", f"    why: {quoted(grade.why)}"]
 
 
 def _write_table(mapping: CatalogueMapping, entries: Sequence[Entry]) -> str:
@@ -66,10 +66,10 @@ def _write_table(mapping: CatalogueMapping, entries: Sequence[Entry]) -> str:
         MADE_BY,
         f"matrix: {mapping.source.id}.rows",
         f"document: {mapping.source.id}",
-        f"section: {_quote(mapping.source.section)}",
-        f"words: {_quote(_WORDS)}",
+        f"section: {quoted(mapping.source.section)}",
+        f"words: {quoted(_WORDS)}",
         f"unlisted: {mapping.unlisted}",
-        f"unlisted_why: {_quote(mapping.unlisted_why)}",
+        f"unlisted_why: {quoted(mapping.unlisted_why)}",
     ]
     if mapping.unlisted == "fails":
         # In a complete list, an expired row need not rule out what it listed: that is simply no longer listed.
@@ -80,18 +80,15 @@ def _write_table(mapping: CatalogueMapping, entries: Sequence[Entry]) -> str:
 
 
 def _write_row(columns: Sequence[Column], entry: Entry) -> str:
-    parts = [f"id: {_quote(entry.id)}"]
+    parts = [f"id: {quoted(entry.id)}"]
     for column, text in zip(columns, entry.cells, strict=True):
         if text is not None:
-            parts.append(f"{column.field}: {_write_cell(column, text)}")
+            cell = write_value(text) if column.match == "exactly" else f"{{at_least: {write_value(text)}}}"
+            parts.append(f"{column.field}: {cell}")
     dates = entry.dates
     days = {"from": dates.since, "until": dates.until, "published": dates.published, "withdrawn": dates.withdrawn}
     parts += [f'{key}: "{day}"' for key, day in days.items() if day is not None]
     return f"{{{', '.join(parts)}}}"
-
-
-def _write_cell(column: Column, text: str) -> str:
-    return write_value(text) if column.match == "exactly" else f"{{at_least: {write_value(text)}}}"
 
 
 def _write_clause(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved: str) -> str:
@@ -104,10 +101,10 @@ def _write_clause(mapping: CatalogueMapping, entries: Sequence[Entry], retrieved
         "clauses:",
         f"  - id: {mapping.source.id}.listed",
         "    kind: requirement",
-        f"    says: {_quote(says)}",
-        f"    section: {_quote(mapping.source.section)}",
-        f"    words: {_quote(_WORDS)}",
-        f"    why: {_quote(mapping.not_listed.why)}",
+        f"    says: {quoted(says)}",
+        f"    section: {quoted(mapping.source.section)}",
+        f"    words: {quoted(_WORDS)}",
+        f"    why: {quoted(mapping.not_listed.why)}",
         f"    applies: {{all: [{applies}]}}" if mapping.applies else "    applies: always",
         f"    requires: {_write_requirement(mapping)}",
         "    caps: not-listed",
@@ -129,8 +126,3 @@ def _write_requirement(mapping: CatalogueMapping) -> str:
     out_of_scope = [f"{{not: {{{field}: {write_value(value)}}}}}" for field, value in mapping.only]
     for_item = f"{{any: [{', '.join(out_of_scope)}, {in_table}]}}" if out_of_scope else in_table
     return f"{{every: {{{mapping.of}: {for_item}}}}}"
-
-
-def _quote(text: str) -> str:
-    """Format a string as quoted YAML."""
-    return json.dumps(text, ensure_ascii=False)

@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 
-from supportable.errors import ErrorDetail, Place, UsageError, reason_of
+from supportable.errors import Place, UsageError, reason_of
 from supportable.files.decoding import decode
 from supportable.files.save import keep_copy, save_files
 from supportable.files.strict_yaml import read_marked
@@ -51,9 +51,7 @@ def read_tree(path: Path, problems: Problems) -> Node | None:
     tree, found = read_marked(text, path.name)
     problems.extend(found)
     if tree is None and not found:
-        problems.append(
-            ErrorDetail("the file is empty", Place(path.name), "specify a file from `products/`, or a JSON response of the API")
-        )
+        problems.add("the file is empty", Place(path.name), "specify a file from `products/`, or a JSON response of the API")
     return tree
 
 

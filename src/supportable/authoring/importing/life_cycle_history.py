@@ -52,14 +52,10 @@ def entries(text: str) -> list[Entry]:
             continue
         values = {key.text: value.text for key, value in release.pairs if isinstance(value, Scalar)}
         if "releaseCycle" in values:
-            days = {key: text for key, text in values.items() if _is_life_cycle_value(key, text)}
+            dates_and_flags = {key: text for key, text in values.items() if is_date(text) or text in ("true", "false")}
+            days = {key: text for key, text in dates_and_flags.items() if not key.startswith("latest")}
             found.append(Entry(values["releaseCycle"], values.get("releaseLabel", ""), days))
     return found
-
-
-def _is_life_cycle_value(key: str, text: str) -> bool:
-    is_date_or_flag = is_date(text) or text in ("true", "false")
-    return is_date_or_flag and not key.startswith("latest")
 
 
 def with_history(life_cycle: LifeCycle, revisions: Iterable[tuple[str, str]], otherwise: str) -> LifeCycle:

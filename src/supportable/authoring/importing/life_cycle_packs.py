@@ -99,7 +99,8 @@ def _write_head(name: str, life_cycles: Sequence[LifeCycle], retrieved: str, pub
     """Return `pack.yaml`."""
     licence = f"{LICENCE}\n" if any(life_cycle.origin != OPENEOX for life_cycle in life_cycles) else ""
     titles = ", ".join(life_cycle.product.title for life_cycle in life_cycles)
-    subject = f"Life cycle of {titles}, based on {_name_source(life_cycles[0])}"
+    source = "OpenEoX Core 1.0 documents" if life_cycles[0].origin == OPENEOX else "endoflife.date community data"
+    subject = f"Life cycle of {titles}, based on {source}"
     documents = "".join(_write_document(life_cycle, retrieved, published, revision) for life_cycle in life_cycles)
     return f"""\
 {MADE_BY}
@@ -157,10 +158,6 @@ def _name_revision(life_cycle: LifeCycle) -> str:
         return "a file without a date"
     kind = "Core 1.0 documents" if life_cycle.origin == OPENEOX else "API response"
     return f"{kind}, {life_cycle.published}"
-
-
-def _name_source(life_cycle: LifeCycle) -> str:
-    return "OpenEoX Core 1.0 documents" if life_cycle.origin == OPENEOX else "endoflife.date community data"
 
 
 def _write_origin(life_cycle: LifeCycle) -> str:

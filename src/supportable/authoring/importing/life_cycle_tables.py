@@ -110,15 +110,13 @@ def end_table(life_cycle: LifeCycle, name: str, rows: Sequence[ReleaseRow], retr
     ruled_out = [_rule_out_release(life_cycle, row) for row in ended_releases]
     # The other rules out a release with `eol: true`. That says nothing about its final date, so only this table gets the row.
     if is_end_of_support:
-        ruled_out += [ended_without_day(row.cycle, _write_cells(life_cycle, row), day_of_data) for row in life_cycle.undated]
+        # The row counts from its publication, so that answers name no day for the end.
+        days = f'from: "{day_of_data}", published: "{day_of_data}"'
+        for row in life_cycle.undated:
+            ruled_out.append(f"  - {{id: {quoted(row.cycle)}, {_write_cells(life_cycle, row)}, {days}, listed: false}}")
     if ruled_out:
         lines += ["rows:", *ruled_out]
     return "\n".join(lines) + "\n"
-
-
-def ended_without_day(row_id: str, cells: str, day_of_data: str) -> str:
-    """Return the row of a release that ended at an unknown time. It counts from its publication, so answers name no day for it."""
-    return f'  - {{id: {quoted(row_id)}, {cells}, from: "{day_of_data}", published: "{day_of_data}", listed: false}}'
 
 
 def _write_cells(life_cycle: LifeCycle, row: ReleaseRow) -> str:

@@ -15,13 +15,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_ends import choose_columns, is_short_term
-from supportable.authoring.importing.life_cycle_formats import (
-    Cycle,
-    ProductFile,
-    cells_of,
-    read_cycles,
-    recognise_format,
-)
+from supportable.authoring.importing.life_cycle_formats import Cycle, ProductFile, cells_of, read_cycles, recognise_format
 from supportable.authoring.importing.life_cycle_products import PRODUCTS, Product
 from supportable.errors import Place
 from supportable.facts.dates import is_date

@@ -16,7 +16,7 @@ from supportable.answer.problems.sentences import cell_in_words
 from supportable.authoring.comparing.diff import parts_of_document
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
-from supportable.facts.conditions import Matrix, Row
+from supportable.facts.conditions import Matrix
 from supportable.facts.fields import USES
 from supportable.files.arguments import require_type
 from supportable.pages.html import page
@@ -122,11 +122,8 @@ def _topic_clause_values(rule: TopicRule, clause: Clause) -> dict[str, Any]:
 
 
 def _table_values(table: Matrix) -> dict[str, Any]:
-    rows = [
-        {"id": row.id, "listed": row.listed, "from": row.dates.since, "until": row.dates.until, "cells": _cells(row)} for row in table.rows
-    ]
+    rows = []
+    for row in table.rows:
+        cells = [None if cell is None else cell_in_words(cell) for cell in row.cells]
+        rows.append({"id": row.id, "listed": row.listed, "from": row.dates.since, "until": row.dates.until, "cells": cells})
     return {"id": table.id, "columns": list(table.columns), "rows": rows}
-
-
-def _cells(row: Row) -> list[str | None]:
-    return [None if cell is None else cell_in_words(cell) for cell in row.cells]

@@ -17,7 +17,8 @@ from textwrap import wrap
 from supportable.answer.problems.listed_pairs import describe_pairs, pairs_of
 from supportable.authoring.coverage.sentences import Covered
 from supportable.authoring.showing.clause_dates import clause_status, row_dates, row_status, rows_counting
-from supportable.facts.conditions import InMatrix, Matrix, walk
+from supportable.authoring.testing.examples import tables_read
+from supportable.facts.conditions import Matrix
 from supportable.facts.fields import collect_hint
 from supportable.files.yaml_nodes import Items, Node, Scalar
 from supportable.pages.words import source_age_in_words, wrap_lines
@@ -28,14 +29,13 @@ from supportable.search.entries import rule_sentence
 from supportable.verdict.words import CONFIDENCE_WORDS, cited
 
 
-def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | None = None) -> str:
+def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str]) -> str:
     """Describe one clause: its text, source, scope, requirement, fields and examples."""
     lines = [f"{clause.id} ({clause.kind})", *wrap_lines(rule_sentence(clause, pack), width, 2, 2)]
     for pair in describe_pairs(pairs_of(clause, pack)):
         lines += wrap_lines(f"- {pair}", width, 2, 4)
     lines += _source_lines(clause, pack, width)
-    if dates is not None:
-        lines += _section("In force", [clause_status(clause, pack, *dates)], width)
+    lines += _section("In force", [clause_status(clause, pack, *dates)], width)
     lines += ["", "Applies when", *condition_lines(clause.applies, "  ")]
     if clause.requires is not None:
         lines += ["", "Requires", *condition_lines(clause.requires, "  ")]
@@ -48,7 +48,7 @@ def explain(clause: Clause, pack: Pack, width: int, dates: tuple[str, str] | Non
         lines += _section("Contradiction", [precedence], width)
     if clause.kind == "duty":
         lines += _duty_lines(clause, width)
-    for matrix in list_matrices(clause, pack):
+    for matrix in tables_read(clause, pack.matrices):
         citation = dict(pack.matrix_citations)[matrix.id]
         lines += ["", *wrap_lines(f"Table {matrix.id} ({citation.document}, {citation.section})", width)]
         lines += matrix_lines(matrix, width, dates)
@@ -112,25 +112,17 @@ def _topic_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
     return ["", "Topics", *parts] if parts else []
 
 
-def list_matrices(clause: Clause, pack: Pack) -> list[Matrix]:
-    """Return the tables that a clause reads."""
-    conditions = [condition for condition in (clause.applies, clause.requires) if condition is not None]
-    parts = [part for condition in conditions for part in walk(condition)]
-    return [matrix for matrix in pack.matrices if InMatrix(matrix.id) in parts]
-
-
-def matrix_lines(matrix: Matrix, width: int, dates: tuple[str, str] | None) -> list[str]:
+def matrix_lines(matrix: Matrix, width: int, dates: tuple[str, str]) -> list[str]:
     """Describe each row of a table, and what holds outside it."""
-    lines = wrap_lines(rows_counting(matrix, *dates), width, 2, 2) if dates is not None and matrix.dated else []
+    lines = wrap_lines(rows_counting(matrix, *dates), width, 2, 2) if matrix.dated else []
     for row in matrix.rows:
         cells = [cell for cell in row.cells if cell is not None]
         text = ", ".join(line.strip() for cell in cells for line in condition_lines(cell))
         if not row.listed:
             text = f"ruled out: {text}"
         if matrix.dated:
-            status = row_status(row, *dates) if dates is not None else ""
-            if notes := "; ".join(filter(None, (row_dates(row), status))):
-                text += f" ({notes})"
+            notes = "; ".join(filter(None, (row_dates(row), row_status(row, *dates))))
+            text += f" ({notes})"
         lines += wrap_lines(text, width, 2, 6)
     unlisted = {2: "holds", 1: "is unknown", 0: "does not hold"}[int(matrix.unlisted)]
     return [*lines, *wrap_lines(f"for combinations that are not listed, the condition {unlisted}", width, 2, 2)]

@@ -10,7 +10,8 @@ from collections.abc import Iterable, Sequence
 
 from supportable.answer.problems.listed_pairs import describe_pairs, pairs_of
 from supportable.authoring.showing.clause_dates import clause_status
-from supportable.authoring.showing.packs_report import list_matrices, matrix_lines
+from supportable.authoring.showing.packs_report import matrix_lines
+from supportable.authoring.testing.examples import tables_read
 from supportable.evidence.names import issuer_name
 from supportable.pages.words import wrap_lines
 from supportable.policy.engine.clauses import Clause, Pack, select
@@ -54,7 +55,7 @@ def render(found: Sequence[tuple[Clause, Pack]], width: int, dates: tuple[str, s
         for pair in pairs:
             section += wrap_lines(f"- {pair}", width, 2, 4)
         # A table is shown once, and not if the pairs above already give its contents in words.
-        for matrix in list_matrices(clause, pack):
+        for matrix in tables_read(clause, pack.matrices):
             if not pairs and matrix.id not in shown_tables:
                 section += [f"  {line}" for line in matrix_lines(matrix, width - 2, dates)]
             shown_tables.add(matrix.id)

@@ -25,7 +25,7 @@ _REPOSITORY_IN_URL = re.compile(r"[:/]([^:/]+/[^:/]+?)(?:\.git)?/?$")
 
 
 class Checkout:
-    """One clone."""
+    """A local git clone."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -49,11 +49,11 @@ class Checkout:
 
     def day(self, commit: str) -> str:
         """Return the date of a commit."""
-        return (self._git("show", "-s", "--format=%cs", commit) or b"").decode().strip()
+        return self._git_text("show", "-s", "--format=%cs", commit).strip()
 
     def time(self, commit: str) -> str:
         """Return the time of a commit, in ISO 8601."""
-        return (self._git("show", "-s", "--format=%cI", commit) or b"").decode().strip()
+        return self._git_text("show", "-s", "--format=%cI", commit).strip()
 
     def text(self, path: str, commit: str) -> str | None:
         """Return the text of a file at a commit, or of all files of a folder; `None` where there is none."""

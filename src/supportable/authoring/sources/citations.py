@@ -59,7 +59,9 @@ def citations_of(pack: Pack, document: str) -> Citations:
     tables = {name for name, citation in pack.matrix_citations if citation.document == document}
     clauses, reading_tables = [], set()
     quoting: dict[str, list[str]] = {}  # The ids of the clauses, by the words that they quote.
-    for clause in (*pack.clauses, *_quoting_topic_clauses(pack)):
+    # A topic rule without a quotation of its own is reviewed with its clause.
+    quoting_rules = tuple(rule for rule in pack.topic_rules if rule.words)
+    for clause in (*pack.clauses, *all_topic_clauses(pack._replace(topic_rules=quoting_rules))):
         cited = [clause.citation.words, clause.level_words] if clause.citation.document == document else []
         if clause.cannot_work is not None and clause.cannot_work.document == document:
             cited.append(clause.cannot_work.words)
@@ -74,9 +76,3 @@ def citations_of(pack: Pack, document: str) -> Citations:
                 quoting.setdefault(words, []).append(clause.id)
     quotations = tuple(Quotation(words, tuple(ids)) for words, ids in quoting.items())
     return Citations(tuple(clauses), quotations, frozenset(reading_tables))
-
-
-def _quoting_topic_clauses(pack: Pack) -> tuple[Clause, ...]:
-    """Return the topic rules with a quotation of their own; the others are reviewed with their clause."""
-    rules = tuple(rule for rule in pack.topic_rules if rule.words)
-    return all_topic_clauses(pack._replace(topic_rules=rules))

@@ -18,7 +18,6 @@ from supportable.authoring.sources.freshness import (
     Clone,
     DocumentComparison,
     Freshness,
-    ManualDocument,
 )
 from supportable.authoring.sources.review_report import item_json, item_lines
 from supportable.pages.words import counted, printable, wrap_lines
@@ -33,13 +32,18 @@ def render(report: Freshness, width: int) -> str:
     for document in documents:
         if document.state in (CHANGED, GONE):
             sections.append(list(_changed_document_lines(document, width)))
+    misquoted = [f'{wrong.clause}: "{wrong.why}"' for document in documents for wrong in document.misquoted]
+    # Only a repository that was cloned has a `day`.
+    oldest_first = sorted((clone for clone in report.clones if clone.day), key=lambda clone: clone.day)
+    clone_ages = [f"{clone.day} {clone.repository} ({counted(clone.documents, 'document')})" for clone in oldest_first]
+    manual_checks = [f"{manual.read_on} {manual.document} {manual.address}" for manual in report.unwatched]
     sections += [
-        _section("Quotations that are not in their document:", _misquoted(documents), width),
+        _section("Quotations that are not in their document:", misquoted, width),
         _section("Changed only in passages that do not speak of support:", _harmless_changes(documents), width),
         _section("Not compared:", _reasons_not_compared(report), width),
-        _section("Clones, oldest first. Changes after these dates are not visible:", _clone_ages(report.clones), width),
+        _section("Clones, oldest first. Changes after these dates are not visible:", clone_ages, width),
         _clone_commands(report),
-        _section("Not in a repository; check these by hand. Least recently read first:", _manual_check_lines(report.unwatched), width),
+        _section("Not in a repository; check these by hand. Least recently read first:", manual_checks, width),
     ]
     return "\n\n".join("\n".join(lines) for lines in sections if lines) + "\n"
 
@@ -68,10 +72,6 @@ def _section(title: str, entries: Sequence[str], width: int) -> list[str]:
     return lines
 
 
-def _misquoted(documents: Sequence[DocumentComparison]) -> list[str]:
-    return [f'{wrong.clause}: "{wrong.why}"' for document in documents for wrong in document.misquoted]
-
-
 def _harmless_changes(documents: Sequence[DocumentComparison]) -> list[str]:
     """List the documents that were edited, but count as unchanged because no edit needs a review."""
     unchanged = [document for document in documents if document.state == UNCHANGED]
@@ -81,19 +81,9 @@ def _harmless_changes(documents: Sequence[DocumentComparison]) -> list[str]:
 
 def _reasons_not_compared(report: Freshness) -> list[str]:
     """A missing clone is not among the reasons: it has its own section."""
-    cloned = {clone.repository for clone in _existing_clones(report.clones)}
+    cloned = {clone.repository for clone in report.clones if clone.day}
     not_compared = [document for document in report.followed if document.state == NOT_COMPARED]
     return sorted({document.note for document in not_compared if document.source.repository in cloned})
-
-
-def _existing_clones(clones: Sequence[Clone]) -> list[Clone]:
-    """Return the repositories that were cloned. Only those have a `day`."""
-    return [clone for clone in clones if clone.day]
-
-
-def _clone_ages(clones: Sequence[Clone]) -> list[str]:
-    oldest_first = sorted(_existing_clones(clones), key=lambda clone: clone.day)
-    return [f"{clone.day} {clone.repository} ({counted(clone.documents, 'document')})" for clone in oldest_first]
 
 
 def _clone_command(clone: Clone, sources: str) -> str:
@@ -104,10 +94,6 @@ def _clone_commands(report: Freshness) -> list[str]:
     """These lines are not wrapped, so that they can be pasted."""
     commands = [f"  {_clone_command(clone, report.sources)}" for clone in report.clones if not clone.day]
     return [f"Create these clones, then run again with `--sources {report.sources}`:", *commands] if commands else []
-
-
-def _manual_check_lines(unwatched: Sequence[ManualDocument]) -> list[str]:
-    return [f"{document.read_on} {document.document} {document.address}" for document in unwatched]
 
 
 def _changed_document_lines(followed: DocumentComparison, width: int) -> Iterator[str]:
@@ -129,7 +115,6 @@ def _diff_command(followed: DocumentComparison) -> str:
 
 
 def render_json(report: Freshness) -> str:
-    """Return the documents as JSON."""
     documents = [_document_json(document) for document in report.followed]
     clones = [_clone_json(clone, report.sources) for clone in report.clones]
     unwatched = [

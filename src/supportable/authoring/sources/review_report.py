@@ -112,12 +112,10 @@ def render_page(review: Review) -> str:
 
 
 def item_json(item: Item) -> dict[str, object]:
-    """Return an item as plain values."""
     return {"kind": item.kind, "section": item.section or None, "note": item.note or None, "text": item.lines, "clauses": item.clauses}
 
 
 def render_json(review: Review) -> str:
-    """Return the review as JSON."""
     documents = [_result_json(result) for result in review.results]
     whole = {"schema": SCHEMA, "day": review.day, "items": len(review.items), "words": review.words, "documents": documents}
     return json.dumps(whole, indent=2, ensure_ascii=False) + "\n"

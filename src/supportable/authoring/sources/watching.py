@@ -37,7 +37,7 @@ class Watched:
         self._document, self._accepted, self._downloader = document, accepted, downloader
         self._source = source_of(document, upkeep)
         self._is_copy = document.id in upkeep.copies
-        self._follows_dates = document.is_from_endoflife and _has_imported_dates(pack)
+        self._follows_dates = document.is_from_endoflife and any(row.follows_source for matrix in pack.matrices for row in matrix.rows)
         self._addresses, link = [document.address], document.address
         if document.address.startswith(_GITHUB) and self._source:
             # The address names the commit that was read, which never changes.
@@ -134,10 +134,6 @@ class Watched:
             return baseline_of(read_text(replies, self._quotations).paragraphs, self._quotations)
         except UnavailableError:
             return ()
-
-
-def _has_imported_dates(pack: Pack) -> bool:
-    return any(row.follows_source for matrix in pack.matrices for row in matrix.rows)
 
 
 def _check_identity(page: PageText, snapshot: Snapshot, baseline: Baseline, moved_to: str) -> None:

@@ -87,7 +87,7 @@ class ExampleRun:
                 ready.append(ReadyExample(example, read(example)))
             except DeploymentFileError as error:
                 self.problems.extend(error.problems)
-        tables = _tables_of(clause, matrices)
+        tables = tables_read(clause, matrices)
         for ready_example in ready:
             example = ready_example.example
             kind = ready_example.kind(clause, tables)
@@ -104,9 +104,10 @@ class ExampleRun:
             self.survivors += (Survivor(clause, change, hint),)
 
 
-def _tables_of(clause: Clause, matrices: tuple[Matrix, ...]) -> list[Matrix]:
-    read = matrices_read(clause)
-    return [matrix for matrix in matrices if matrix.id in read]
+def tables_read(clause: Clause, matrices: Iterable[Matrix]) -> tuple[Matrix, ...]:
+    """Return those of the tables that a clause reads."""
+    table_ids = matrices_read(clause)
+    return tuple(matrix for matrix in matrices if matrix.id in table_ids)
 
 
 class MutantDetector:
@@ -121,7 +122,7 @@ class MutantDetector:
 
     def notices(self, mutant: Clause, matrices: tuple[Matrix, ...]) -> bool:
         """Return whether any example detects this mutant."""
-        tables = _tables_of(mutant, matrices)
+        tables = tables_read(mutant, matrices)
         for number in sorted(range(len(self._ready)), key=lambda number: abs(number - self._last_detector)):
             if self._ready[number].kind(mutant, tables) != self._ready[number].example.kind:
                 self._last_detector = number

@@ -176,7 +176,9 @@ def _is_undetectable(changed: Row, row: Row, other_rows: Sequence[Row]) -> bool:
         return any(_is_predecessor(other, row) for other in other_rows)
     if (new.withdrawn or "") > (old.withdrawn or ""):
         # A row without an end is withdrawn a day later: on that day, the version that replaces it is already in force.
-        return old.until is None and any(_is_successor(other, row) for other in other_rows)
+        return old.until is None and any(
+            _are_versions_of_one_row(other, row) for other in other_rows if other.dates.published == old.withdrawn
+        )
     if (new.until or "") > (old.until or NO_DATE):
         # It ends a day later: on that day, a row with `listed: false` already rules out the same.
         return any(_rules_out(other, changed) for other in other_rows)
@@ -188,10 +190,6 @@ def _is_predecessor(other: Row, row: Row) -> bool:
     if not _are_versions_of_one_row(other, row) or other.dates.withdrawn != row.dates.published:
         return False
     return (other.dates.until or NO_DATE) <= (row.dates.until or NO_DATE)
-
-
-def _is_successor(other: Row, row: Row) -> bool:
-    return _are_versions_of_one_row(other, row) and other.dates.published == row.dates.withdrawn
 
 
 def _are_versions_of_one_row(other: Row, row: Row) -> bool:

@@ -10,13 +10,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
+from supportable.authoring.testing.examples import tables_read
 from supportable.authoring.testing.mutants import REQUIREMENT_HINT, SCOPE_HINT, changed_conditions
 from supportable.authoring.testing.witnesses import Witness, WitnessQuery, deployment_from
 from supportable.facts.conditions import All, Always, Condition, Matrix, Not
 from supportable.facts.deployment import derive
 from supportable.facts.fact import Absence, Value
 from supportable.facts.truth import FALSE
-from supportable.policy.engine.clauses import Clause, TopicRule, matrices_read
+from supportable.policy.engine.clauses import Clause, TopicRule
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.pack_runs import outcome_of
 
@@ -71,7 +72,7 @@ def distinguishing_witnesses(
     clause: Clause, mutant: TopicMutant, matrices: tuple[Matrix, ...], start: Mapping[FactRef, Value | Absence] | None = None
 ) -> Iterator[Witness]:
     """Yield witnesses, extending `start`, on which a clause and its mutant differ even after derived facts are added."""
-    tables = tuple(matrix for matrix in matrices if matrix.id in matrices_read(clause))
+    tables = tables_read(clause, matrices)
     for holding, failing in ((mutant.old, mutant.new), (mutant.new, mutant.old)):
         witness = WitnessQuery((holding, Not(failing), *mutant.within), tables).ask(start, TRIES_MAX).witness
         if witness is not None:

@@ -90,9 +90,6 @@ def _slot(field: str, item: str | None) -> FactRef:
     return field, "1" if item.endswith(" 1") else "2"
 
 
-_NOWHERE = Place("")
-
-
 def clause_of(condition: Condition) -> Clause:
     """Return a clause that applies where the condition holds, and says nothing else."""
     return Clause(
@@ -105,7 +102,7 @@ def clause_of(condition: Condition) -> Clause:
         why="",
         citation=Citation("", "", ""),
         confidence="full",
-        place=_NOWHERE,
+        place=Place(""),
     )
 
 
