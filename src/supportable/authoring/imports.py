@@ -75,18 +75,18 @@ def _add_product_file(path: Path, inputs: OwnInputs, problems: Problems) -> None
     tree = read_tree(path, problems)
     if tree is None or problems:
         return
-    written = recognise_format(tree, path.stem)
-    if is_openeox(tree) or (written and written.name and not is_own_product(written)):
+    product_file = recognise_format(tree, path.stem)
+    if is_openeox(tree) or (product_file and product_file.name and not is_own_product(product_file)):
         inputs.built_in.append(on_one_line(path.stem))
-    elif written is None or not written.name:
+    elif product_file is None or not product_file.name:
         problems.add("this is not an endoflife.date product", tree.place)
     else:
-        program, left_out = read_product(written, path.name, problems)
+        program, skipped_cycles = read_product(product_file, path.name, problems)
         if any(program.product.id == earlier.product.id for earlier in inputs.programs):
             raise UsageError(f"two files describe the product `{program.product.title}`", hint="specify only one of them")
         if not problems:
             inputs.programs.append(program)
-            inputs.left_out.extend(left_out)
+            inputs.left_out.extend(skipped_cycles)
 
 
 def _read_life_cycles(paths: Sequence[Path], retrieved: str, *, has_date: bool) -> list[LifeCycle]:
@@ -95,10 +95,10 @@ def _read_life_cycles(paths: Sequence[Path], retrieved: str, *, has_date: bool) 
     life_cycles = []
     for path in paths:
         file_problems = Problems()
-        read = _read_life_cycle(path, file_problems)
+        life_cycle = _read_life_cycle(path, file_problems)
         problems.extend(file_problems)
-        if read is not None:
-            life_cycles.append(read if has_date or read.published else _with_git_dates(read, path, retrieved))
+        if life_cycle is not None:
+            life_cycles.append(life_cycle if has_date or life_cycle.published else _with_git_dates(life_cycle, path, retrieved))
     if problems:
         raise LifeCycleError(problems)
     return life_cycles
@@ -110,17 +110,17 @@ def _read_life_cycle(path: Path, problems: Problems) -> LifeCycle | None:
         return None
     if is_openeox(tree):
         return parse_document(tree, path.stem, problems)
-    written = recognise_format(tree, path.stem)
-    if written is not None and is_own_product(written):
+    product_file = recognise_format(tree, path.stem)
+    if product_file is not None and is_own_product(product_file):
         # It could not be used, so all its mistakes are reported.
-        read_product(written, path.name, problems)
+        read_product(product_file, path.name, problems)
         return None
     return parse_life_cycle(tree, path.stem, problems)
 
 
 def _import_life_cycles(life_cycles: Sequence[LifeCycle], folder: Path, retrieved: str, published: str | None, revision: str | None) -> str:
     life_cycles = joined(life_cycles)
-    _check_documents(life_cycles)
+    _check_joined_documents(life_cycles)
     _check_one_pack_can_hold(life_cycles)
     name = folder.resolve().name
     files = pack_files(name, life_cycles, retrieved, published, revision)
@@ -137,24 +137,24 @@ def _with_git_dates(life_cycle: LifeCycle, path: Path, retrieved: str) -> LifeCy
     checkout = checkout_around(path)
     if checkout is None:
         return life_cycle
-    dated = with_history(life_cycle, checkout.revisions(path.resolve().name), retrieved)
-    if dated == life_cycle:
+    dated_life_cycle = with_history(life_cycle, checkout.revisions(path.resolve().name), retrieved)
+    if dated_life_cycle == life_cycle:
         return life_cycle
     commit = checkout.newest()
-    return dated._replace(revision=f"commit {commit[:12]} of {checkout.day(commit)}", cut_off=checkout.is_shallow())
+    return dated_life_cycle._replace(revision=f"commit {commit[:12]} of {checkout.day(commit)}", cut_off=checkout.is_shallow())
 
 
 def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:
     """Export an imported pack as OpenEoX Core documents, one per release, and report what the format cannot express."""
     [pack] = named_packs([name], packs)
-    found = rows_of(pack)
-    if not found:
+    rows_by_product = rows_of(pack)
+    if not rows_by_product:
         hint = "only the dates of built-in products can be exported; create such a pack with `supportable policy import-dates`"
         raise UsageError(f"the pack `{name}` contains no imported life cycle", hint=hint)
     updated = _last_update_of(pack)
     files: dict[str, str] = {}
     lines = []
-    for product, rows in found.items():
+    for product, rows in rows_by_product.items():
         files |= {file_name(product, row): document_of(row, updated) for row in rows}
         extended_count = sum(row.added_until is not None for row in rows)
         lines.append(f"{product}: {len(rows)} releases")
@@ -207,14 +207,14 @@ def _with_file(problem: ErrorDetail, path: Path) -> ErrorDetail:
     return problem._replace(place=Place(path.name))
 
 
-def _check_documents(life_cycles: Sequence[LifeCycle]) -> None:
+def _check_joined_documents(life_cycles: Sequence[LifeCycle]) -> None:
     """Raise `LifeCycleError` for problems that appear only when single-release documents are combined."""
     for life_cycle in life_cycles:
-        named = [(row.release, row.service_pack) for row in life_cycle.rows]
-        twice = next((row.cycle for row, release in zip(life_cycle.rows, named, strict=True) if named.count(release) > 1), None)
+        releases = [(row.release, row.service_pack) for row in life_cycle.rows]
+        duplicate = next((row.cycle for row, release in zip(life_cycle.rows, releases, strict=True) if releases.count(release) > 1), None)
         file = Place(f"{life_cycle.product.name}@*.json")
-        if twice is not None:
-            raise LifeCycleError([ErrorDetail(f"two documents describe the release `{twice}`", file, "keep one of them")])
+        if duplicate is not None:
+            raise LifeCycleError([ErrorDetail(f"two documents describe the release `{duplicate}`", file, "keep one of them")])
         if all(row.until is None for row in life_cycle.rows):
             message = "no document gives an end-of-support date for a known release"
             raise LifeCycleError([ErrorDetail(message, file, "import it when one is announced")])
@@ -229,8 +229,8 @@ def _check_one_pack_can_hold(life_cycles: Sequence[LifeCycle]) -> None:
         hint = "import the files of each issuer separately"
         raise UsageError(f"a pack has one issuer, but these files have {' and '.join(issuers)}", hint=hint)
     if len(set(names)) < len(names):
-        twice = next(name for name in names if names.count(name) > 1)
-        raise UsageError(f"two files describe the product `{twice}`", hint="specify only one of them")
+        duplicate = next(name for name in names if names.count(name) > 1)
+        raise UsageError(f"two files describe the product `{duplicate}`", hint="specify only one of them")
 
 
 def _import_report(life_cycles: Sequence[LifeCycle], folder: Path, examples: int) -> str:
@@ -240,9 +240,9 @@ def _import_report(life_cycles: Sequence[LifeCycle], folder: Path, examples: int
         span = f", end-of-support dates from {ends[0]} to {ends[-1]}" if ends else ""
         lines.append(f"{life_cycle.product.name}: {len(life_cycle.rows)} releases{span}")
         commit_days = [day for row in life_cycle.rows for day in (row.known, row.added_known)]
-        known = sorted(day for day in commit_days if day is not None)
-        if known:
-            lines.append(f"  each date counts as known from the oldest commit that contains it: {known[0]} to {known[-1]}")
+        known_days = sorted(day for day in commit_days if day is not None)
+        if known_days:
+            lines.append(f"  each date counts as known from the oldest commit that contains it: {known_days[0]} to {known_days[-1]}")
         if life_cycle.undated:
             lines.append(f"  ended without a date: {', '.join(row.cycle for row in life_cycle.undated)}")
         if life_cycle.cut_off:

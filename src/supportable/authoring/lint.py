@@ -117,19 +117,21 @@ def policy_lint(
     deployments without an upgrade path.
     """
     linted = _load_with_upkeep(named_folders(names, packs), load_pack)
-    checked = _check_each_pack(linted, packs)
-    checked = _add_flaws(checked, _find_unread_topics(linted, packs, base=not names))
-    checked = _add_flaws(checked, [_find_harmless_traps(loaded, linted, packs) for loaded in linted])
+    pack_results = _check_each_pack(linted, packs)
+    pack_results = _add_flaws(pack_results, _find_unread_topics(linted, packs, with_base_pack=not names))
+    pack_results = _add_flaws(pack_results, [_find_harmless_traps(loaded, linted, packs) for loaded in linted])
     if notes or any(loaded.is_built_in for loaded in linted):
-        checked = _add_flaws(checked, _find_outdated_parts(linted, packs, support_on))
+        pack_results = _add_flaws(pack_results, _find_outdated_parts(linted, packs, support_on))
 
     issuers = _group_by_issuer(linted)
-    compared = [_compare_documents(issuer_packs, as_of) for issuer_packs in issuers] if deep else []
-    ending = [dead_ends(issuer_packs, as_of, load_model(None, as_of), make=planner_for) for issuer_packs in issuers] if ends else []
+    vendor_results = [_compare_documents(issuer_packs, as_of) for issuer_packs in issuers] if deep else []
+    dead_end_results = (
+        [dead_ends(issuer_packs, as_of, load_model(None, as_of), make_planner=planner_for) for issuer_packs in issuers] if ends else []
+    )
 
-    found = flaws_report.FoundFlaws(checked, compared, ending, as_of, _check_typical_systems(linted, cache))
-    report = flaws_report.render_json(found) if form == "json" else flaws_report.render(found, notes, width)
-    return Lint(report, flaws_report.clean(found), flaws_report.witnesses(found))
+    results = flaws_report.FoundFlaws(pack_results, vendor_results, dead_end_results, as_of, _check_typical_systems(linted, cache))
+    report = flaws_report.render_json(results) if form == "json" else flaws_report.render(results, notes, width)
+    return Lint(report, flaws_report.clean(results), flaws_report.witnesses(results))
 
 
 def _load_with_upkeep(folders: Sequence[Path], load: Callable[[Path], Pack]) -> list[_LoadedPack]:
@@ -142,17 +144,17 @@ def _load_with_upkeep(folders: Sequence[Path], load: Callable[[Path], Pack]) -> 
 def _check_each_pack(linted: Sequence[_LoadedPack], packs: Sequence[Path | str]) -> list[Checked]:
     """Run each pack's examples and cases, and find the flaws of its own clauses and tables."""
     users_folders = [loaded.folder for loaded in linted if not loaded.is_built_in]
-    answering = _make_answering([*packs, *users_folders])
-    checked = []
+    check_deployment = _make_checker([*packs, *users_folders])
+    pack_results = []
     for loaded in linted:
         if loaded.is_built_in and displaced_names():
             # Its examples mean the built-in fields, not the user's of the same names.
             with use_only(()):
-                checked += _check_each_pack([loaded._replace(pack=load_pack(loaded.folder))], ())
+                pack_results += _check_each_pack([loaded._replace(pack=load_pack(loaded.folder))], ())
         else:
-            checked.append(_with_answers(_check_pack(loaded), loaded, answering))
-    shown = showable()
-    return [result._replace(unshown=unshown_topics(loaded.pack, shown)) for result, loaded in zip(checked, linted, strict=True)]
+            pack_results.append(_add_flaws_from_answers(_check_pack(loaded), loaded, check_deployment))
+    evidence = showable()
+    return [result._replace(unshown=unshown_topics(loaded.pack, evidence)) for result, loaded in zip(pack_results, linted, strict=True)]
 
 
 def _check_typical_systems(linted: Sequence[_LoadedPack], cache: Path | None) -> tuple[Flaw, ...]:
@@ -164,9 +166,9 @@ def _check_typical_systems(linted: Sequence[_LoadedPack], cache: Path | None) ->
         return tuple(system_flaws(typical_systems((), cache), severity))
 
 
-def _add_flaws(checked: Sequence[Checked], flaws_of_each: Sequence[Sequence[Flaw]]) -> list[Checked]:
+def _add_flaws(pack_results: Sequence[Checked], flaws_by_pack: Sequence[Sequence[Flaw]]) -> list[Checked]:
     """Append one list of flaws to each pack's result."""
-    return [result._replace(flaws=(*result.flaws, *flaws)) for result, flaws in zip(checked, flaws_of_each, strict=True)]
+    return [result._replace(flaws=(*result.flaws, *flaws)) for result, flaws in zip(pack_results, flaws_by_pack, strict=True)]
 
 
 def _group_by_issuer(linted: Sequence[_LoadedPack]) -> list[list[Pack]]:
@@ -182,25 +184,25 @@ def _list_other_folders(linted: Sequence[_LoadedPack], packs: Sequence[Path | st
     return [folder for folder in pack_folders(tuple(map(Path, packs))) if folder.resolve().name not in names]
 
 
-def _find_unread_topics(linted: Sequence[_LoadedPack], packs: Sequence[Path | str], *, base: bool) -> list[list[Flaw]]:
-    """Return for each pack the topics of its vocabulary that no pack has a rule for; with `base`, the first gets those of the base pack."""
-    topics_of_each = [_list_topics(loaded.folder.resolve().name) for loaded in linted]
-    if base:
-        topics_of_each[0] += _list_topics(BASE.name)
-    unread = unread_topics(chain.from_iterable(topics_of_each), [loaded.pack for loaded in linted])
+def _find_unread_topics(linted: Sequence[_LoadedPack], packs: Sequence[Path | str], *, with_base_pack: bool) -> list[list[Flaw]]:
+    """Return for each pack the topics of its vocabulary that no pack has a rule for; the first may get those of the base pack."""
+    topics_by_pack = [_list_topics(loaded.folder.resolve().name) for loaded in linted]
+    if with_base_pack:
+        topics_by_pack[0] += _list_topics(BASE.name)
+    unread = unread_topics(chain.from_iterable(topics_by_pack), [loaded.pack for loaded in linted])
     others = [folder for folder in _list_other_folders(linted, packs) if (folder / "topics").is_dir()]
     unread = unread_topics(unread, map(without_examples, others))
-    flaws_of_each = []
-    for topics in topics_of_each:
-        flaws_of_each.append([unread_flaw(topic) for topic in unread if topic in topics])
-    return flaws_of_each
+    flaws_by_pack = []
+    for topics in topics_by_pack:
+        flaws_by_pack.append([unread_flaw(topic) for topic in unread if topic in topics])
+    return flaws_by_pack
 
 
-def _find_harmless_traps(own: _LoadedPack, linted: Sequence[_LoadedPack], packs: Sequence[Path | str]) -> list[Flaw]:
+def _find_harmless_traps(loaded_pack: _LoadedPack, linted: Sequence[_LoadedPack], packs: Sequence[Path | str]) -> list[Flaw]:
     """Return the traps of a pack (questions to the user about common mistakes) whose bad answer fails no rule of any pack."""
-    of_pack = [trap for trap in traps() if trap.place.file.partition("/")[0] == own.folder.resolve().name]
+    pack_traps = [trap for trap in traps() if trap.place.file.partition("/")[0] == loaded_pack.folder.resolve().name]
     others = map(without_examples, _list_other_folders(linted, packs))
-    return list(trap_flaws(of_pack, chain((loaded.pack for loaded in (own, *linted)), others)))
+    return list(trap_flaws(pack_traps, chain((loaded.pack for loaded in (loaded_pack, *linted)), others)))
 
 
 def _list_topics(pack_name: str) -> list[str]:
@@ -250,7 +252,7 @@ def _date_flaws(pack: Pack, folder: Path, severity: str) -> list[Flaw]:
     return [*copied_date_flaws(texts, dated_releases(), severity), *unread_release_flaws(releases, readers, severity)]
 
 
-def _make_answering(packs: Sequence[Path | str]) -> Answering:
+def _make_checker(packs: Sequence[Path | str]) -> Answering:
     """Return a function that answers as `check` does, with the built-in packs and `packs`."""
     extra, cache = tuple(dict.fromkeys(map(Path, packs))), Cache(None)
 
@@ -266,23 +268,23 @@ def _make_answering(packs: Sequence[Path | str]) -> Answering:
     return answer
 
 
-def _with_answers(result: Checked, loaded: _LoadedPack, answering: Answering) -> Checked:
+def _add_flaws_from_answers(result: Checked, loaded: _LoadedPack, check_deployment: Answering) -> Checked:
     """Add the flaws that show in whole answers: cases that disagree, and rules whose scope may not be that of their document."""
     folder, pack, upkeep = loaded
-    scopes = scope_flaws(pack, upkeep.reviewed, answering, day=newest_day([pack]), severity=loaded.severity)
+    flaws_of_scope = scope_flaws(pack, upkeep.reviewed, check_deployment, day=newest_day([pack]), severity=loaded.severity)
     cases = load_document_cases(folder, pack)
-    run = run_cases(cases, pack, answering)
-    listing = tested_flaws(pack.tested, run.tested, Place(f"{folder.resolve().name}/upkeep.yaml"))
-    return result._replace(cases=len(cases), flaws=(*result.flaws, *run.flaws, *listing, *scopes))
+    run = run_cases(cases, pack, check_deployment)
+    tested_list_flaws = tested_flaws(pack.tested, run.tested, Place(f"{folder.resolve().name}/upkeep.yaml"))
+    return result._replace(cases=len(cases), flaws=(*result.flaws, *run.flaws, *tested_list_flaws, *flaws_of_scope))
 
 
 def _unknown_questions(pack: Pack) -> Iterator[Flaw]:
     """Yield the tiers that depend on a question which no vocabulary has."""
-    known = sorted({question.id for question in required_questions()})
+    question_ids = sorted({question.id for question in required_questions()})
     for tier in pack.tiers:
-        if tier.provided and tier.provided not in known:
+        if tier.provided and tier.provided not in question_ids:
             message = f"the tier `{tier.id}` has `provided: {tier.provided}`, but no question has that id"
-            yield Flaw(ERROR, "unknown question", message, hint=near(tier.provided, known, "use an id from `questions`"))
+            yield Flaw(ERROR, "unknown question", message, hint=near(tier.provided, question_ids, "use an id from `questions`"))
 
 
 def _missing_messages(pack: Pack) -> Iterator[Flaw]:
@@ -296,16 +298,16 @@ def _missing_messages(pack: Pack) -> Iterator[Flaw]:
 
 def _find_outdated_parts(linted: Sequence[_LoadedPack], packs: Sequence[Path | str], day: str) -> list[list[Flaw]]:
     """Return the outdated parts of each linted pack, judged together with the built-in packs and `packs`."""
-    every = [*linted, *_load_with_upkeep(_list_other_folders(linted, packs), without_examples)]
-    upkeeps = {loaded.pack.id: loaded.upkeep for loaded in every}
-    built_in = [loaded.pack.id for loaded in every if loaded.is_built_in]
-    flaws = outdated_flaws([loaded.pack for loaded in every], upkeeps, built_in, day)
+    all_packs = [*linted, *_load_with_upkeep(_list_other_folders(linted, packs), without_examples)]
+    upkeeps = {loaded.pack.id: loaded.upkeep for loaded in all_packs}
+    built_in = [loaded.pack.id for loaded in all_packs if loaded.is_built_in]
+    flaws = outdated_flaws([loaded.pack for loaded in all_packs], upkeeps, built_in, day)
     return [flaws.get(loaded.pack.id, []) for loaded in linted]
 
 
 def _compare_documents(packs: Sequence[Pack], as_of: str) -> Compared:
     """Run the checks of `--deep` on the packs of one issuer."""
-    in_force = [select(pack, (), as_of, as_of) for pack in packs]
+    in_force = [select(pack, as_of=as_of, known=as_of) for pack in packs]
     conflicts = disagreements(in_force)
     reachability = reachability_of(in_force, as_of)
     return Compared(

@@ -50,9 +50,9 @@ def systems_coverage(packs: Sequence[Path | str], form: str, width: int, cache: 
     """Return the typical systems as text or JSON, and whether every uncovered one has a recorded search for a document."""
     from supportable.authoring.coverage import systems_report
 
-    found = typical_systems(packs, cache)
-    report = systems_report.render_json(found) if form == "json" else systems_report.render(found, width)
-    return report, not any(outcome.unexplained for outcome in found)
+    answers = typical_systems(packs, cache)
+    report = systems_report.render_json(answers) if form == "json" else systems_report.render(answers, width)
+    return report, not any(outcome.unexplained for outcome in answers)
 
 
 def rules_coverage(packs: Sequence[Path | str], width: int, cache: Path | None = None) -> str:
@@ -66,30 +66,30 @@ def pack_table(packs: Sequence[Path | str] = (), cache: Path | None = None) -> s
     """Return the tables of the built-in packs and `packs`, as Markdown."""
     from supportable.authoring.coverage.packs_table import render
 
-    loaded = whole_packs(packs, (), cache)
-    return render(loaded, load_scopes(), typical_systems(packs, cache), newest_day(loaded))
+    all_packs = whole_packs(packs, (), cache)
+    return render(all_packs, load_scopes(), typical_systems(packs, cache), newest_day(all_packs))
 
 
 def compare_documents(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None) -> Freshness:
     """Compare each cited document with the clones in `sources`. One that is in no repository is listed for a manual check."""
     checkouts = find_checkouts(sources) if sources is not None else {}
     if sources is not None and not checkouts:
-        raise UsageError(f"there is no clone in `{sources}`", None, "omit `--sources` to get the `git clone` commands")
-    found, manual_documents = [], []
+        raise UsageError(f"there is no clone in `{sources}`", hint="omit `--sources` to get the `git clone` commands")
+    comparisons, manual_documents = [], []
     for folder in named_folders(names, packs):
         pack = with_all_topics(without_examples(folder))
         upkeep = load_upkeep(folder, pack)
         for document in pack.documents:
             if (source := source_of(document, upkeep)) is not None:
-                found.append(_compare_with_clone(pack, source, checkout_of(source.repository, checkouts)))
+                comparisons.append(_compare_with_clone(pack, source, checkout_of(source.repository, checkouts)))
             else:
                 manual_documents.append(ManualDocument(document.retrieved, pack.id, document.id, document.title, document.address))
-    document_counts = Counter(comparison.source.repository for comparison in found)
+    document_counts = Counter(comparison.source.repository for comparison in comparisons)
     clones = []
     for repository, count in sorted(document_counts.items()):
         checkout = checkout_of(repository, checkouts)
         clones.append(Clone(repository, count, checkout.day("HEAD") if checkout else ""))
-    return Freshness(found, sorted(manual_documents), clones, str(sources or "sources"))
+    return Freshness(comparisons, sorted(manual_documents), clones, str(sources or "sources"))
 
 
 def _text_at(checkout: Checkout, source: DocumentSource, commit: str) -> str | None:
@@ -105,24 +105,28 @@ def _compare_with_clone(pack: Pack, source: DocumentSource, checkout: Checkout |
     """Compare a document at the commit that the pack cites with the newest commit of the clone."""
     newest = checkout.newest(source.branch) if checkout is not None else ""
     if checkout is None or not newest:
-        what = f"branch {source.branch} in the clone" if checkout is not None else "clone"
-        return DocumentComparison(pack.id, source, NOT_COMPARED, note=f"there is no {what} of {source.repository}")
+        missing = f"branch {source.branch} in the clone" if checkout is not None else "clone"
+        return DocumentComparison(pack.id, source, NOT_COMPARED, note=f"there is no {missing} of {source.repository}")
     day = checkout.day(newest)
     cited_text = _text_at(checkout, source, source.commit) if source.commit and checkout.has(source.commit) else None
     if day < read_revision(pack.document(source.document)):
         # The quotations can still be checked against the cited commit.
-        cited = compare_document(pack, source, cited_text, cited_text) if cited_text else DocumentComparison(pack.id, source, NOT_COMPARED)
-        return cited._replace(state=NOT_COMPARED, note=f"the clone of {source.repository} ends on {day}, before the cited revision")
+        comparison_at_cited = (
+            compare_document(pack, source, cited_text, cited_text) if cited_text else DocumentComparison(pack.id, source, NOT_COMPARED)
+        )
+        return comparison_at_cited._replace(
+            state=NOT_COMPARED, note=f"the clone of {source.repository} ends on {day}, before the cited revision"
+        )
     newest_text = _text_at(checkout, source, newest)
-    moved = checkout.moved_to(source.path, newest) if newest_text is None else ""
-    return compare_document(pack, source, cited_text, newest_text, f"moved to {moved}" if moved else "")
+    new_path = checkout.moved_to(source.path, newest) if newest_text is None else ""
+    return compare_document(pack, source, cited_text, newest_text, f"moved to {new_path}" if new_path else "")
 
 
 def freshness(names: Sequence[str], packs: Sequence[Path | str], sources: Path | None, form: str, width: int) -> tuple[str, str]:
     """Return the freshness report as text or JSON, and the worst state of any document."""
     from supportable.authoring.sources import freshness_report
 
-    found = compare_documents(names, packs, sources)
-    states = {CHANGED if document.misquoted else document.state for document in found.followed}
+    results = compare_documents(names, packs, sources)
+    states = {CHANGED if document.misquoted else document.state for document in results.followed}
     worst = next((state for state in (GONE, CHANGED, NOT_COMPARED) if state in states), UNCHANGED)
-    return (freshness_report.render_json(found) if form == "json" else freshness_report.render(found, width)), worst
+    return (freshness_report.render_json(results) if form == "json" else freshness_report.render(results, width)), worst

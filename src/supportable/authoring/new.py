@@ -21,18 +21,18 @@ BYTES_MAX = 20_000_000
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]*")
 
 
-def new_pack(source: Path, folder: Path, about: DocumentInfo, words: int) -> str:
-    """Create a pack from the text of a document, and return the next steps. The work list shows `words` words of each sentence."""
+def new_pack(source: Path, folder: Path, info: DocumentInfo, words_shown: int) -> str:
+    """Create a pack from the text of a document, and return the next steps. The work list shows `words_shown` words of each sentence."""
     name = folder.resolve().name
-    document = about.document or re.sub(r"[^a-z0-9.]+", "-", source.stem.lower()).strip("-.")
+    document = info.document or re.sub(r"[^a-z0-9.]+", "-", source.stem.lower()).strip("-.")
     hint = "use letters, digits, dots and hyphens"
     if not _NAME.fullmatch(name):
         raise UsageError(f"`{name}` is not a valid pack name", hint=hint)
     if not _NAME.fullmatch(document):
         raise UsageError(f"`{document}` is not a valid document id", hint=f"{hint}; specify another with `--id`")
-    files = first_files(about._replace(pack=name, document=document), _text_of(source), words)
+    files = first_files(info._replace(pack=name, document=document), _read_document(source), words_shown)
     if not files:
-        raise UsageError(f"`{source}` contains no sentences", None, "specify a file with the text of the document")
+        raise UsageError(f"`{source}` contains no sentences", hint="specify a file with the text of the document")
     pack = parse_files([(f"{name}/{file}", text.encode()) for file, text in files.items() if file.endswith(".yaml")], name)
     write_folder(folder, files)
     count = sum(not line.startswith("#") for line in files[f"sentences/{document}.txt"].splitlines())
@@ -70,15 +70,15 @@ def diff_packs(before: str, after: str, as_of: str, form: str, width: int) -> Di
     return Diff(report, diff_report.witnesses(effects), effects.whole)
 
 
-def _text_of(source: Path) -> str:
+def _read_document(source: Path) -> str:
     try:
         with source.open("rb") as file:
             data = file.read(BYTES_MAX + 1)
     except OSError as error:
-        raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", None, "specify a file with the text of the document") from None
+        raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", hint="specify a file with the text of the document") from None
     if len(data) > BYTES_MAX:
-        raise SupportableError(f"`{source}` is too large for a document", None, f"at most {BYTES_MAX // 1_000_000} MB of text")
+        raise SupportableError(f"`{source}` is too large for a document", hint=f"at most {BYTES_MAX // 1_000_000} MB of text")
     text = decode(data)
     if "\0" in text or text.startswith("%PDF"):
-        raise UsageError(f"`{source}` is not text", None, "save the document as plain text first, one paragraph per line")
+        raise UsageError(f"`{source}` is not text", hint="save the document as plain text first, one paragraph per line")
     return text

@@ -113,8 +113,8 @@ def _describe_programs(programs: Sequence[OwnDates]) -> list[str]:
     elif programs:
         releases = sum(len(program.cycles) for program in programs)
         lines.append(f"imported {counted(len(programs), 'product')} of endoflife.date, with {counted(releases, 'release')}")
-    if ordinary := [product.title for product, _ in programs if product.title in product.ordinary_names]:
-        lines += _wrap(f"these names are ordinary words, and count only after their vendor's: {', '.join(ordinary)}")
+    if ordinary_titles := [product.title for product, _ in programs if product.title in product.ordinary_names]:
+        lines += _wrap(f"these names are ordinary words, and count only after their vendor's: {', '.join(ordinary_titles)}")
     return lines
 
 

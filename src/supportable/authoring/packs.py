@@ -36,10 +36,10 @@ def policy_show(names: Sequence[str], packs: Sequence[Path | str], width: int, f
     """Return the named packs (all when none is named) as text, json or html."""
     from supportable.authoring.showing import pack_values, packs_report
 
-    shown = of_each(named_folders(names, packs), without_examples)
+    selected_packs = of_each(named_folders(names, packs), without_examples)
     if form != "text":
-        return pack_values.render_json(shown) if form == "json" else pack_values.render_html(shown)
-    return "\n".join(packs_report.show(pack, width) for pack in shown)
+        return pack_values.render_json(selected_packs) if form == "json" else pack_values.render_html(selected_packs)
+    return "\n".join(packs_report.show(pack, width) for pack in selected_packs)
 
 
 def without_examples(folder: Path) -> Pack:
@@ -54,13 +54,13 @@ def named_folders(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pat
     all_folders = {folder.resolve().name: folder for folder in pack_folders(extra_folders)}
     if not names:
         return list(all_folders.values())
-    wanted = [Path(name).resolve().name if Path(name) in given_folders.values() else name for name in names]
-    for name in wanted:
+    wanted_names = [Path(name).resolve().name if Path(name) in given_folders.values() else name for name in names]
+    for name in wanted_names:
         if name not in all_folders:
-            near = nearest(name, all_folders)
-            hint = f"did you mean `{near}`?" if near else "all packs: `supportable policy list`"
+            suggestion = nearest(name, all_folders)
+            hint = f"did you mean `{suggestion}`?" if suggestion else "all packs: `supportable policy list`"
             raise UsageError(f"unknown pack `{name}`", hint=hint)
-    return [folder for name, folder in all_folders.items() if name in wanted]
+    return [folder for name, folder in all_folders.items() if name in wanted_names]
 
 
 def named_packs(names: Sequence[str], packs: Sequence[Path | str]) -> list[Pack]:
@@ -97,8 +97,8 @@ def policy_mutate(names: Sequence[str], packs: Sequence[Path | str], width: int)
     all_detected = True
     for pack in named_packs(names, packs):
         run = run_examples(pack, mutate=True)
-        for (clause, hint), alike in groupby(run.survivors, key=lambda survivor: (survivor.clause, survivor.hint)):
-            lines += [f"{clause}: not detected: {survivor.change}" for survivor in alike]
+        for (clause, hint), survivors in groupby(run.survivors, key=lambda survivor: (survivor.clause, survivor.hint)):
+            lines += [f"{clause}: not detected: {survivor.change}" for survivor in survivors]
             lines += wrap_lines(f"hint: {hint}", width, 0, 2)
         total = run.caught + len(run.survivors)
         percent = 100 * run.caught / total if total else 100
@@ -115,16 +115,16 @@ def policy_coverage(document: str | None, source: Path, packs: Sequence[Path | s
     try:
         text = decode(source.read_bytes())
     except OSError as error:
-        raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", None, "specify a file with the text of the document") from None
-    wanted = document or source.stem
-    loaded = whole_packs(packs, ())
-    for pack in loaded:
-        if wanted in [document.id for document in pack.documents]:
-            rows = coverage(pack, wanted, text)
+        raise UsageError(f"`{source}` cannot be read: {reason_of(error)}", hint="specify a file with the text of the document") from None
+    document_id = document or source.stem
+    all_packs = whole_packs(packs, ())
+    for pack in all_packs:
+        if document_id in [document.id for document in pack.documents]:
+            rows = coverage(pack, document_id, text)
             if not rows:
-                raise UsageError(f"`{source}` contains no sentences", None, "specify a file with the text of the document")
-            return packs_report.coverage(wanted, rows, width), all(row.is_covered for row in rows)
-    check_documents([wanted], loaded)
+                raise UsageError(f"`{source}` contains no sentences", hint="specify a file with the text of the document")
+            return packs_report.coverage(document_id, rows, width), all(row.is_covered for row in rows)
+    check_documents([document_id], all_packs)
     raise AssertionError("a document that no pack holds is refused above")
 
 
@@ -141,15 +141,15 @@ def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: st
     from supportable.authoring.coverage.gaps import find_gaps, silent_makers
 
     compiled = prepare(whole_packs(packs, ()), documents, as_of, as_of)
-    found = find_gaps(compiled)
+    gaps = find_gaps(compiled)
     in_force = [selected.pack for selected in compiled]
-    missing = [] if documents else not_found_of_makers(in_force)
-    makers = [] if documents else silent_makers(in_force)
+    documents_not_found = [] if documents else not_found_of_makers(in_force)
+    silent_services = [] if documents else silent_makers(in_force)
     if form == "json":
-        report = gaps_report.render_json(found, as_of, not_found=missing, makers=makers)
+        report = gaps_report.render_json(gaps, as_of, not_found=documents_not_found, makers=silent_services)
     else:
-        report = gaps_report.render(found, in_force, as_of, width, not_found=missing, makers=makers)
-    return Gaps(report, {gaps_report.name_of(number): gaps_report.witness_file(gap, number) for number, gap in enumerate(found.gaps, 1)})
+        report = gaps_report.render(gaps, in_force, as_of, width, not_found=documents_not_found, makers=silent_services)
+    return Gaps(report, {gaps_report.name_of(number): gaps_report.witness_file(gap, number) for number, gap in enumerate(gaps.gaps, 1)})
 
 
 def not_found_of_makers(packs: Iterable[Pack]) -> list[str]:
@@ -171,8 +171,10 @@ def policy_schema(name: str) -> str:
     from supportable.authoring.showing import schemas
 
     if name not in SCHEMAS:
-        near = nearest(name, SCHEMAS)
-        raise UsageError(f"unknown schema `{name}`", None, f"did you mean `{near}`?" if near else f"schemas: {', '.join(SCHEMAS)}")
+        suggestion = nearest(name, SCHEMAS)
+        raise UsageError(
+            f"unknown schema `{name}`", hint=f"did you mean `{suggestion}`?" if suggestion else f"schemas: {', '.join(SCHEMAS)}"
+        )
     return schemas.schema(name)
 
 
@@ -180,15 +182,15 @@ def explain(words: Sequence[str], question: PolicyQuery, width: int) -> str:
     """Explain the clause or document with this id on the question's dates, or list the clauses that match these keywords."""
     from supportable.authoring.showing import clause_search, packs_report, whole_document
 
-    wanted = " ".join(words)
+    typed_text = " ".join(words)
     dates = (question.as_of, question.known)
     # Only the full explanation of a clause needs the examples, which are slow to load.
     packs = whole_packs(question.packs, (), question.cache)
-    document_clauses = whole_document.find_clauses(packs, wanted)
+    document_clauses = whole_document.find_clauses(packs, typed_text)
     # A dot marks an id, such as `contoso.rule`.
-    matches = clause_search.clauses_about([pack.pack for pack in compiled_packs(question)], words) if "." not in wanted else []
+    matches = clause_search.clauses_about([pack.pack for pack in compiled_packs(question)], words) if "." not in typed_text else []
     # A plain word that is the id of a document stays a keyword if other documents have that word too.
-    is_keyword = wanted.isalpha() and len({match.clause.citation.document for match in matches}) > 1
+    is_keyword = typed_text.isalpha() and len({match.clause.citation.document for match in matches}) > 1
     if document_clauses and not is_keyword:
         return whole_document.render(document_clauses, width, dates)
     if matches:
@@ -197,10 +199,12 @@ def explain(words: Sequence[str], question: PolicyQuery, width: int) -> str:
     all_ids: list[str] = []
     for folder, pack in zip(pack_folders(tuple(map(Path, question.packs))), packs, strict=True):
         ids = [clause.id for clause in pack.clauses] + [rule.id for rule in pack.topic_rules]
-        if wanted in ids:
+        if typed_text in ids:
             with_examples = with_all_topics(load_pack(folder))
-            clause = next(clause for clause in with_examples.clauses if clause.id == wanted)
+            clause = next(clause for clause in with_examples.clauses if clause.id == typed_text)
             return packs_report.explain(clause, with_examples, width, dates)
         all_ids += ids
-    near = nearest(wanted, all_ids)
-    raise UsageError(f"unknown clause `{wanted}`", hint=f"did you mean `{near}`?" if near else "all clauses: `supportable policy show`")
+    suggestion = nearest(typed_text, all_ids)
+    raise UsageError(
+        f"unknown clause `{typed_text}`", hint=f"did you mean `{suggestion}`?" if suggestion else "all clauses: `supportable policy show`"
+    )

@@ -46,34 +46,34 @@ class _SavedPage(NamedTuple):
     day: str
 
 
-class _PackFolder:
+class _LockedPack:
     """A pack with its lock file."""
 
     def __init__(self, folder: Path) -> None:
         if is_installed(folder):
             hint = "name the folder of your own pack, or work in a checkout; to get newer packs, run `supportable policy update`"
-            raise UsageError(f"the pack `{folder.name}` is part of the installed program, so no review can be recorded in it", None, hint)
+            raise UsageError(f"the pack `{folder.name}` is part of the installed program, so no review can be recorded in it", hint=hint)
         self.pack = with_all_topics(without_examples(folder))
         self.upkeep = load_upkeep(folder, self.pack)
-        self._head, self._lock = folder / "pack.yaml", folder / LOCK_FILE
-        self._stored = parse_lock(_read(self._lock), str(self._lock)) if self._lock.exists() else {}
-        self.entries = {document.id: self._stored.get(document.id, Entry()) for document in self.pack.documents}
+        self._pack_yaml, self._lock_file = folder / "pack.yaml", folder / LOCK_FILE
+        self._saved_entries = parse_lock(_read(self._lock_file), str(self._lock_file)) if self._lock_file.exists() else {}
+        self.entries = {document.id: self._saved_entries.get(document.id, Entry()) for document in self.pack.documents}
 
     def save(self, today: str) -> int:
         """Write the lock file, then advance in `pack.yaml` the date on which each document was last current. Return how many advanced.
 
         If it is interrupted between the two, the next run completes it.
         """
-        if lock_text(self.entries) != lock_text(self._stored):
-            save_text(self._lock, lock_text(self.entries))
+        if lock_text(self.entries) != lock_text(self._saved_entries):
+            save_text(self._lock_file, lock_text(self.entries))
         days = {}
         for document in self.pack.documents:
             accepted = self.entries[document.id].accepted
             if accepted and accepted.day > document.last_current:
                 days[document.id] = accepted.day
         if days:
-            head = with_current_dates(decode(_read(self._head)), days)
-            save_text(self._head, with_next_revision(head, today))
+            pack_yaml = with_current_dates(decode(_read(self._pack_yaml)), days)
+            save_text(self._pack_yaml, with_next_revision(pack_yaml, today))
         return len(days)
 
     def lost_quotations(self, document: str) -> list[str]:
@@ -82,8 +82,8 @@ class _PackFolder:
         missing_now = pending.missing if pending else frozenset()
         missing_before = accepted.missing if accepted else frozenset()
         lost_digests = missing_now - missing_before
-        lost = [quotation for quotation in citations_of(self.pack, document).quotations if quotation.digest in lost_digests]
-        return sorted({clause for quotation in lost for clause in quotation.clauses})
+        lost_quotations = [quotation for quotation in citations_of(self.pack, document).quotations if quotation.digest in lost_digests]
+        return sorted({clause for quotation in lost_quotations for clause in quotation.clauses})
 
 
 class Reviewer:
@@ -91,7 +91,7 @@ class Reviewer:
 
     def __init__(self, selection: Selection, today: str) -> None:
         self._selection, self._today = selection, today
-        self._folders = [_PackFolder(folder) for folder in named_folders(selection.names, selection.packs)]
+        self._folders = [_LockedPack(folder) for folder in named_folders(selection.names, selection.packs)]
         self._documents = _select_documents(self._folders, selection.documents)
 
     def compare(self, *, fetch: bool, saved: Path | None, progress: Callable[[str], None], warn: Callable[[str], None]) -> Review:
@@ -130,7 +130,7 @@ class Reviewer:
 
     def accept(self) -> tuple[str, bool]:
         """Record that the pending texts were reviewed. Return the report, and whether all were accepted."""
-        accepted, refusals = 0, []
+        accepted_count, refusals = 0, []
         for folder, document in self._documents:
             pending = folder.entries[document.id].pending
             if pending is None:
@@ -141,11 +141,11 @@ class Reviewer:
                 refusals.append(f"Not accepted: {document.id} lacks the words quoted by {', '.join(rules)}.")
             else:
                 folder.entries[document.id] = Entry(accepted=pending)
-                accepted += 1
-        advanced = self.save()
-        if not accepted and not refusals:
+                accepted_count += 1
+        advanced_count = self.save()
+        if not accepted_count and not refusals:
             return "No document awaits a review. `--fetch` compares them.\n", True
-        lines = [f"Accepted {counted(accepted, 'document')}, and advanced {counted(advanced, 'date')}.", *refusals]
+        lines = [f"Accepted {counted(accepted_count, 'document')}, and advanced {counted(advanced_count, 'date')}.", *refusals]
         if refusals:
             lines.append("Correct or remove these rules, and accept again. If they are still right, add `--document ID`.")
         return "\n".join(lines) + "\n", not refusals
@@ -164,36 +164,37 @@ class Reviewer:
             regular_files = (file for file in folder.iterdir() if file.is_file())
             files = sorted((file.stat().st_mtime, file) for file in regular_files if not file.name.startswith("."))
         except OSError as error:
-            raise UsageError(f"`{folder}` cannot be read: {reason_of(error)}", None, hint) from None
+            raise UsageError(f"`{folder}` cannot be read: {reason_of(error)}", hint=hint) from None
         pages = {}
         for saved_at, file in files:
             if file.stem.casefold() not in ids:
                 warn(f"`{file}` was not used: none of the selected documents has this id")
             elif file.stat().st_size > SIZE_MAX:
-                raise UsageError(f"`{file}` is larger than {SIZE_MAX >> 20} MiB", None, "save the page as HTML only, or as text")
+                raise UsageError(f"`{file}` is larger than {SIZE_MAX >> 20} MiB", hint="save the page as HTML only, or as text")
             else:
                 media_type = "text/html" if file.suffix.casefold() in (".html", ".htm") else ""
                 reply = Reply(file.name, _read(file), media_type)
                 day = min(date.fromtimestamp(saved_at).isoformat(), self._today)
                 pages[ids[file.stem.casefold()]] = _SavedPage(reply, day)
         if not pages:
-            raise UsageError(f"`{folder}` has no saved page of these documents", None, hint)
+            raise UsageError(f"`{folder}` has no saved page of these documents", hint=hint)
         return pages
 
 
-def _select_documents(folders: Sequence[_PackFolder], names: Sequence[str]) -> list[tuple[_PackFolder, Document]]:
+def _select_documents(folders: Sequence[_LockedPack], names: Sequence[str]) -> list[tuple[_LockedPack, Document]]:
     documents = [(folder, document) for folder in folders for document in folder.pack.documents]
-    known = {document.id.casefold() for _, document in documents}
+    document_ids = {document.id.casefold() for _, document in documents}
     for name in names:
-        if name.casefold() not in known:
-            near = nearest(name.casefold(), sorted(known))
-            raise UsageError(f"these packs cite no document `{name}`", None, f"did you mean `{near}`?" if near else "use its `id`")
-    wanted = {name.casefold() for name in names} or known
-    return [(folder, document) for folder, document in documents if document.id.casefold() in wanted]
+        if name.casefold() not in document_ids:
+            suggestion = nearest(name.casefold(), sorted(document_ids))
+            hint = f"did you mean `{suggestion}`?" if suggestion else "use its `id`"
+            raise UsageError(f"these packs cite no document `{name}`", hint=hint)
+    wanted_ids = {name.casefold() for name in names} or document_ids
+    return [(folder, document) for folder, document in documents if document.id.casefold() in wanted_ids]
 
 
 def _read(file: Path) -> bytes:
     try:
         return file.read_bytes()
     except OSError as error:
-        raise UsageError(f"`{file}` cannot be read: {reason_of(error)}", None, "check its permissions") from None
+        raise UsageError(f"`{file}` cannot be read: {reason_of(error)}", hint="check its permissions") from None

@@ -43,38 +43,38 @@ class Listed(NamedTuple):
     line: int
 
 
-def first_files(about: DocumentInfo, text: str, words: int = WORDS_MAX) -> dict[str, str]:
+def first_files(info: DocumentInfo, text: str, words: int = WORDS_MAX) -> dict[str, str]:
     """Return the files of a new pack, or none if the text has no sentence. At most `words` words of each sentence are shown."""
-    found = sentences(text)
-    if not found:
+    all_sentences = sentences(text)
+    if not all_sentences:
         return {}
-    hash_width = max(len(sentence.hash) for sentence in found)
-    lines = [f"{sentence.hash:<{hash_width}}  {_first_words(sentence.text, words)}".rstrip() for sentence in found]
+    hash_width = max(len(sentence.hash) for sentence in all_sentences)
+    lines = [f"{sentence.hash:<{hash_width}}  {_first_words(sentence.text, words)}".rstrip() for sentence in all_sentences]
     return {
-        "pack.yaml": _pack_yaml(about),
-        f"clauses/{about.document}.yaml": _CLAUSES_TEMPLATE.replace("DOCUMENT", _quoted(about.document)).replace(
-            "PREFIX", about.document.lower()
+        "pack.yaml": _pack_yaml(info),
+        f"clauses/{info.document}.yaml": _CLAUSES_TEMPLATE.replace("DOCUMENT", _quoted(info.document)).replace(
+            "PREFIX", info.document.lower()
         ),
-        f"sentences/{about.document}.txt": "\n".join([*_WORK_LIST_HEADER.replace("DOCUMENT", about.document).splitlines(), *lines]) + "\n",
+        f"sentences/{info.document}.txt": "\n".join([*_WORK_LIST_HEADER.replace("DOCUMENT", info.document).splitlines(), *lines]) + "\n",
     }
 
 
 def _first_words(text: str, words: int) -> str:
-    shown = "".join(char if char.isprintable() else " " for char in text).split()
-    return " ".join(shown[:words]) + (" ..." if 0 < words < len(shown) else "")
+    all_words = "".join(char if char.isprintable() else " " for char in text).split()
+    return " ".join(all_words[:words]) + (" ..." if 0 < words < len(all_words) else "")
 
 
-def _pack_yaml(about: DocumentInfo) -> str:
+def _pack_yaml(info: DocumentInfo) -> str:
     """Return the text of `pack.yaml`, with markers for missing values."""
 
     def value_or_to_do(text: str, what: str) -> str:
         return _quoted(text or f"{TO_DO}: {what}")
 
     lines = [
-        f"pack: {_quoted(about.pack)}",
-        f"issuer: {value_or_to_do(about.issuer, 'who published the document, one word in lower case')}",
+        f"pack: {_quoted(info.pack)}",
+        f"issuer: {value_or_to_do(info.issuer, 'who published the document, one word in lower case')}",
         f"subject: {value_or_to_do('', 'what the pack is about, in one sentence')}",
-        f"revision: {_quoted(about.retrieved)}",
+        f"revision: {_quoted(info.retrieved)}",
         "tiers:",
         "  # The issuer's own grades, best first; each maps to full, limited or unsupported. Add any others that the document has.",
         f"  - id: supported\n    label: {value_or_to_do('', 'the wording of the document for the best grade')}\n    level: full",
@@ -82,19 +82,19 @@ def _pack_yaml(about: DocumentInfo) -> str:
         f"  - id: not-supported\n    label: {value_or_to_do('', 'the wording of the document for no support')}\n    level: unsupported",
         f"    why: {value_or_to_do('', 'why this label means no support')}",
         "documents:",
-        f"  - id: {_quoted(about.document)}",
-        f"    title: {value_or_to_do(about.title, 'the title of the document')}",
-        f"    address: {value_or_to_do(about.address, 'where the document can be found')}",
-        f"    revision: {value_or_to_do(about.revision, 'the revision that was read')}",
-        f"    published: {_quoted(about.published)}" if about.published else _NOT_DATED,
-        f"    retrieved: {_quoted(about.retrieved)}",
+        f"  - id: {_quoted(info.document)}",
+        f"    title: {value_or_to_do(info.title, 'the title of the document')}",
+        f"    address: {value_or_to_do(info.address, 'where the document can be found')}",
+        f"    revision: {value_or_to_do(info.revision, 'the revision that was read')}",
+        f"    published: {_quoted(info.published)}" if info.published else _NOT_DATED,
+        f"    retrieved: {_quoted(info.retrieved)}",
         "    confidence: full",
     ]
     return "\n".join(lines) + "\n"
 
 
 _NOT_DATED = "    # published: 2026-01-31   # the date of the revision, if it has one"
-_PLAIN = re.compile(r"[a-z][a-z-]*")
+_NEEDS_NO_QUOTES = re.compile(r"[a-z][a-z-]*")
 _YAML_KEYWORDS = ("none", "null", "true", "false", "yes", "no", "on", "off", "y", "n")
 
 
@@ -104,7 +104,7 @@ def _quoted(text: str) -> str:
     >>> _quoted("acme"), _quoted("no")
     ('acme', '"no"')
     """
-    if _PLAIN.fullmatch(text) and text not in _YAML_KEYWORDS:
+    if _NEEDS_NO_QUOTES.fullmatch(text) and text not in _YAML_KEYWORDS:
         return text
     printable = "".join(char if char.isprintable() else " " for char in text)
     return '"' + printable.replace("\\", "\\\\").replace('"', '\\"') + '"'
@@ -151,17 +151,17 @@ clauses: []
 
 def parse_work_list(text: str) -> list[Listed]:
     """Return the sentences of a work list, skipping lines that do not start with a hash."""
-    found = []
+    entries = []
     for number, line in enumerate(text.splitlines(), 1):
-        head, _, words = line.strip().partition(" ")
-        if _HASH.fullmatch(head):
-            found.append(Listed(head, words.strip(), number))
-    return found
+        digest, _, words = line.strip().partition(" ")
+        if _HASH.fullmatch(digest):
+            entries.append(Listed(digest, words.strip(), number))
+    return entries
 
 
-def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:
+def to_do(pack: Pack, work_lists: Mapping[str, Sequence[Listed]]) -> list[str]:
     """Return a pack's remaining tasks: TO DO markers and uncovered sentences."""
-    found = []
+    tasks = []
     texts = [("issuer", pack.issuer), ("subject", pack.subject)]
     texts += [(f"{name} of tier `{tier.id}`", text) for tier in pack.tiers for name, text in (("label", tier.label), ("why", tier.why))]
     texts += [
@@ -169,27 +169,27 @@ def to_do(pack: Pack, lists: Mapping[str, Sequence[Listed]]) -> list[str]:
         for document in pack.documents
         for name, text in (("title", document.title), ("address", document.address), ("revision", document.revision))
     ]
-    marked = [name for name, text in texts if text.startswith(TO_DO)]
-    if marked:
-        found.append(f"fill in `pack.yaml`: {', '.join(marked)}")
-    known = {document.id for document in pack.documents}
-    for document, listed in lists.items():
-        if document not in known:
-            found.append(f"`sentences/{document}.txt` does not match any document of the pack; rename or remove it")
-        elif uncovered := _list_uncovered(pack, document, listed):
+    unfilled_keys = [name for name, text in texts if text.startswith(TO_DO)]
+    if unfilled_keys:
+        tasks.append(f"fill in `pack.yaml`: {', '.join(unfilled_keys)}")
+    document_ids = {document.id for document in pack.documents}
+    for document, work_list in work_lists.items():
+        if document not in document_ids:
+            tasks.append(f"`sentences/{document}.txt` does not match any document of the pack; rename or remove it")
+        elif uncovered := _list_uncovered(pack, document, work_list):
             sentence = uncovered[0]
-            first = f"the next is {sentence.hash}" + (f' "{sentence.words}"' if sentence.words else "")
-            found.append(
-                f"{len(uncovered)} of {len(listed)} sentences of `{document}` are not covered; {first} "
+            next_sentence = f"the next is {sentence.hash}" + (f' "{sentence.words}"' if sentence.words else "")
+            tasks.append(
+                f"{len(uncovered)} of {len(work_list)} sentences of `{document}` are not covered; {next_sentence} "
                 f"(line {sentence.line} of `sentences/{document}.txt`)"
             )
-    return found
+    return tasks
 
 
-def _list_uncovered(pack: Pack, document: str, listed: Sequence[Listed]) -> list[Listed]:
+def _list_uncovered(pack: Pack, document: str, work_list: Sequence[Listed]) -> list[Listed]:
     """Return the sentences of a work list that neither a clause, nor a row, nor `no_rule` names."""
     citations = [clause.citation for clause in pack.clauses if clause.citation.document == document]
     covered = {sentence for citation in citations for sentence in citation.sentences}
     covered |= {sentence for row_document, sentence, _ in pack.row_sentences if row_document == document}
     covered |= {rule.sentence for rule in pack.no_rules if rule.document == document}
-    return [sentence for sentence in listed if sentence.hash not in covered]
+    return [sentence for sentence in work_list if sentence.hash not in covered]

@@ -38,9 +38,9 @@ def update_packs(source: Path, folder: Path, *, today: str, signed_by: str = "")
     """Install the packs of `source` that are newer than those in use, and return what changed; `signed_by` is the key that verified it."""
     offered, installed = packs_in(source), readable_folder(folder)
     newer = {name: files for name, files in offered.items() if _is_newer(installed / name, files, today=today, signed=bool(signed_by))}
-    before = {name: _in_use(installed / name) for name in newer}
+    packs_in_use = {name: _load_pack_in_use(installed / name) for name in newer}
     loaded = checked_packs(newer, today=today)
-    lines = [line for name, pack in loaded.items() for line in change_lines(before[name], pack)]
+    lines = [line for name, pack in loaded.items() for line in change_lines(packs_in_use[name], pack)]
     skipped = [name for name in offered if name not in newer]
     if skipped:
         names = f": {', '.join(skipped)}" if len(skipped) <= 5 else ""
@@ -79,7 +79,7 @@ def is_future(name: str, revision: str, today: str) -> bool:
     return is_day and revision[: len(today)] > next_date(today)
 
 
-def _in_use(installed: Path) -> Pack | None:
+def _load_pack_in_use(installed: Path) -> Pack | None:
     """Return the installed or the built-in pack of this name, whichever is newer."""
     folder = max((SHIPPED / installed.name, installed), key=revision_of)
     with suppress(SupportableError):  # a pack that no longer loads is simply replaced
@@ -92,11 +92,11 @@ def checked_packs(packs: Mapping[str, PackFiles], *, today: str) -> dict[str, Pa
     for name, files in packs.items():
         if is_future(name, revision := revision_in(files["pack.yaml"]), today):
             hint = "check this machine's date, or have `revision` in its pack.yaml corrected; nothing was changed"
-            raise SupportableError(f"the pack `{name}` has the revision {revision}, which is after today ({today})", None, hint)
+            raise SupportableError(f"the pack `{name}` has the revision {revision}, which is after today ({today})", hint=hint)
     # One pack may use a value that another defines. Vocabulary errors are reported below, with their pack.
     with suppress(PackError):
         add_stored(*(_files_to_parse(name, files) for name, files in packs.items()))
-    return {name: _validated(name, files) for name, files in packs.items()}
+    return {name: _load_and_check(name, files) for name, files in packs.items()}
 
 
 def undo_updates(folder: Path) -> str:
@@ -112,36 +112,38 @@ def undo_updates(folder: Path) -> str:
             shutil.rmtree(to_remove, ignore_errors=True)
             shutil.rmtree(leftover.rename(to_remove))
     except OSError as error:
-        raise SupportableError(f"`{folder}` cannot be removed: {reason_of(error)}", None, "remove it by hand") from None
+        raise SupportableError(f"`{folder}` cannot be removed: {reason_of(error)}", hint="remove it by hand") from None
     return f"removed {', '.join(names) or 'an empty folder'}; the built-in packs are in use\n"
 
 
 def packs_in(source: Path) -> dict[str, dict[str, bytes]]:
     """Return the files of each pack that a file or folder holds, by the name of the pack."""
-    members, unread = dict[PurePosixPath, bytes](), dict[PurePosixPath, str]()
+    members, unread_files = dict[PurePosixPath, bytes](), dict[PurePosixPath, str]()
     for entry in open_bundle(source):
         if isinstance(entry, Member):
             members[PurePosixPath(entry.name)] = entry.data
         else:
-            unread[PurePosixPath(entry.name)] = entry.reason
-    places = sorted(path.parent for path in members if path.name == "pack.yaml")
+            unread_files[PurePosixPath(entry.name)] = entry.reason
+    pack_paths = sorted(path.parent for path in members if path.name == "pack.yaml")
     # The program's source archive also contains test packs.
-    in_packs_folder = [place for place in places if place.parent.name == "packs"]
-    places = in_packs_folder or places
-    if not places:
-        why = next((f": {reason}" for reason in unread.values()), "")
+    in_packs_folder = [pack_path for pack_path in pack_paths if pack_path.parent.name == "packs"]
+    pack_paths = in_packs_folder or pack_paths
+    if not pack_paths:
+        why = next((f": {reason}" for reason in unread_files.values()), "")
         hint = "specify a release of supportable (its .whl), an archive or a folder with packs"
-        raise UsageError(f"`{source}` contains no pack{why}", None, hint)
-    found: dict[str, dict[str, bytes]] = {}
-    for place in places:
-        if place.name in found:
-            raise UsageError(f"`{source}` contains two packs named `{place.name}`", None, "specify a source that contains each pack once")
-        damaged = next((f"{path}: {reason}" for path, reason in unread.items() if place in (path, *path.parents)), None)
-        if damaged is not None:
-            raise SupportableError(f"a part of the pack `{place.name}` could not be read: {damaged}", None, "fetch the file again")
-        parts = {path.relative_to(place): data for path, data in members.items() if place in path.parents}
-        found[place.name] = {str(path): data for path, data in sorted(parts.items()) if _is_pack_file(path)}
-    return found
+        raise UsageError(f"`{source}` contains no pack{why}", hint=hint)
+    packs_by_name: dict[str, dict[str, bytes]] = {}
+    for pack_path in pack_paths:
+        if pack_path.name in packs_by_name:
+            raise UsageError(
+                f"`{source}` contains two packs named `{pack_path.name}`", hint="specify a source that contains each pack once"
+            )
+        damage = next((f"{path}: {reason}" for path, reason in unread_files.items() if pack_path in (path, *path.parents)), None)
+        if damage is not None:
+            raise SupportableError(f"a part of the pack `{pack_path.name}` could not be read: {damage}", hint="fetch the file again")
+        pack_files = {path.relative_to(pack_path): data for path, data in members.items() if pack_path in path.parents}
+        packs_by_name[pack_path.name] = {str(path): data for path, data in sorted(pack_files.items()) if _is_pack_file(path)}
+    return packs_by_name
 
 
 def _is_pack_file(path: PurePosixPath) -> bool:
@@ -153,7 +155,7 @@ def _files_to_parse(name: str, files: PackFiles) -> Files:
     return [(f"{name}/{part}", data) for part, data in files.items() if part != "upkeep.yaml"]
 
 
-def _validated(name: str, files: PackFiles) -> Pack:
+def _load_and_check(name: str, files: PackFiles) -> Pack:
     """Return a parsed pack, or raise a one-line error if it does not load or fails its examples."""
     problems: Sequence[ErrorDetail]
     try:
@@ -167,20 +169,20 @@ def _validated(name: str, files: PackFiles) -> Pack:
     reported = [problem for problem in problems if problem not in newer_than_shipped(_files_to_parse(name, files), name)]
     load_problems = [problem for problem in reported if problem.hint != STALE_EXAMPLE]
     if load_problems:
-        what = f"this version of supportable cannot load the pack `{name}`"
+        message = f"this version of supportable cannot load the pack `{name}`"
         hint = "install a newer version of supportable, which includes newer packs"
     else:
-        what = f"the pack `{name}` fails its own examples"
+        message = f"the pack `{name}` fails its own examples"
         hint = f"{STALE_EXAMPLE}, or contact the pack's author; `supportable policy lint FOLDER` lists all problems"
     first = (load_problems or reported)[0]
-    more = f" (and {len(reported) - 1} more)" if len(reported) > 1 else ""
-    raise SupportableError(f"{what}: {first.message}{more}", first.place or Place(name), f"{hint}; nothing was changed")
+    extra_patterns = f" (and {len(reported) - 1} more)" if len(reported) > 1 else ""
+    raise SupportableError(f"{message}: {first.message}{extra_patterns}", first.place or Place(name), f"{hint}; nothing was changed")
 
 
-def files_of(folder: Path, *more: str) -> dict[str, bytes]:
-    """Return the files of the pack in a folder, and `more` where they exist."""
-    paths = [path for pattern in (*_PARTS, *more) for path in sorted(folder.glob(pattern))]
+def files_of(folder: Path, *extra_patterns: str) -> dict[str, bytes]:
+    """Return the files of the pack in a folder, and `extra_patterns` where they exist."""
+    paths = [path for pattern in (*_PARTS, *extra_patterns) for path in sorted(folder.glob(pattern))]
     try:
         return {path.relative_to(folder).as_posix(): path.read_bytes() for path in paths}
     except OSError as error:
-        raise SupportableError(f"`{error.filename}` cannot be read: {reason_of(error)}", None, "nothing was changed") from None
+        raise SupportableError(f"`{error.filename}` cannot be read: {reason_of(error)}", hint="nothing was changed") from None

@@ -61,8 +61,8 @@ def load_scopes() -> tuple[Scope, ...]:
 def _load(path: Path, parse: Callable[[Node, Problems], tuple[_Entry, ...]], name: str = "") -> tuple[_Entry, ...]:
     problems = Problems()
     file = name or path.name
-    tree, found = read_marked(with_dates(_read(path), file, (), problems), file)
-    problems.extend(found)
+    tree, yaml_problems = read_marked(with_dates(_read(path), file, (), problems), file)
+    problems.extend(yaml_problems)
     entries = parse(tree, problems) if tree is not None else ()
     if problems:
         raise PackError(problems)
@@ -73,4 +73,4 @@ def _read(path: Path) -> str:
     try:
         return decode(path.read_bytes())
     except OSError as error:
-        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "fix or remove the file") from None
+        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", hint="fix or remove the file") from None

@@ -1,6 +1,6 @@
 """Turns the result of a check into the plain values that the tool `check` sends to an AI assistant.
 
-A finding, which is a rule that the system breaks, becomes a dictionary with the keys `rule`, `text`, `fix` and so on. Empty values are
+A problem, which is a rule that the system breaks, becomes a dictionary with the keys `rule`, `text`, `fix` and so on. Empty values are
 left in here, and `replies` drops them later. The order of the keys is the order in the reply. `full` asks for every detail.
 """
 
@@ -32,7 +32,7 @@ def question_reply(question: OpenQuestion) -> Reply:
     return {"text": question.text, "fields": question.fields, "how": question.how}
 
 
-def _finding(problem: Problem, *, full: bool) -> Reply:
+def _problem_reply(problem: Problem, *, full: bool) -> Reply:
     places = []
     for place in problem.where:
         if place.file:
@@ -60,7 +60,7 @@ def answer_reply(advice: Advice, *, full: bool) -> Reply:
     assumptions = dict.fromkeys(assumption.text for assumption in answer.assumed)
     next_steps = [f"{label}: {text}" for label, text in next_entries(answer)]
     return {
-        "findings": _findings(answer.findings, full=full),
+        "findings": _problem_replies(answer.findings, full=full),
         "stack": [row.sentence for row in describe_stack(answer)],
         "next": next_steps,
         "not_judged": answer.not_judged,
@@ -75,8 +75,8 @@ def answer_reply(advice: Advice, *, full: bool) -> Reply:
     }
 
 
-def _findings(problems: Iterable[Problem], *, full: bool) -> list[Reply]:
-    return [_finding(problem, full=full) for problem in problems]
+def _problem_replies(problems: Iterable[Problem], *, full: bool) -> list[Reply]:
+    return [_problem_reply(problem, full=full) for problem in problems]
 
 
 def _rule_and_text(note: PassedCheck | ComponentNote | Passage) -> Reply:
@@ -95,7 +95,7 @@ def change_reply(checked: CheckedChange, *, full: bool) -> Reply:
             reply |= {name: ruling.permission, f"{name}_why": why}
     prerequisites = [{"text": entry.sentence, "state": entry.state} for entry in comparison.prerequisites]
     return reply | {
-        "newly_failing": _findings(comparison.new_problems, full=full),
+        "newly_failing": _problem_replies(comparison.new_problems, full=full),
         "change": changes_in_words(comparison),
         "result": comparison.result.effect,
         "prerequisites": prerequisites,

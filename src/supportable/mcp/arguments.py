@@ -42,11 +42,11 @@ def reading_of(facts: Mapping[str, Any] | None, evidence: str | Mapping[str, str
     """Return facts and evidence as one deployment. A key `nodes.FIELD` applies to every node, and `nodes` may be a count."""
     if not facts and not evidence:
         raise UsageError("no facts or evidence given", hint="pass `facts`; `supportable facts --fields` finds their names")
-    tree, node_facts = _split(facts or {}, has_evidence=bool(evidence))
+    tree, node_facts = _split_facts(facts or {}, has_evidence=bool(evidence))
     reading = Reading(deployment_from(tree, name=NAME), (), ())
     if evidence:
-        stated = {"facts.json": json.dumps({"deployment": NAME, **tree}).encode()} if tree else {}
-        reading = _read_evidence(stated, _evidence_files(evidence))
+        fact_files = {"facts.json": json.dumps({"deployment": NAME, **tree}).encode()} if tree else {}
+        reading = _read_evidence(fact_files, _evidence_files(evidence))
     deployment = with_answers(reading.deployment, node_facts)
     for name, listing in deployment.listings.items():
         if len(listing.items) > ITEMS_MAX:
@@ -54,7 +54,7 @@ def reading_of(facts: Mapping[str, Any] | None, evidence: str | Mapping[str, str
     return reading._replace(deployment=deployment)
 
 
-def _split(facts: Mapping[str, Any], *, has_evidence: bool) -> tuple[dict[str, Any], dict[str, Any]]:
+def _split_facts(facts: Mapping[str, Any], *, has_evidence: bool) -> tuple[dict[str, Any], dict[str, Any]]:
     """Return the facts in the form of a deployment file, and those that are about every node."""
     _check_size(facts)
     system_facts, node_facts = {}, {}
@@ -71,10 +71,10 @@ def _split(facts: Mapping[str, Any], *, has_evidence: bool) -> tuple[dict[str, A
     return _nest_workload(system_facts), node_facts
 
 
-def _read_evidence(stated: Mapping[str, bytes], texts: Mapping[str, bytes]) -> Reading:
-    """Read the `stated` facts and the `texts` of the evidence as files. Quotations are cut from errors and notes on unread files."""
+def _read_evidence(fact_files: Mapping[str, bytes], texts: Mapping[str, bytes]) -> Reading:
+    """Read the stated facts and the `texts` of the evidence as files. Quotations are cut from errors and notes on unread files."""
     try:
-        reading = read_files([*stated.items(), *texts.items()], name=NAME, bytes_max=4 * EVIDENCE_MAX)
+        reading = read_files([*fact_files.items(), *texts.items()], name=NAME, bytes_max=4 * EVIDENCE_MAX)
     except WrittenEvidenceError as error:
         problems = [problem._replace(message=_hide_quotes(problem.message, texts)) for problem in error.problems[:20]]
         raise DeploymentFileError(problems) from None
@@ -108,12 +108,12 @@ def _contains(data: bytes, quoted: bytes) -> bool:
 def _hide_unread_settings(deployment: Deployment, files: Collection[str]) -> Deployment:
     """Replace the words of a setting in these files by `FIELD: ...` if its value is of the wrong kind, so that it is not quoted."""
     accepted = list_accepted_words(deployment)
-    shown = []
-    for words in deployment.words:
-        is_setting_in_evidence = _is_setting(words.field) and words.source.file in files
-        is_hidden = is_setting_in_evidence and not words.text and words not in accepted
-        shown.append(words._replace(words=f"{words.field}: ...") if is_hidden else words)
-    return deployment.with_words(shown)
+    phrases = []
+    for phrase in deployment.words:
+        is_setting_in_evidence = _is_setting(phrase.field) and phrase.source.file in files
+        is_hidden = is_setting_in_evidence and not phrase.text and phrase not in accepted
+        phrases.append(phrase._replace(words=f"{phrase.field}: ...") if is_hidden else phrase)
+    return deployment.with_words(phrases)
 
 
 def _is_setting(field: str) -> bool:
@@ -154,22 +154,22 @@ def _nest_workload(facts: Mapping[str, Any]) -> dict[str, Any]:
 
 def unrecognised_in(facts: Mapping[str, Any]) -> list[ErrorDetail]:
     """Return the words in facts that were not recognised, each with what to write instead. An assistant can try again."""
-    tree, node_facts = _split(facts, has_evidence=False)
+    tree, node_facts = _split_facts(facts, has_evidence=False)
     deployment = with_answers(deployment_from(tree, name=NAME), node_facts)
     accepted = list_accepted_words(deployment)
     if other_systems(deployment):  # A node has no release, and the words name an operating system that no pack knows.
         return []
     problems = []
-    for words in deployment.words:
-        if words.is_unread and words not in accepted and not _is_only_ambiguous(words.words):
-            problems.append(ErrorDetail(f"`{words.words}` was not recognised", Place(UNREAD), _instead_of(words)))
+    for phrase in deployment.words:
+        if phrase.is_unread and phrase not in accepted and not _is_only_ambiguous(phrase.words):
+            problems.append(ErrorDetail(f"`{phrase.words}` was not recognised", Place(UNREAD), _suggest_replacement(phrase)))
     return list(dict.fromkeys(problems))
 
 
 def _is_only_ambiguous(text: str) -> bool:
     """A known name without its release, such as "Windows Server", is no mistake: the answer asks which release it is."""
-    understood = understand(text)
-    return bool(understood.questions) and not understood.left
+    parsed = understand(text)
+    return bool(parsed.questions) and not parsed.left
 
 
 def whole_reading_of(facts: Mapping[str, Any]) -> Reading:
@@ -180,19 +180,19 @@ def whole_reading_of(facts: Mapping[str, Any]) -> Reading:
     return reading
 
 
-def _instead_of(words: Interpretation) -> str:
+def _suggest_replacement(phrase: Interpretation) -> str:
     """Return a hint for unrecognised words. It never advises leaving them out, because they may decide the answer."""
-    if words.text:
-        return words.text
-    if words.field == UNKNOWN_KEY:
+    if phrase.text:
+        return phrase.text
+    if phrase.field == UNKNOWN_KEY:
         return "unknown field; find_fields has the known ones. If none fits, keep it, and tell the user that it was not checked"
-    written_for = FIELDS.get(words.field)
-    fields = (written_for.name,) if written_for else SCOPE_FIELDS
+    intended_field = FIELDS.get(phrase.field)
+    fields = (intended_field.name,) if intended_field else SCOPE_FIELDS
     names = [name_of(field, value) for field in fields for value in FIELDS[field].values]
-    if near := nearest(words.words, names):
-        return f"did you mean `{near}`?"
-    values = written_for.values if written_for else ()
-    choice = f"`{words.field}` is one of {', '.join(values)}" if 0 < len(values) <= VALUES_LISTED else "find_fields has the known values"
+    if suggestion := nearest(phrase.words, names):
+        return f"did you mean `{suggestion}`?"
+    values = intended_field.values if intended_field else ()
+    choice = f"`{phrase.field}` is one of {', '.join(values)}" if 0 < len(values) <= VALUES_LISTED else "find_fields has the known values"
     return f"{choice}. If none fits, keep the word, and tell the user that it was not checked"
 
 

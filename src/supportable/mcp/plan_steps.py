@@ -22,9 +22,9 @@ def list_choices_of_steps(summary: PlanSummary, *, full: bool) -> Iterator[list[
         yield _list_steps(summary, {step.label: _describe_fully(step) for step in steps})
         return
     warnings = {step.label: {"warnings": step.checklist.warnings} for step in steps}
-    due = {step.label: _join_lines(step) for step in shorten_steps(steps) if step.is_spelled_out}
-    if all(len(how) <= TEXT_MAX for how in due.values()):
-        yield _list_steps(summary, warnings | {label: {"how": how} for label, how in due.items()})
+    due_instructions = {step.label: _join_lines(step) for step in shorten_steps(steps) if step.is_spelled_out}
+    if all(len(how) <= TEXT_MAX for how in due_instructions.values()):
+        yield _list_steps(summary, warnings | {label: {"how": how} for label, how in due_instructions.items()})
     yield _list_steps(summary, warnings)
     yield _list_steps(summary, {})
 

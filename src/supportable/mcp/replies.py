@@ -53,8 +53,8 @@ def tidied(value: Any, longest: int | None = TEXT_MAX) -> Any:
         # JSON can encode an unpaired surrogate, but UTF-8 cannot.
         value = value.encode(errors="replace").decode()
     if "`" in value:
-        value = _COMMAND.sub(lambda found: f"`{_TOOLS.get(found[1], 'check')}`", value)
-        value = _OPTION.sub(lambda found: _ARGUMENTS.get(found[1], f"`{found[1]}`"), value)
+        value = _COMMAND.sub(lambda match: f"`{_TOOLS.get(match[1], 'check')}`", value)
+        value = _OPTION.sub(lambda match: _ARGUMENTS.get(match[1], f"`{match[1]}`"), value)
     return value if longest is None or len(value) <= longest else f"{value[:longest]}…"
 
 
@@ -69,18 +69,18 @@ def truncated_to_fit(
     >>> truncated_to_fit({"rows": ["a" * 50] * 4}, room=400)["more"]
     {'rows': 2, 'how': 'pass full: true'}
     """
-    whole: Reply = tidied(reply, longest=room and TEXT_MAX)  # Without a limit on the room, strings stay whole too.
-    if room is None or size_of(whole) <= room:
-        return whole
-    lists = {key: value for key, value in whole.items() if isinstance(value, list)}
+    full_reply: Reply = tidied(reply, longest=room and TEXT_MAX)  # Without a limit on the room, strings stay whole too.
+    if room is None or size_of(full_reply) <= room:
+        return full_reply
+    lists = {key: value for key, value in full_reply.items() if isinstance(value, list)}
     empty_lists: Reply = {key: [] for key in lists}
     largest_more = {**dict.fromkeys(lists, _ITEMS_MAX), "how": how}
-    room_for_items = room - size_of({**whole, **empty_lists, "more": largest_more})
-    kept = _count_fitting_items(lists, room_for_items, first, before_all)
+    room_for_items = room - size_of({**full_reply, **empty_lists, "more": largest_more})
+    kept_counts = _count_fitting_items(lists, room_for_items, first, before_all)
 
-    truncated = whole | {key: items[: kept[key]] for key, items in lists.items()}
+    truncated = full_reply | {key: items[: kept_counts[key]] for key, items in lists.items()}
     truncated = {key: value for key, value in truncated.items() if value != []}
-    omitted = {key: len(items) - kept[key] for key, items in lists.items() if len(items) > kept[key]}
+    omitted = {key: len(items) - kept_counts[key] for key, items in lists.items() if len(items) > kept_counts[key]}
     if omitted:
         truncated["more"] = {**omitted, "how": how}
     return truncated
@@ -94,15 +94,15 @@ def _count_fitting_items(lists: Mapping[str, list[Any]], room: int, first: Colle
         return key != before_all, index > 0, key not in first, index
 
     turns = [(key, index) for key, items in lists.items() for index in range(min(len(items), _ITEMS_MAX))]
-    kept = dict.fromkeys(lists, 0)
+    kept_counts = dict.fromkeys(lists, 0)
     for key, index in sorted(turns, key=priority):
-        if index > kept[key]:
+        if index > kept_counts[key]:
             continue
         size = size_of(lists[key][index])
         if size <= room:
-            kept[key] += 1
+            kept_counts[key] += 1
             room -= size
-    return kept
+    return kept_counts
 
 
 def size_of(value: object) -> int:

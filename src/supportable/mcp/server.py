@@ -48,10 +48,10 @@ class Server(MCPServer[None]):
     """Offers the tools of `tools.yaml`. They are not registered as functions, which would ignore a misspelt argument."""
 
     def __init__(self, advisor: Advisor) -> None:
-        described = yaml.safe_load(Path(__file__).with_name("tools.yaml").read_text(encoding="utf-8"))
-        super().__init__("supportable", instructions=described["instructions"], version=version("supportable"), log_level="WARNING")
+        definitions = yaml.safe_load(Path(__file__).with_name("tools.yaml").read_text(encoding="utf-8"))
+        super().__init__("supportable", instructions=definitions["instructions"], version=version("supportable"), log_level="WARNING")
         self._tools = Tools(advisor)
-        self._listed = {name: _tool(name, entry) for name, entry in described["tools"].items()}
+        self._built_in_tools = {name: _make_tool(name, entry) for name, entry in definitions["tools"].items()}
         # The work is pure Python, so more threads would gain nothing. With one, no two calls fill a cache at once.
         self._worker = anyio.CapacityLimiter(1)
 
@@ -75,7 +75,7 @@ class Server(MCPServer[None]):
             _REQUEST_TOOLS.reset(previous)
 
     def _offered_tools(self) -> dict[str, Tool]:
-        return self._listed | {name: _tool(name, entry) for name, (entry, _) in (_REQUEST_TOOLS.get() or {}).items()}
+        return self._built_in_tools | {name: _make_tool(name, entry) for name, (entry, _) in (_REQUEST_TOOLS.get() or {}).items()}
 
     async def call_tool(self, name: str, arguments: dict[str, Any], context: Any = None) -> CallToolResult:  # noqa: ARG002
         """Run a tool in a worker thread, so that the protocol's event loop stays responsive."""
@@ -85,19 +85,19 @@ class Server(MCPServer[None]):
     def _reply(self, name: str, arguments: Mapping[str, Any]) -> tuple[Reply, bool]:
         """Return a tool's reply, and whether it is an error."""
         try:
-            offered = self._offered_tools()
-            if name not in offered:
-                raise unknown_word(name[:80], offered, "tool")
-            schema = offered[name].input_schema
-            given = dict(_clean_arguments(arguments, schema))
-            _validate(given, schema)
-            if "with" in given:
-                given["with_"] = given.pop("with")  # `with` is a keyword of Python.
-            if name in self._listed:
+            offered_tools = self._offered_tools()
+            if name not in offered_tools:
+                raise unknown_word(name[:80], offered_tools, "tool")
+            schema = offered_tools[name].input_schema
+            clean_arguments = dict(_clean_arguments(arguments, schema))
+            _validate(clean_arguments, schema)
+            if "with" in clean_arguments:
+                clean_arguments["with_"] = clean_arguments.pop("with")  # `with` is a keyword of Python.
+            if name in self._built_in_tools:
                 run = getattr(self._tools, name)
             else:
                 _, run = (_REQUEST_TOOLS.get() or {})[name]
-            reply = run(**given)
+            reply = run(**clean_arguments)
             return reply, "problems" in reply
         except SupportableError as error:
             return self._tools.refusal(error), True
@@ -107,7 +107,7 @@ class Server(MCPServer[None]):
             return {"problems": [{"error": f"the tool failed ({type(error).__name__})", "hint": "please report this as a defect"}]}, True
 
 
-def _tool(name: str, entry: Mapping[str, Any]) -> Tool:
+def _make_tool(name: str, entry: Mapping[str, Any]) -> Tool:
     schema = {"type": "object", "properties": entry["properties"], "required": entry.get("required", []), "additionalProperties": False}
     return Tool(name=name, description=entry["description"], input_schema=schema, annotations=_READ_ONLY)
 

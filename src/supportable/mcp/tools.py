@@ -2,7 +2,7 @@
 
 Each asks the library, and returns a dictionary that is cut to a few KB unless `full` is set. For example,
 `check(facts={"workload": "SQL Server 2022", "nodes": 2, "nodes.os": "Windows Server 2022"})` returns a `status`, a `headline`, open
-`questions` and so on. `truncated_to_fit` drops empty values, so "", `None` or an empty list means that a key is left out.
+`questions` and so on. `truncate_to_fit` drops empty values, so "", `None` or an empty list means that a key is left out.
 """
 
 from __future__ import annotations
@@ -152,8 +152,8 @@ class Tools:
         question = self._advisor.question(as_of)
         changes = [change] if isinstance(change, str) else change
         with_plan = len(reading.deployment.nodes) <= NODES_PLANNED
-        checked = compare(reading, changes, question, lambda query, _: self._advisor.packs(query), with_plan=with_plan)
-        return change_reply(checked, full=full) | {"unread": _unread_files(reading)}
+        checked_change = compare(reading, changes, question, lambda query, _: self._advisor.packs(query), with_plan=with_plan)
+        return change_reply(checked_change, full=full) | {"unread": _unread_files(reading)}
 
     def lookup_versions(self, product: str, release: str = "", with_: str = "", as_of: str | None = None, full: bool = False) -> Reply:
         """Return the life cycle and compatibility rows for a release."""
@@ -199,10 +199,10 @@ class Tools:
         }
         # Take the most detail with which no step is cut off.
         for steps in list_choices_of_steps(summary, full=full):
-            shown = truncated_to_fit(reply | {"steps": steps}, first=("steps", "obstacles"), room=_room(full))
-            if "steps" not in shown.get("more", ()):
+            fitted_reply = truncated_to_fit(reply | {"steps": steps}, first=("steps", "obstacles"), room=_room(full))
+            if "steps" not in fitted_reply.get("more", ()):
                 break
-        return shown
+        return fitted_reply
 
     def support_process(
         self,
@@ -285,37 +285,39 @@ class Tools:
 
     def coverage(self, product: str = "", full: bool = False, about: str = "") -> Reply:
         """Return the subjects, years and gaps of a product, or the vendors of all."""
-        covered = self._advisor.coverage(product, about=about)
+        coverage = self._advisor.coverage(product, about=about)
         if about:
-            note = "Known gaps that mention it." if covered.gaps else "No known gap mentions it."
+            note = "Known gaps that mention it." if coverage.gaps else "No known gap mentions it."
             note += " Whether a rule covers it is another question: call search_rules."
-            return truncated_to_fit({"note": note, "gaps": covered.gaps}, room=_list_room(full))
+            return truncated_to_fit({"note": note, "gaps": coverage.gaps}, room=_list_room(full))
         if product or full:
-            subjects = [f"{issuer_name(subject.issuer)}: {subject.subject} ({_describe_extent([subject])})" for subject in covered.subjects]
-            read_on = max((subject.retrieved for subject in covered.subjects), default="")
+            subjects = [
+                f"{issuer_name(subject.issuer)}: {subject.subject} ({_describe_extent([subject])})" for subject in coverage.subjects
+            ]
+            read_on = max((subject.retrieved for subject in coverage.subjects), default="")
             note = "" if subjects else "No rule covers it."
-            reply = {"note": note, "releases": covered.releases, "read_on": read_on, "subjects": subjects, "gaps": covered.gaps}
+            reply = {"note": note, "releases": coverage.releases, "read_on": read_on, "subjects": subjects, "gaps": coverage.gaps}
             return truncated_to_fit(reply, room=_list_room(full), how="pass about, or full: true")
         by_issuer: dict[str, list[Subject]] = {}
-        for subject in covered.subjects:
+        for subject in coverage.subjects:
             by_issuer.setdefault(subject.issuer, []).append(subject)
-        vendors = [f"{issuer_name(issuer)} ({_describe_extent(its_subjects)})" for issuer, its_subjects in by_issuer.items()]
+        vendors = [f"{issuer_name(issuer)} ({_describe_extent(issuers_subjects)})" for issuer, issuers_subjects in by_issuer.items()]
         return truncated_to_fit(
-            {"vendors": vendors, "known_gaps": len(covered.gaps), "note": "Name a product or vendor for its subjects and gaps."}
+            {"vendors": vendors, "known_gaps": len(coverage.gaps), "note": "Name a product or vendor for its subjects and gaps."}
         )
 
     def refusal(self, error: SupportableError) -> Reply:
         """Return every problem of an error; for a mistake in the facts, also the fields that may have been meant."""
-        wrong = [problem for problem in error.problems if _is_mistake_in_facts(problem)]
-        in_backticks = [word for problem in wrong[:3] for word in problem.message.split("`")[1::2]]
+        mistakes = [problem for problem in error.problems if _is_mistake_in_facts(problem)]
+        in_backticks = [word for problem in mistakes[:3] for word in problem.message.split("`")[1::2]]
         words = " ".join(in_backticks)[:200]
-        near = [field.example for field in self._advisor.fields(words, limit=4)] if words else []
-        reply = {"problems": [*map(_problem_reply, error.problems)], "nearest": near, "note": _NO_FIELD if wrong else ""}
+        nearest_examples = [field.example for field in self._advisor.fields(words, limit=4)] if words else []
+        reply = {"problems": [*map(_problem_reply, error.problems)], "nearest": nearest_examples, "note": _NO_FIELD if mistakes else ""}
         return truncated_to_fit(reply, first=("problems",), how="fix these first")
 
 
 def _is_mistake_in_facts(problem: ErrorDetail) -> bool:
-    """A place in `facts` has no line, unlike one in a file. Unrecognised words (at `UNREAD`) already have their own hint."""
+    """A place in `facts` has no line, unlike one in a file. Unrecognised words already have their own hint."""
     place = problem.place
     return place is not None and place.line is None and place.file != UNREAD
 
@@ -358,7 +360,7 @@ def _describe_table(table: DemandTable, *, full: bool) -> Reply:
 
 
 def _cited_rule_reply(rule: CitedRule, *, full: bool) -> Reply:
-    whole = {
+    full_reply = {
         "rule": rule.rule,
         "text": rule.text,
         "quotation": rule.quotation,
@@ -370,22 +372,22 @@ def _cited_rule_reply(rule: CitedRule, *, full: bool) -> Reply:
         "source_age": rule.source_age,
     }
     if full:
-        return whole
+        return full_reply
     left_out = ["document", "revision"]
     if rule.quotation and not rule.our_reading:
         left_out.append("text")
-    return {key: value for key, value in whole.items() if key not in left_out}
+    return {key: value for key, value in full_reply.items() if key not in left_out}
 
 
 def _problem_reply(problem: ErrorDetail) -> Reply:
     return {"at": str(problem.place or ""), "error": problem.message, "hint": problem.hint}
 
 
-def _version_rule(found: VersionRule, *, full: bool) -> Reply:
-    rule = found.rule
+def _version_rule(version_rule: VersionRule, *, full: bool) -> Reply:
+    rule = version_rule.rule
     rows = _first_few(rule.rows, ROWS, "more rows", full=full)
     brief = {"id": rule.clause, "text": rule.text, "for": rule.applies_to}
-    return {**brief, "met": found.met, "rows": rows, "no_row": found.unlisted, "point": found.point}
+    return {**brief, "met": version_rule.met, "rows": rows, "no_row": version_rule.unlisted, "point": version_rule.point}
 
 
 def _describe_extent(subjects: Sequence[Subject]) -> str:

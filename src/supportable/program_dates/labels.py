@@ -31,11 +31,11 @@ class Labelled(NamedTuple):
     rest: str = ""
 
 
-def make_cycle(written: str, end: str) -> Cycle:
+def make_cycle(release_text: str, end: str) -> Cycle:
     """Return the cycle of a release as a user's file calls it. It is ordered by its first number."""
-    number = _NUMBER.search(written)
+    number = _NUMBER.search(release_text)
     name = number[0] if number else _WITHOUT_NUMBER
-    return Cycle(name, end, label="" if written == name else written)
+    return Cycle(name, end, label="" if release_text == name else release_text)
 
 
 class Labels:
@@ -56,9 +56,9 @@ class Labels:
             for start in range(1, len(tokens) - length + 1):
                 window = tokens[start : start + length]
                 words, numbers = _split(token[0] for token in window)
-                for listed, labelled in self._by_words.get(words, ()):
-                    if begins_with(numbers, listed):
-                        yield labelled._replace(rest=text[: window[0].start()] + text[window[-1].end() :])
+                for label_numbers, label_match in self._by_words.get(words, ()):
+                    if begins_with(numbers, label_numbers):
+                        yield label_match._replace(rest=text[: window[0].start()] + text[window[-1].end() :])
 
 
 def _map_versions(cycles: Iterable[Cycle]) -> dict[str, str]:
@@ -66,10 +66,10 @@ def _map_versions(cycles: Iterable[Cycle]) -> dict[str, str]:
     versions: dict[str, str] = {}
     for cycle in cycles:
         for label in cycle.labels:
-            shared = versions.get(label, cycle.name)
-            while not begins_with(numbers_of(cycle.name), numbers_of(shared)):
-                shared = shared.rpartition(".")[0]
-            versions[label] = shared
+            shared_version = versions.get(label, cycle.name)
+            while not begins_with(numbers_of(cycle.name), numbers_of(shared_version)):
+                shared_version = shared_version.rpartition(".")[0]
+            versions[label] = shared_version
     return versions
 
 

@@ -24,11 +24,11 @@ _VENDORS_MARK = re.compile(
 )
 _DISTRIBUTIONS_MARK = re.compile(r"[0-9]ubuntu[0-9]|[+~]deb[0-9]+u[0-9]|[.+_]el[0-9]|\.amzn[0-9]")
 _IN_BRACKETS = r"\((?:from )?(?:the )?(?:{})(?:'s)?(?: own)?(?: package| repository| repo| build)?\)"
-_SAID_VENDORS = re.compile(_IN_BRACKETS.format("vendor|upstream|pgdg|remi|nodesource|sury|epel|ppa") + r"|\b(?:from )?pgdg\b(?![0-9.])")
-_SAID_DISTRIBUTIONS = re.compile(
+_SAYS_VENDOR = re.compile(_IN_BRACKETS.format("vendor|upstream|pgdg|remi|nodesource|sury|epel|ppa") + r"|\b(?:from )?pgdg\b(?![0-9.])")
+_SAYS_DISTRIBUTION = re.compile(
     _IN_BRACKETS.format("distribution|distro|os|appstream|red hat|rhel|rocky linux|almalinux|oracle linux|ubuntu|debian|suse")
 )
-_SET_ASIDE = re.compile(
+_IGNORED = re.compile(
     r"""
       \((?:tm|r)\) | [®™]
     | (?<=[0-9])\ [^ ]+\ \(remove\ only\)     # Tomcat's installer adds the name of the service, which users choose.
@@ -76,9 +76,9 @@ def parse_name(text: str) -> Name:
         return Name(())
     text = " ".join(text.casefold().replace("\N{RIGHT SINGLE QUOTATION MARK}", "'").split())
     origin = find_origin(text)
-    text = _SAID_DISTRIBUTIONS.sub(" ", _SAID_VENDORS.sub(" ", text))
+    text = _SAYS_DISTRIBUTION.sub(" ", _SAYS_VENDOR.sub(" ", text))
     words, versions = [], []
-    for token in _TOKEN.finditer(_SET_ASIDE.sub(" ", text)):
+    for token in _TOKEN.finditer(_IGNORED.sub(" ", text)):
         if token["version"]:
             versions.append(token["version"])
         else:
@@ -110,15 +110,15 @@ def read_version(text: str) -> str:
     >>> read_version("5:7.0.15-1~deb12u7"), read_version("v1.28"), read_version("n/a")
     ('7.0.15', '1.28', '')
     """
-    found = _FIRST_VERSION.match(text.strip().casefold())
-    return found[1] if found else ""
+    match = _FIRST_VERSION.match(text.strip().casefold())
+    return match[1] if match else ""
 
 
 def find_origin(text: str) -> Origin:
     """Return whose package a name or a version says it is. A user's words outrank the marks in a version."""
     text = text[:LONGEST_NAME].casefold()
-    if _SAID_DISTRIBUTIONS.search(text):
+    if _SAYS_DISTRIBUTION.search(text):
         return Origin.DISTRIBUTION
-    if _SAID_VENDORS.search(text) or _VENDORS_MARK.search(text):
+    if _SAYS_VENDOR.search(text) or _VENDORS_MARK.search(text):
         return Origin.VENDOR
     return Origin.DISTRIBUTION if _DISTRIBUTIONS_MARK.search(text) else Origin.UNSTATED

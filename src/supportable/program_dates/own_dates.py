@@ -30,8 +30,8 @@ def is_behind_listed_end(product: str, cycle_name: str, version: str) -> bool:
     """Return whether a user's cycle without an end has a row with an end that is later than a version: `2` has 2.346, after 2.100."""
     cycles = _map_own_cycles().get(product, ())
     is_open = any(cycle.name == cycle_name and not cycle.end for cycle in cycles)
-    ending = [numbers_of(cycle.name) for cycle in cycles if cycle.end]
-    return is_open and any(begins_with(numbers, numbers_of(cycle_name)) and numbers > numbers_of(version) for numbers in ending)
+    versions_with_end = [numbers_of(cycle.name) for cycle in cycles if cycle.end]
+    return is_open and any(begins_with(numbers, numbers_of(cycle_name)) and numbers > numbers_of(version) for numbers in versions_with_end)
 
 
 def with_own_dates(table: ProgramTable) -> ProgramTable:
@@ -39,10 +39,10 @@ def with_own_dates(table: ProgramTable) -> ProgramTable:
     entries: list[OwnDates] = [entry for entry in vocabulary.table("programs") if entry.cycles]
     from_files = [entry for entry in entries if not entry.cycles[0].is_from_table]
     from_tables = [entry for entry in entries if entry.cycles[0].is_from_table]
-    return _add(_add(table, from_files), from_tables)
+    return _add_own_dates(_add_own_dates(table, from_files), from_tables)
 
 
-def _add(table: ProgramTable, entries: Sequence[OwnDates]) -> ProgramTable:
+def _add_own_dates(table: ProgramTable, entries: Sequence[OwnDates]) -> ProgramTable:
     if not entries:
         return table
     products = []
@@ -56,19 +56,19 @@ def _add(table: ProgramTable, entries: Sequence[OwnDates]) -> ProgramTable:
 
 def _group_by_product(entry: OwnDates, table: ProgramTable) -> dict[Product, list[Cycle]]:
     """Return the cycles by the product that they are about. A file of endoflife.date has its id, and a user's table only a name."""
-    own = entry.product
-    if own.id in table.products and not entry.cycles[0].is_from_table:
-        return {table.products[own.id]: list(entry.cycles)}
-    named = table.find_product(own.title)
-    if named is None:
+    own_product = entry.product
+    if own_product.id in table.products and not entry.cycles[0].is_from_table:
+        return {table.products[own_product.id]: list(entry.cycles)}
+    known_product = table.find_product(own_product.title)
+    if known_product is None:
         # An ordinary word, such as Nexus, may be the name of an in-house application. Its dates are not those of our `nexus`.
-        free_id = f"own-{own.id}" if own.id in table.products else own.id
-        return {own._replace(id=free_id): list(entry.cycles)}
+        free_id = f"own-{own_product.id}" if own_product.id in table.products else own_product.id
+        return {own_product._replace(id=free_id): list(entry.cycles)}
     groups: dict[Product, list[Cycle]] = {}
     for cycle in entry.cycles:
         # Of a user's `.NET`, 4.8 is the Framework, and 8 is not.
-        match = table.match(f"{own.title} {cycle.name}")
-        groups.setdefault(match.product if match else named, []).append(cycle)
+        match = table.match(f"{own_product.title} {cycle.name}")
+        groups.setdefault(match.product if match else known_product, []).append(cycle)
     return groups
 
 
@@ -76,9 +76,11 @@ def _lay_over(earlier: LifeCycle | None, cycles: Sequence[Cycle], product: Produ
     """Return these cycles, and the earlier ones that they do not include."""
     if earlier is None:
         return LifeCycle(tuple(cycles), "", "")
-    own = [cycle for cycle in cycles if cycle.is_from_table or not is_catch_all(cycle, cycles)]
-    kept = [ours for ours in earlier.cycles if not any(_includes(cycle, ours, product) for cycle in own)]
-    return earlier._replace(cycles=(*own, *kept))
+    own_cycles = [cycle for cycle in cycles if cycle.is_from_table or not is_catch_all(cycle, cycles)]
+    kept_cycles = [
+        earlier_cycle for earlier_cycle in earlier.cycles if not any(_includes(cycle, earlier_cycle, product) for cycle in own_cycles)
+    ]
+    return earlier._replace(cycles=(*own_cycles, *kept_cycles))
 
 
 def _includes(cycle: Cycle, other: Cycle, product: Product) -> bool:

@@ -35,7 +35,7 @@ class Cycle(NamedTuple):
 
     name: str
     end: str = ""
-    """The last day of support; empty if none is announced; or `ENDED`."""
+    """The last day of support; empty if none is announced; or `ENDED_WITHOUT_DATE`."""
     extended: str = ""
     """The last day of paid extended support."""
     is_long_term: bool = False

@@ -22,7 +22,7 @@ _HEAD = """\
 """
 _CYCLE_NAME = re.compile(r"([0-9]{1,9}(?:\.[0-9]{1,9})*)(?:-sp[0-9])?")
 _WRITTEN_ENDS = {"": "open", ENDED: "ended"}
-_READ_ENDS = {written: end for end, written in _WRITTEN_ENDS.items()}
+_READ_ENDS = {cycle_text: end for end, cycle_text in _WRITTEN_ENDS.items()}
 _LONG_TERM = "lts"
 
 
@@ -48,13 +48,13 @@ def _read_end(value: object) -> str:
 
 def renew(old: LifeCycle, new: LifeCycle) -> LifeCycle:
     """Return the new dates, with the old cycles that they lack. A day that has passed stays where they only say "ended"."""
-    before = {cycle.name: cycle for cycle in old.cycles}
+    old_cycles = {cycle.name: cycle for cycle in old.cycles}
     cycles = []
     for cycle in new.cycles:
-        earlier = before.pop(cycle.name, cycle)
+        earlier = old_cycles.pop(cycle.name, cycle)
         loses_day = cycle.end == ENDED and "" < earlier.end < new.as_of
         cycles.append(cycle._replace(end=earlier.end) if loses_day else cycle)
-    return new._replace(cycles=(*cycles, *before.values()))
+    return new._replace(cycles=(*cycles, *old_cycles.values()))
 
 
 def write_life_cycles(life_cycles: Mapping[str, LifeCycle]) -> str:
@@ -81,12 +81,12 @@ def read_life_cycles(text: str) -> dict[str, LifeCycle]:
     """Return the dates in a text that `write_life_cycles` made."""
     life_cycles = {}
     for product, entry in yaml.load(text, LOADER).items():  # noqa: S506 - it makes only text, lists and mappings
-        cycles = tuple(_parse_cycle(name, written) for name, written in entry["cycles"].items())
+        cycles = tuple(_parse_cycle(name, cycle_text) for name, cycle_text in entry["cycles"].items())
         life_cycles[product] = LifeCycle(cycles, entry["source"], entry["as_of"])
     return life_cycles
 
 
-def _parse_cycle(name: str, written: str) -> Cycle:
-    end, *others = written.split()
+def _parse_cycle(name: str, cycle_text: str) -> Cycle:
+    end, *others = cycle_text.split()
     extended = next(filter(is_date, others), "")
     return Cycle(name, _READ_ENDS.get(end, end), extended, _LONG_TERM in others)

@@ -56,7 +56,7 @@ class End(NamedTuple):
     """One maintainer's end of a release, and the source of that date."""
 
     day: str
-    """The last day; empty if none is announced; `ENDED`; or `WITH_SYSTEM`."""
+    """The last day; empty if none is announced; `ENDED_WITHOUT_DATE`; or `ENDS_WITH_OS`."""
     maintainer: str
     source: str
     as_of: str
@@ -70,7 +70,7 @@ class End(NamedTuple):
 
     def is_over(self, day: str) -> bool:
         """Return whether it has passed on a day."""
-        return _find_last_day(self.day) < day
+        return _comparable_day(self.day) < day
 
 
 class Support(NamedTuple):
@@ -79,7 +79,7 @@ class Support(NamedTuple):
     standing: Standing
     release: str
     end: End | None = None
-    """The end that counts. If it is open whose package it is, the one that has passed."""
+    """The end that counts. If it is unknown whose package the program is, this is the end that has passed."""
     other_end: End | None = None
     """The end that would count if the package were the other maintainer's, where the name leaves that open."""
     target: str = ""
@@ -92,25 +92,25 @@ class Support(NamedTuple):
 def find_support(table: ProgramTable, match: Match, system: str, day: str, *, is_installed: bool = False) -> Support:
     """Return the standing of a program on an operating system, such as `rhel-9`, which is empty if it is not known."""
     product = match.product
-    of_vendor = _find_vendors_support(table, match, day)
-    own_file = of_vendor.end.own_file if of_vendor.end else None
+    vendor_support = _find_vendors_support(table, match, day)
+    own_file = vendor_support.end.own_file if vendor_support.end else None
     if (own_file and own_file.is_table) or not may_be_distributions(match, system):
-        return of_vendor
+        return vendor_support
     if is_installed and product.is_system_tool:
-        return Support(Standing.UNDATED, of_vendor.release)
+        return Support(Standing.UNDATED, vendor_support.release)
     if is_unshipped(table, match, system):
-        return of_vendor
+        return vendor_support
 
-    of_distribution = find_distributions_support(table, match, system, day)
+    distro_support = find_distributions_support(table, match, system, day)
     # Only a distribution calls its build of Java plainly "OpenJDK".
-    is_distributions = match.origin is Origin.DISTRIBUTION or is_installed or bool(product.builds and of_distribution)
+    is_distributions = match.origin is Origin.DISTRIBUTION or is_installed or bool(product.builds and distro_support)
     if not is_distributions:
-        return _combine(of_vendor, of_distribution)
-    if of_distribution:
-        return of_distribution
-    if of_vendor.standing is Standing.SUPPORTED and not is_installed:
-        return of_vendor
-    return Support(Standing.UNDATED, of_vendor.release)
+        return _combine(vendor_support, distro_support)
+    if distro_support:
+        return distro_support
+    if vendor_support.standing is Standing.SUPPORTED and not is_installed:
+        return vendor_support
+    return Support(Standing.UNDATED, vendor_support.release)
 
 
 def may_be_distributions(match: Match, system: str) -> bool:
@@ -131,23 +131,23 @@ def find_distributions_support(table: ProgramTable, match: Match, system: str, d
     distribution = table.distributions.get(system)
     if distribution is None or not match.version:
         return None
-    promised = [cycle for cycle in distribution.ships.get(match.product.id, ()) if cycle.end != UNPROMISED]
-    dates = LifeCycle(tuple(promised), distribution.source, distribution.as_of)
-    support = _judge_cycles(match, _find_cycles(match, promised, day), dates, distribution.maintainer, day)
+    promised_cycles = [cycle for cycle in distribution.ships.get(match.product.id, ()) if cycle.end != UNPROMISED]
+    dates = LifeCycle(tuple(promised_cycles), distribution.source, distribution.as_of)
+    support = _judge_cycles(match, _find_cycles(match, promised_cycles, day), dates, distribution.maintainer, day)
     return support._replace(end=support.end._replace(system=system)) if support.end else None
 
 
-def _combine(of_vendor: Support, of_distribution: Support | None) -> Support:
+def _combine(vendor_support: Support, distro_support: Support | None) -> Support:
     """Return the standing of a program that may be either's package."""
-    if of_vendor.end is None:
-        return of_vendor
-    if of_distribution is None:
-        return of_vendor._replace(standing=Standing.WHOSE_PACKAGE) if of_vendor.standing is Standing.ENDED else of_vendor
-    if of_vendor.standing is of_distribution.standing:
-        return of_vendor._replace(other_end=of_distribution.end)
-    if of_vendor.standing is Standing.ENDED:
-        return of_vendor._replace(standing=Standing.WHOSE_PACKAGE, other_end=of_distribution.end)
-    return of_distribution._replace(standing=Standing.WHOSE_PACKAGE, other_end=of_vendor.end)
+    if vendor_support.end is None:
+        return vendor_support
+    if distro_support is None:
+        return vendor_support._replace(standing=Standing.WHOSE_PACKAGE) if vendor_support.standing is Standing.ENDED else vendor_support
+    if vendor_support.standing is distro_support.standing:
+        return vendor_support._replace(other_end=distro_support.end)
+    if vendor_support.standing is Standing.ENDED:
+        return vendor_support._replace(standing=Standing.WHOSE_PACKAGE, other_end=distro_support.end)
+    return distro_support._replace(standing=Standing.WHOSE_PACKAGE, other_end=vendor_support.end)
 
 
 def _find_vendors_support(table: ProgramTable, match: Match, day: str) -> Support:
@@ -167,7 +167,7 @@ def _find_vendors_support(table: ProgramTable, match: Match, day: str) -> Suppor
 def _compare_builds(table: ProgramTable, match: Match, day: str) -> Support:
     """Return the standing on which all builds of a release agree: Java 7 has ended, whoever built it."""
     supports = [_find_vendors_support(table, match._replace(product=table.products[build]), day) for build in match.product.builds]
-    ends = sorted((support.end for support in supports if support.end), key=lambda end: _find_last_day(end.day))
+    ends = sorted((support.end for support in supports if support.end), key=lambda end: _comparable_day(end.day))
     if not ends:
         return Support(Standing.UNDATED, match.name)
     release = f"{match.product.title} {match.numbers[0]}"
@@ -180,11 +180,11 @@ def _compare_builds(table: ProgramTable, match: Match, day: str) -> Support:
 
 def _find_cycles(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
     """Return the cycles that a name may stand for. A label in the name chooses among those of its version."""
-    found = _find_by_numbers(match, cycles, day)
-    labelled = [cycle for cycle in found if match.label in cycle.labels]
+    candidates = _find_by_numbers(match, cycles, day)
+    labelled_cycles = [cycle for cycle in candidates if match.label in cycle.labels]
     # Beside a row for `2012 R2`, a user's row for `2012` means what it says.
-    plain = [cycle for cycle in found if cycle.is_from_table and not cycle.label and cycle.name == match.version]
-    return labelled or plain or found
+    exact_cycles = [cycle for cycle in candidates if cycle.is_from_table and not cycle.label and cycle.name == match.version]
+    return labelled_cycles or exact_cycles or candidates
 
 
 def _find_by_numbers(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
@@ -197,7 +197,7 @@ def _find_by_numbers(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cy
     fitting = [cycle for cycle in cycles if numbers[cycle] == longest]
     # A catch-all row, such as Jenkins's `2`, does not keep 2.100 in support after 2.346 has ended.
     later = [cycle for cycle in cycles if begins_with(numbers[cycle], longest) and numbers[cycle] > match.numbers]
-    if any(_find_end(cycle) < day for cycle in later) and any(_find_end(cycle) >= day for cycle in fitting):
+    if any(_last_day_of(cycle) < day for cycle in later) and any(_last_day_of(cycle) >= day for cycle in fitting):
         return covered
     return fitting
 
@@ -205,7 +205,7 @@ def _find_by_numbers(match: Match, cycles: Sequence[Cycle], day: str) -> list[Cy
 def _find_older_cycle(match: Match, life_cycle: LifeCycle) -> list[Cycle]:
     """Return a cycle without a day for a version that is older than all listed ones, if the oldest of them is over."""
     oldest = min(life_cycle.cycles, key=lambda cycle: match.product.read_numbers(cycle.name), default=None)
-    if oldest is None or _find_last_day(oldest.end) >= life_cycle.as_of:
+    if oldest is None or _comparable_day(oldest.end) >= life_cycle.as_of:
         return []
     numbers = match.product.read_numbers(oldest.name)
     if match.numbers > numbers:
@@ -224,9 +224,9 @@ def _judge_cycles(match: Match, cycles: Sequence[Cycle], dates: LifeCycle, maint
     """Return the standing on which the cycles agree, with the last of their ends if all are over, and otherwise with the first."""
     if not cycles:
         return Support(Standing.UNDATED, match.name)
-    first, last = min(cycles, key=_find_end), max(cycles, key=_find_end)
-    has_ended = _find_end(last) < day
-    if not has_ended and _find_end(first) < day:
+    first, last = min(cycles, key=_last_day_of), max(cycles, key=_last_day_of)
+    has_ended = _last_day_of(last) < day
+    if not has_ended and _last_day_of(first) < day:
         return Support(Standing.WHICH_VERSION, match.name, choices=_list_choices(cycles))
     cycle = last if has_ended else first
     release = f"{match.product.title} {cycle.label or cycle.name}" if len(cycles) == 1 else match.name
@@ -247,17 +247,17 @@ def _list_choices(cycles: Sequence[Cycle]) -> tuple[str, ...]:
 def _choose_target(product: Product, current: Cycle, cycles: Sequence[Cycle], day: str) -> str:
     """Return the later release that lasts longest, a long-term one if there is any; empty if none outlasts the day and the current one."""
     later = [cycle for cycle in cycles if product.read_numbers(cycle.name) > product.read_numbers(current.name)]
-    lasting = [cycle for cycle in later if _find_end(cycle) > max(day, _find_end(current))]
+    lasting = [cycle for cycle in later if _last_day_of(cycle) > max(day, _last_day_of(current))]
     if not lasting:
         return ""
-    best = max(lasting, key=lambda cycle: (cycle.is_long_term, _find_end(cycle), product.read_numbers(cycle.name)))
+    best = max(lasting, key=lambda cycle: (cycle.is_long_term, _last_day_of(cycle), product.read_numbers(cycle.name)))
     return f"{product.title} {best.label or best.name}"
 
 
-def _find_end(cycle: Cycle) -> str:
-    return _find_last_day(cycle.end)
+def _last_day_of(cycle: Cycle) -> str:
+    return _comparable_day(cycle.end)
 
 
-def _find_last_day(end: str) -> str:
+def _comparable_day(end: str) -> str:
     """Return an end as a day that can be compared."""
     return _NEVER if end in ("", WITH_SYSTEM) else end

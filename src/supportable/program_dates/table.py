@@ -25,7 +25,7 @@ _MOST_REMEMBERED = 2**16
 Words = tuple[str, ...]
 
 
-class _Naming(NamedTuple):
+class _ProductName(NamedTuple):
     """A product that has a listed name, and the words that may stand before and after it."""
 
     product: Product
@@ -44,11 +44,11 @@ class ProgramTable:
         self.life_cycles = life_cycles
         self.distributions = distributions
         self._packages = {name: product for product in self.products.values() for name in (*product.packages, *product.vendor_packages)}
-        self._remembered = lru_cache(_MOST_REMEMBERED)(self._match)
+        self._cached_match = lru_cache(_MOST_REMEMBERED)(self._match)
 
     def match(self, name: str, version: str = "") -> Match | None:
         """Return what a name stands for: as people write it, as Windows lists it, or as a package. `version` is a column of its own."""
-        return self._remembered(name.strip(), version.strip())
+        return self._cached_match(name.strip(), version.strip())
 
     def match_package(self, name: str, version: str) -> Match | None:
         """Return what a line of a package list stands for. Only packages count there: `postgresql` is a client."""
@@ -56,12 +56,12 @@ class ProgramTable:
 
     def find_product(self, name: str) -> Product | None:
         """Return the product that has this name, without a version."""
-        namings = self._find_namings(parse_name(name).words)
-        return next((naming.product for naming, is_ordinary in namings if not is_ordinary), None)
+        product_names = self._find_product_names(parse_name(name).words)
+        return next((product_name.product for product_name, is_ordinary in product_names if not is_ordinary), None)
 
     def has_name(self, name: str) -> bool:
         """Return whether any product has this name, if only as an ordinary word."""
-        return any(self._find_namings(parse_name(name).words))
+        return any(self._find_product_names(parse_name(name).words))
 
     def map_addresses(self) -> dict[str, Product]:
         """Return the products by their names at endoflife.date, with which the addresses of their pages end."""
@@ -75,26 +75,26 @@ class ProgramTable:
 
     def with_dates(self, life_cycles: Mapping[str, LifeCycle], products: Iterable[Product] = ()) -> ProgramTable:
         """Return a table in which these dates replace ours. A new product's names outrank ours; a known one gains the further names."""
-        known = dict(self.products)
+        products_by_id = dict(self.products)
         added = {}
         for product in products:
-            if ours := known.get(product.id):
-                known[product.id] = ours._replace(names=(*ours.names, product.title, *product.names))
+            if known_product := products_by_id.get(product.id):
+                products_by_id[product.id] = known_product._replace(names=(*known_product.names, product.title, *product.names))
             else:
                 added[product.id] = product
-        return ProgramTable([*added.values(), *known.values()], {**self.life_cycles, **life_cycles}, self.distributions)
+        return ProgramTable([*added.values(), *products_by_id.values()], {**self.life_cycles, **life_cycles}, self.distributions)
 
     @cached_property
-    def _namings(self) -> dict[Words, list[_Naming]]:
+    def _products_by_name(self) -> dict[Words, list[_ProductName]]:
         """The products by the words of each name. A list of packages does not need it."""
-        namings: dict[Words, list[_Naming]] = {}
+        product_names: dict[Words, list[_ProductName]] = {}
         for product in self.products.values():
             before = frozenset(word for text in product.vendor_words for word in _split(text))
             after = frozenset(word for text in product.editions for word in _split(text))
             for name in dict.fromkeys((product.title, *product.names, *product.ordinary_names)):
                 words, numbers, _ = parse_name(name)
-                namings.setdefault(words, []).append(_Naming(product, before, after, name in product.ordinary_names, numbers))
-        return namings
+                product_names.setdefault(words, []).append(_ProductName(product, before, after, name in product.ordinary_names, numbers))
+        return product_names
 
     @cached_property
     def _labels(self) -> Labels:
@@ -118,24 +118,24 @@ class ProgramTable:
     def _list_matches(self, name: str, version: str) -> Iterator[Match]:
         parsed = parse_name(name)
         origin = parsed.origin or find_origin(version)
-        for naming, is_ordinary in self._find_namings(parsed.words):
-            count = len(naming.numbers)
-            if parsed.versions[:count] != naming.numbers:
+        for product_name, is_ordinary in self._find_product_names(parsed.words):
+            count = len(product_name.numbers)
+            if parsed.versions[:count] != product_name.numbers:
                 continue
-            chosen = _choose_version(naming.product, parsed._replace(versions=parsed.versions[count:]), read_version(version))
-            if chosen is None:
+            chosen_version = _choose_version(product_name.product, parsed._replace(versions=parsed.versions[count:]), read_version(version))
+            if chosen_version is None:
                 continue
             # "Node 2" and "Vault 1" are a machine and a room.
-            if not is_ordinary or ("." in chosen and not naming.product.is_own):
-                yield Match(naming.product, chosen, origin)
+            if not is_ordinary or ("." in chosen_version and not product_name.product.is_own):
+                yield Match(product_name.product, chosen_version, origin)
 
     def _match_label(self, name: str, version: str) -> Match | None:
         """Match a name with a code name, or a release that is more than numbers. A version beside it counts if it is a listed one."""
-        for found in self._labels.find(f"{name} {version}"):
-            for match in self._list_matches(found.rest, ""):
-                if match.product.id == found.product:
-                    numbers = match.version if match.version and self._has_cycle(match) else found.version
-                    return match._replace(version=numbers, label=found.label)
+        for label_match in self._labels.find(f"{name} {version}"):
+            for match in self._list_matches(label_match.rest, ""):
+                if match.product.id == label_match.product:
+                    numbers = match.version if match.version and self._has_cycle(match) else label_match.version
+                    return match._replace(version=numbers, label=label_match.label)
         return None
 
     def _match_package(self, package: Package) -> Match | None:
@@ -145,15 +145,15 @@ class ProgramTable:
         match = Match(product, package.version, Origin.VENDOR if package.name in product.vendor_packages else package.origin)
         return match if not product.is_own or self._has_cycle(match) else None
 
-    def _find_namings(self, words: Words) -> Iterator[tuple[_Naming, bool]]:
+    def _find_product_names(self, words: Words) -> Iterator[tuple[_ProductName, bool]]:
         """Yield the products that explain all the words, the longest name first, and whether only an ordinary word names them."""
         if len(words) > _MOST_WORDS:
             return
         for length in range(len(words), 0, -1):
             for start in range(len(words) - length + 1):
-                for naming in self._namings.get(words[start : start + length], ()):
-                    if naming.before.issuperset(words[:start]) and naming.after.issuperset(words[start + length :]):
-                        yield naming, naming.is_ordinary and start == 0
+                for product_name in self._products_by_name.get(words[start : start + length], ()):
+                    if product_name.before.issuperset(words[:start]) and product_name.after.issuperset(words[start + length :]):
+                        yield product_name, product_name.is_ordinary and start == 0
 
     def _has_cycle(self, match: Match) -> bool:
         life_cycle = self.life_cycles.get(match.product.id)
@@ -175,15 +175,15 @@ def _split(name: str) -> Words:
 def _choose_version(product: Product, name: Name, column: str) -> str | None:
     """Return the version; an empty one if none is given; `None` if the product cannot have it, or if the name has two releases."""
     # The 2 of "Zabbix Agent 2" is no version.
-    named = [version for version in name.versions if product.is_plausible(version)]
+    plausible_versions = [version for version in name.versions if product.is_plausible(version)]
     is_column_usable = bool(column) and product.is_plausible(column)
-    if not named:
+    if not plausible_versions:
         if is_column_usable:
             return column
         return None if name.versions or column else ""
-    longest = max(named, key=lambda version: len(product.read_numbers(version)))
+    longest = max(plausible_versions, key=lambda version: len(product.read_numbers(version)))
     numbers = product.read_numbers(longest)
-    if not all(begins_with(numbers, product.read_numbers(version)) for version in named):
+    if not all(begins_with(numbers, product.read_numbers(version)) for version in plausible_versions):
         return None
     # Installers have numbers of their own, such as 48.144 for .NET 6. So the column counts only if it continues the name.
     if is_column_usable and begins_with(product.read_numbers(column), numbers):

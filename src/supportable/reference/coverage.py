@@ -55,8 +55,8 @@ def coverage_of(catalogue: RuleCatalogue, product: Product | None = None, about:
     gaps = _gaps_for(product, rules, catalogue)
     if about.strip():
         gaps = _with_words(gaps, about)
-    subjects = tuple(map(_subject, groups))
-    releases = _releases_in_words(rules, product) if product else ""
+    subjects = tuple(map(_summarise_pack, groups))
+    releases = _describe_releases(rules, product) if product else ""
     return Coverage(subjects, releases, tuple(dict.fromkeys(gap.text for gap in gaps)))
 
 
@@ -77,16 +77,16 @@ def _with_words(gaps: Sequence[LookedFor], words: str) -> list[LookedFor]:
     """Return the gaps that have some of the words or their synonyms in their text, fields or rules, those with the most first."""
     query = query_of(words)
     one_word_synonyms = [term for term in query.synonyms if " " not in term and term not in query.aliases]
-    wanted = stems_in(words) | stems_in(" ".join(one_word_synonyms))
+    wanted_stems = stems_in(words) | stems_in(" ".join(one_word_synonyms))
     matches = []
     for gap in gaps:
-        described = " ".join((gap.text, *(field for field, _ in gap.about), *gap.clauses))
-        if count := len(wanted & stems_in(described)):
+        gap_text = " ".join((gap.text, *(field for field, _ in gap.about), *gap.clauses))
+        if count := len(wanted_stems & stems_in(gap_text)):
             matches.append((count, gap))
     return [gap for _, gap in sorted(matches, key=lambda match: -match[0])]
 
 
-def _subject(rules: Sequence[CatalogueEntry]) -> Subject:
+def _summarise_pack(rules: Sequence[CatalogueEntry]) -> Subject:
     pack = rules[0].pack
     documents = [pack.document(name) for name in {entry.clause.citation.document for entry in rules}]
     years = [int(document.published[:4]) for document in documents if document.published]
@@ -96,19 +96,19 @@ def _subject(rules: Sequence[CatalogueEntry]) -> Subject:
     return Subject(pack.issuer, pack.subject, len(rules), len(documents), span, undated, retrieved)
 
 
-def _releases_in_words(rules: Sequence[CatalogueEntry], product: Product) -> str:
+def _describe_releases(rules: Sequence[CatalogueEntry], product: Product) -> str:
     """Return the first and last release that the rules name, for each series of releases of an application or operating system."""
     field = RELEASE if PRODUCT in product.values else SYSTEM
-    named: set[str] = set()
+    named_releases: set[str] = set()
     for rule in rules:
         releases = rule.entry.scope.get(field, ())
         if releases and is_specific(field, releases):
-            named.update(releases)
+            named_releases.update(releases)
     if field == SYSTEM or field in product.values:
-        named &= set(product.names.get(field, ()))
+        named_releases &= set(product.names.get(field, ()))
     ranges = []
     for family in FIELDS[field].families:
-        names = [name_of(field, release) for release in family if release in named]
+        names = [name_of(field, release) for release in family if release in named_releases]
         if names:
             ranges.append(f"{names[0]} to {names[-1]}" if len(names) > 1 else names[0])
     return "; ".join(ranges)

@@ -56,14 +56,14 @@ def fields_for(words: str, catalogue: RuleCatalogue, closest: Sequence[Rule], pr
     """Return the fields and topics for some words; `closest` are the rules that search finds for them."""
     stems = stems_in(words)
     scores = _keyword_scores(stems)
-    stated = {name: value for name, value in stated_facts(parse(words).deployment).items() if name in FIELDS}
-    for name in stated:
+    stated_values = {name: value for name, value in stated_facts(parse(words).deployment).items() if name in FIELDS}
+    for name in stated_values:
         scores[name] = scores.get(name, 0.0) + RECOGNISED
-    for place, rule in enumerate(closest, 1):
+    for rank, rule in enumerate(closest, 1):
         # The fields that only say which products a rule is for do not count.
         names = [name for name in catalogue[rule.clause].fields if name in FIELDS and name not in SCOPE_FIELDS]
         for name in names:
-            scores[name] = scores.get(name, 0.0) + IN_A_RULE / place / len(names) ** 0.5
+            scores[name] = scores.get(name, 0.0) + IN_A_RULE / rank / len(names) ** 0.5
     rule_counts: Counter[str] = Counter()
     for entry in catalogue.values():
         if product is None or product.is_subject_of(entry):
@@ -72,12 +72,12 @@ def fields_for(words: str, catalogue: RuleCatalogue, closest: Sequence[Rule], pr
         if not rule_counts[name]:
             scores[name] *= UNREAD
     best_first = sorted(scores, key=lambda name: (-scores[name], name))
-    return [_describe_field(FIELDS[name], stems, stated.get(name), rule_counts[name]) for name in best_first[:limit]]
+    return [_describe_field(FIELDS[name], stems, stated_values.get(name), rule_counts[name]) for name in best_first[:limit]]
 
 
 def _keyword_scores(stems: set[str]) -> dict[str, float]:
     """Score the fields that have some of the stems, from 0 to 1. A stem that few fields have counts more."""
-    index = _index()
+    index = _index_fields()
     scores: dict[str, float] = {}
     for stem in sorted(stems & index.keys()):
         rarity = log(1 + len(TOPICS) / len(index[stem]))
@@ -87,10 +87,10 @@ def _keyword_scores(stems: set[str]) -> dict[str, float]:
     return {name: score / best for name, score in scores.items()}
 
 
-def _describe_field(field: Field, stems: set[str], stated: object, rules: int) -> FoundField:
-    """Describe a field. Its example has the value that the words `stated`, or else the value closest to their `stems`, or else a sample."""
-    values = sorted(field.values, key=lambda value: (value != stated, -len(stems & _value_stems(field.name, value))))
-    value = "none" if stated is ABSENT else stated
+def _describe_field(field: Field, stems: set[str], stated_value: object, rules: int) -> FoundField:
+    """Describe a field. Its example has the value that the user's words state, or else the one closest to them, or else a sample."""
+    values = sorted(field.values, key=lambda value: (value != stated_value, -len(stems & _value_stems(field.name, value))))
+    value = "none" if stated_value is ABSENT else stated_value
     if value is None:
         value = values[0] if values else _SAMPLES[field.kind]
     example: dict[str, object] = {field.name: value}
@@ -113,7 +113,7 @@ def _value_stems(field: str, value: str) -> set[str]:
 
 
 @per_catalogue
-def _index() -> dict[str, dict[str, int]]:
+def _index_fields() -> dict[str, dict[str, int]]:
     """Return the fields by stem: it counts 3 in a name, 2 in the meaning, 1 in a value."""
     index: dict[str, dict[str, int]] = {}
     for field in (*FIELDS.values(), *TOPICS.values()):

@@ -1,6 +1,6 @@
 """Builds one life-cycle table per product, with each release's dates, paid extensions and status.
 
-In go the packs, each with one vendor's rules (clauses) and tables on a subject. Out comes, say, "VMware vSphere" with the release
+It reads the packs, each with one vendor's rules (clauses) and tables on a subject. One result is "VMware vSphere", with the release
 "VMware vSphere 9.1", its last day of regular support, and the period "Technical Guidance" after that.
 
 What the dates in a pack's table mean depends on the clause that reads it:
@@ -104,7 +104,7 @@ class LifeCycle(NamedTuple):
         return list(self.releases[:count]), list(self.releases[count:])
 
 
-class _End(NamedTuple):
+class _EndRow(NamedTuple):
     """One end-of-support row: its release, the tier that remains afterwards, and its clause."""
 
     product: str
@@ -131,10 +131,10 @@ def life_cycles_in(packs: Sequence[Pack]) -> list[LifeCycle]:
         if pack.life_cycle:
             cycles += _life_cycles_of_pack(pack)
     # Other packs only add products: a vendor's rules on guests may repeat its dates for the hosts.
-    dated = {(cycle.issuer, cycle.product) for cycle in cycles}
+    dated_keys = {(cycle.issuer, cycle.product) for cycle in cycles}
     for pack in packs:
         if not pack.life_cycle:
-            cycles += [cycle for cycle in _life_cycles_of_pack(pack) if (cycle.issuer, cycle.product) not in dated]
+            cycles += [cycle for cycle in _life_cycles_of_pack(pack) if (cycle.issuer, cycle.product) not in dated_keys]
     return sorted(cycles, key=lambda cycle: cycle.product.casefold())
 
 
@@ -152,20 +152,20 @@ def _life_cycles_of_pack(pack: Pack) -> Iterator[LifeCycle]:
     ends = [*_release_ends(pack, tables), *_minor_ends(pack, tables)]
     for product, by_release in _group_prevailing(ends).items():
         releases, documents = [], []
-        for its_ends in by_release.values():
-            releases.append(_release_from_ends(its_ends, unreleased_rows, offer_rows))
-            documents += [end.clause.citation.document for end in its_ends]
+        for release_ends in by_release.values():
+            releases.append(_release_from_ends(release_ends, unreleased_rows, offer_rows))
+            documents += [end.clause.citation.document for end in release_ends]
         releases.sort(key=_release_order, reverse=True)
         offers = _offer_clauses(pack, releases, offer_rows)
         yield LifeCycle(product, pack.id, pack.issuer, tuple(dict.fromkeys(documents)), offers, tuple(releases))
 
 
-def _group_prevailing(ends: Sequence[_End]) -> dict[str, dict[str, list[_End]]]:
+def _group_prevailing(ends: Sequence[_EndRow]) -> dict[str, dict[str, list[_EndRow]]]:
     """Group ends by product and release. One is left out if its clause yields to another that dates the same release."""
-    dated = {(end.clause.id, _release_key(end)) for end in ends}
-    products: dict[str, dict[str, list[_End]]] = {}
+    dated_keys = {(end.clause.id, _release_key(end)) for end in ends}
+    products: dict[str, dict[str, list[_EndRow]]] = {}
     for end in ends:
-        if not any((other.clause, _release_key(end)) in dated for other in end.clause.yields_to):
+        if not any((other.clause, _release_key(end)) in dated_keys for other in end.clause.yields_to):
             by_release = products.setdefault(end.product, {})
             by_release.setdefault(end.name, []).append(end)
     return products
@@ -215,7 +215,7 @@ def _required_tables(clause: Clause) -> list[str]:
     return list(matrices_read(without_scope))
 
 
-def _release_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_End]:
+def _release_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_EndRow]:
     for matrix in pack.matrices:
         # If several requirements read one table, the most severe is the one about the release itself.
         readers = [clause for clause in pack.clauses if matrix.id in _required_tables(clause)]
@@ -223,15 +223,15 @@ def _release_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_
             continue
         clause = max(readers, key=lambda reader: pack.tier_rank(reader.caps or ""))
         # Cite the clause from the table's own document, if there is one.
-        cited = next((reader for reader in readers if matrix.id.startswith(f"{reader.citation.document}.")), clause)
+        cited_clause = next((reader for reader in readers if matrix.id.startswith(f"{reader.citation.document}.")), clause)
         tier = pack.tier(clause.caps or "")
         fixed = dict(fixed_values(clause.applies))
         for row in tables[matrix.id]:
             for product, name, facts, version in releases_of_row(row, matrix, fixed):
-                yield _End(product or pack.subject, name, facts, row.dates.until, tier, cited, version)
+                yield _EndRow(product or pack.subject, name, facts, row.dates.until, tier, cited_clause, version)
 
 
-def _minor_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_End]:
+def _minor_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_EndRow]:
     """Yield the ends of the minor releases of operating systems, which are listed as products of their own."""
     for family in FIELDS[SYSTEM].family_names:
         minor = minor_releases(family)
@@ -241,15 +241,15 @@ def _minor_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_En
             tier = pack.tiers[-1]._replace(level=Level.UNSUPPORTED)
             for row in tables[table]:
                 product = f"{family_name(SYSTEM, family)}, minor releases"
-                yield _End(product, f"{minor.name} {row.id}", lowest_values(row.cells), row.planned_end or row.dates.until, tier, clause)
+                yield _EndRow(product, f"{minor.name} {row.id}", lowest_values(row.cells), row.planned_end or row.dates.until, tier, clause)
 
 
-def _release_key(end: _End) -> tuple[str, Value]:
+def _release_key(end: _EndRow) -> tuple[str, Value]:
     """Return the product and its release, without updates such as a service pack."""
     return end.product, end.facts.get(SYSTEM) or end.facts.get(RELEASE) or end.name
 
 
-def _fits(row: Row, release: _End | Release) -> bool:
+def _fits(row: Row, release: _EndRow | Release) -> bool:
     """Return whether a row of another table, such as that of a paid extension, is for a release."""
     cells = [cell for cell in row.cells if cell is not None]
     facts = release.facts
@@ -258,20 +258,20 @@ def _fits(row: Row, release: _End | Release) -> bool:
     return all(cell.field in facts and holds(cell, facts[cell.field]) is TRUE for cell in cells)
 
 
-def _release_from_ends(ends: Sequence[_End], unreleased_rows: Sequence[Row], offer_rows: Sequence[_OfferRow]) -> Release:
+def _release_from_ends(ends: Sequence[_EndRow], unreleased_rows: Sequence[Row], offer_rows: Sequence[_OfferRow]) -> Release:
     """Combine the ends of one release. The earliest ends regular support; a later one ends the reduced support that follows."""
-    ordered = sorted(ends, key=lambda end: end.until or _NEVER)
-    first = ordered[0]
+    earliest_first = sorted(ends, key=lambda end: end.until or _NEVER)
+    first = earliest_first[0]
     periods = list(_paid_periods(first, offer_rows))
     if first.tier.level is not Level.UNSUPPORTED:
         # Some support remains after the first end, unless the final one is on the same day.
-        final = next((end.until for end in ordered if end.tier.level is Level.UNSUPPORTED), None)
+        final = next((end.until for end in earliest_first if end.tier.level is Level.UNSUPPORTED), None)
         if final is None or final != first.until:
             periods.append(Period(first.tier.label, final, bought=False))
     return Release(first.name, first.facts, _released_on(first, unreleased_rows), first.until, tuple(periods), first.version)
 
 
-def _paid_periods(end: _End, offer_rows: Sequence[_OfferRow]) -> Iterator[Period]:
+def _paid_periods(end: _EndRow, offer_rows: Sequence[_OfferRow]) -> Iterator[Period]:
     last_days: dict[str, str] = {}
     for offer, _, row in offer_rows:
         if _fits(row, end):
@@ -280,7 +280,7 @@ def _paid_periods(end: _End, offer_rows: Sequence[_OfferRow]) -> Iterator[Period
         yield Period(offer, None if until == _NEVER else until, bought=True)
 
 
-def _released_on(end: _End, unreleased_rows: Sequence[Row]) -> str | None:
+def _released_on(end: _EndRow, unreleased_rows: Sequence[Row]) -> str | None:
     """Return the day after the last on which a release is listed as not yet released."""
     # A service pack has its own release date, so a row counts only if it names each update that the release has.
     numbers = {field: value for field, value in end.facts.items() if isinstance(value, int)}

@@ -36,7 +36,7 @@ class ReleasePair(NamedTuple):
 
 
 class PairRule(NamedTuple):
-    """A rule on a pair. `point` says in words what it is about; `met` is `None` if that depends on more than the releases."""
+    """A rule on a pair. `subject` says in words what it is about; `met` is `None` if that depends on more than the releases."""
 
     rule_id: str
     point: str

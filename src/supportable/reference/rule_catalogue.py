@@ -1,8 +1,8 @@
 """What the look-ups in this package share: a catalogue of all rules by id, and the product or vendor that a user's words name.
 
 A rule is also called a clause, a vendor an issuer, and a pack holds one vendor's clauses on one subject. The catalogue has the clauses
-of all dates. `product_called` turns "Exchange 2019" into a `Product` with the values `exchange-server` and `2019`, "Exchange" into one
-with every release, and "Microsoft" into one that has only an issuer.
+of all dates. `find_named_product` turns "Exchange 2019" into a product with the values `exchange-server` and `2019`, "Exchange" into
+one with every release, and "Microsoft" into one that has only an issuer.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from supportable.search.entries import Entry
 from supportable.search.index import Index
 from supportable.search.scope import SCOPE_FIELDS, fit_of, values_of
 
-_ELSEWHERE = "`supportable search` finds rules that mention it; `supportable policy show` lists what is covered"
+_SEARCH_HINT = "`supportable search` finds rules that mention it; `supportable policy show` lists what is covered"
 
 
 class CatalogueEntry(NamedTuple):
@@ -82,17 +82,17 @@ class Product(NamedTuple):
 def product_called(text: str, catalogue: RuleCatalogue) -> Product:
     """Return the product, with its release if any, or the vendor that words name; raise `UsageError` with the nearest names."""
     issuers = {entry.pack.issuer for entry in catalogue.values()}
-    understood = understand(text)
+    parsed = understand(text)
     # A mention has one meaning. An ambiguous name gives a question instead, and then all its meanings count.
-    meanings: list[Mapping[str, Value | Absence]] = [mention.fields for mention in understood.mentions]
-    for question in understood.questions:
+    meanings: list[Mapping[str, Value | Absence]] = [mention.fields for mention in parsed.mentions]
+    for question in parsed.questions:
         meanings += question.meanings
     # Of the facts that a release implies, only the product counts. The others would match the rules of other products.
-    meanings.append({field: value for field, value in understood.fields.items() if field in (PRODUCT, "nodes.hypervisor")})
+    meanings.append({field: value for field, value in parsed.fields.items() if field in (PRODUCT, "nodes.hypervisor")})
     values = _values_by_field(meanings)
     issuer = issuer_called(text)
-    has_unknown_words = bool(understood.left)
-    is_product_name = bool(understood.mentions) and not has_unknown_words
+    has_unknown_words = bool(parsed.left)
+    is_product_name = bool(parsed.mentions) and not has_unknown_words
     if issuer in issuers and not is_product_name:
         return Product({}, issuer)
     if not values or has_unknown_words:
@@ -112,16 +112,16 @@ def _values_by_field(meanings: Sequence[Mapping[str, Value | Absence]]) -> dict[
         all_releases += FIELDS[RELEASE].family(str(product))
     if all_releases:
         values.setdefault(RELEASE, all_releases)
-    return {field: tuple(dict.fromkeys(its_values)) for field, its_values in values.items()}
+    return {field: tuple(dict.fromkeys(field_values)) for field, field_values in values.items()}
 
 
-def _unknown_product_error(text: str, partly: Mapping[str, Collection[Value]], issuers: Collection[str]) -> UsageError:
+def _unknown_product_error(text: str, recognised_values: Mapping[str, Collection[Value]], issuers: Collection[str]) -> UsageError:
     names = [name_of(field, value) for field in SCOPE_FIELDS for value in FIELDS[field].values]
-    near = nearest(text, (*names, *issuers))
-    known = [name_of(field, value) for field, values in partly.items() for value in values]
-    hint = f"did you mean `{near}`? " if near else ""
-    hint += f"Recognised: {', '.join(known[-8:])}. " if known else ""
-    return UsageError(f"`{text}` is not a product or vendor with its own rules", hint=f"{hint}{_ELSEWHERE}")
+    suggestion = nearest(text, (*names, *issuers))
+    recognised_names = [name_of(field, value) for field, values in recognised_values.items() for value in values]
+    hint = f"did you mean `{suggestion}`? " if suggestion else ""
+    hint += f"Recognised: {', '.join(recognised_names[-8:])}. " if recognised_names else ""
+    return UsageError(f"`{text}` is not a product or vendor with its own rules", hint=f"{hint}{_SEARCH_HINT}")
 
 
 def may_be_for(test: Is | Order | Present, product: Product) -> bool:

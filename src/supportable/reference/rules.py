@@ -56,14 +56,16 @@ def rule_details(rule_id: str, catalogue: RuleCatalogue, question: PolicyQuery, 
     clause, pack = entry.clause, entry.pack
     document = pack.document(clause.citation.document)
     product_names = product.names if product else {}
-    query_without_words = Query("", (), (), (), (), product_names, ())
+    query_without_words = Query(text="", words=(), name_words=(), synonyms=(), pairs=(), named=product_names, names=())
     rule = as_shown(entry.entry, query_without_words, question)
     tables = [matrix for matrix in pack.matrices if matrix.id in matrices_read(clause)]
     rows = rows_of(tables, [product] if product else [], question)
-    replaced = (f"the vendor replaced this text on {document.replaced}; the new one could not be read",) if document.replaced else ()
+    replacement_notes = (
+        (f"the vendor replaced this text on {document.replaced}; the new one could not be read",) if document.replaced else ()
+    )
     tier = pack.tier(clause.caps) if clause.caps else None
     return RuleDetails(
-        rule=rule._replace(rows=rows, notes=(*rule.notes, *replaced)),
+        rule=rule._replace(rows=rows, notes=(*rule.notes, *replacement_notes)),
         section=clause.citation.section,
         revision=document.revision,
         read=CONFIDENCE_WORDS[clause.confidence] or "read in full",
@@ -71,7 +73,7 @@ def rule_details(rule_id: str, catalogue: RuleCatalogue, question: PolicyQuery, 
         applies=_in_one_line(clause.applies),
         requires=_in_one_line(clause.requires) if clause.requires is not None else "",
         leaves=f"{tier.label} ({tier.level.word})" if tier else "",
-        topics=tuple(dict.fromkeys(map(_topic_rule_in_words, entry.topic_rules))),
+        topics=tuple(dict.fromkeys(map(_describe_topic_rule, entry.topic_rules))),
         fields=tuple(field for field in entry.fields if field in FIELDS),
         age=source_age_in_words(document.last_current, document.final),
     )
@@ -84,12 +86,12 @@ def _by_topic_rule(rule_id: str, catalogue: RuleCatalogue) -> CatalogueEntry:
             return entry
     document = rule_id.partition(".")[0]
     ids_in_document = [name for name in catalogue if name.startswith(f"{document}.")]
-    near = nearest(rule_id, ids_in_document or catalogue)
-    suggestion = f"did you mean `{near}`? " if near else ""
+    nearest_id = nearest(rule_id, ids_in_document or catalogue)
+    suggestion = f"did you mean `{nearest_id}`? " if nearest_id else ""
     raise UsageError(f"unknown rule `{rule_id}`", hint=f"{suggestion}Find rules with `supportable search`")
 
 
-def _topic_rule_in_words(rule: TopicRule) -> str:
+def _describe_topic_rule(rule: TopicRule) -> str:
     """Return "TOPICS, where SCOPE: allowed if CONDITION, unless with TOPICS", or "not allowed", without the parts that a rule lacks."""
     topics = " + ".join(topic.removeprefix(USES) for topic in rule.uses)
     # That the topics are used goes without saying.

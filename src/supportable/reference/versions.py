@@ -62,38 +62,38 @@ def versions_of(products: Sequence[Product], catalogue: RuleCatalogue, packs: Se
         raise UsageError("versions are looked up for a product, not for a vendor", hint="`supportable policy show` lists its subjects")
     if are_one_product(products):
         return _versions_of_pair(products, catalogue, packs, question)
-    facts = _deployment(products)
+    deployment = _deployment(products)
     names = {field: values for product in products for field, values in product.names.items()}
-    ends, combinations = [], []
+    life_cycle_rules, compatibility_rules = [], []
     for clause, pack, matrices in _clauses_on_releases(packs, catalogue):
         entry = catalogue[clause.id]
         fit = fit_of(entry.entry.scope, names)
         if fit.applies is False:
             continue
-        about = [product for product in products if _is_about(entry, product)]
+        subject_products = [product for product in products if _is_about(entry, product)]
         # A life cycle is that of one product. Any other rule must be about all of them.
-        needed = 1 if clause.life_cycle else len(products)
-        if len(about) < needed or evaluate(clause.applies, facts, matrices).truth is FALSE:
+        products_needed = 1 if clause.life_cycle else len(products)
+        if len(subject_products) < products_needed or evaluate(clause.applies, deployment, matrices).truth is FALSE:
             continue
         # A rule can be met only by definite releases, and a rule on compatibility needs two products.
-        can_decide = all(map(_has_release, about)) and (clause.life_cycle or len(products) > 1)
-        met = _is_met(clause, facts, matrices) if can_decide else None
-        shown = _version_rule(entry, about, question, met=met)
-        has_rows = bool(shown.rule.rows)
-        if clause.life_cycle and (has_rows or shown.unlisted):
+        can_decide = all(map(_has_release, subject_products)) and (clause.life_cycle or len(products) > 1)
+        met = _is_met(clause, deployment, matrices) if can_decide else None
+        version_rule = _version_rule(entry, subject_products, question, met=met)
+        has_rows = bool(version_rule.rule.rows)
+        if clause.life_cycle and (has_rows or version_rule.unlisted):
             # In the order of the products; for each, decided rules first, then requirements, then those with rows.
-            rank = (products.index(about[0]), met is None, clause.kind != "requirement", not has_rows)
-            ends.append(_Ranked(rank, shown))
+            rank = (products.index(subject_products[0]), met is None, clause.kind != "requirement", not has_rows)
+            life_cycle_rules.append(_Ranked(rank, version_rule))
             continue
         # Without rows, a rule is shown only if it settles something, and is not for a product that nobody named.
-        is_decisive = shown.unlisted or (met is not None and _requires_a_release(clause, about))
+        is_decisive = version_rule.unlisted or (met is not None and _requires_a_release(clause, subject_products))
         if has_rows or (is_decisive and not fit.unnamed):
             # Rules for a feature or a product that nobody named come last, and so do those about more than releases.
-            unnamed = len(entry.entry.features) + len(fit.unnamed)
+            unnamed_count = len(entry.entry.features) + len(fit.unnamed)
             further_fields = set(fields_in(clause.requires, pack.matrices)) - names.keys() - {"nodes"}
-            others = sum(not _is_release(field) for field in further_fields)
-            combinations.append(_Ranked((unnamed, not has_rows, others), shown))
-    return Versions(_sort_by_rank(ends), _sort_by_rank(combinations))
+            other_field_count = sum(not _is_release(field) for field in further_fields)
+            compatibility_rules.append(_Ranked((unnamed_count, not has_rows, other_field_count), version_rule))
+    return Versions(_sort_by_rank(life_cycle_rules), _sort_by_rank(compatibility_rules))
 
 
 class _Ranked(NamedTuple):
@@ -169,9 +169,9 @@ def _is_row_for(row: Row, products: Sequence[Product], naming: Sequence[Product]
     return all(any(map(product.meets, cells)) for product in naming)
 
 
-def _sort_by_rank(found: Sequence[_Ranked]) -> tuple[VersionRule, ...]:
+def _sort_by_rank(ranked_rules: Sequence[_Ranked]) -> tuple[VersionRule, ...]:
     """Sort rules by rank, then newest document first. An undated page is assumed to be current."""
-    ordered = sorted(found, key=lambda entry: entry.shown.rule.published or NO_DATE, reverse=True)
+    ordered = sorted(ranked_rules, key=lambda entry: entry.shown.rule.published or NO_DATE, reverse=True)
     ordered.sort(key=lambda entry: entry.rank)
     return tuple(entry.shown for entry in ordered)
 
@@ -181,13 +181,13 @@ def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: 
     clause = entry.clause
     # A table in `applies` only says whom a requirement is for.
     matrix_ids = matrices_read(clause._replace(applies=clause.requires or clause.applies))
-    named = {field for product in products for field in product.values}
+    named_fields = {field for product in products for field in product.values}
     tables = [matrix for matrix in entry.pack.matrices if matrix.id in matrix_ids]
     if clause.life_cycle:
-        tables = [matrix for matrix in tables if _is_life_cycle_table_for(matrix, named)]
+        tables = [matrix for matrix in tables if _is_life_cycle_table_for(matrix, named_fields)]
         rows = rows_of(tables, products, question)
     else:
-        tables = [matrix for matrix in tables if not named.isdisjoint(matrix.columns) and any(map(_is_release, matrix.columns))]
+        tables = [matrix for matrix in tables if not named_fields.isdisjoint(matrix.columns) and any(map(_is_release, matrix.columns))]
         # A row need not name the product that the whole rule is written for.
         beyond_scope = [product for product in products if not product.is_subject_of(entry)]
         rows = rows_of(tables, products, question, naming=beyond_scope)
@@ -195,16 +195,16 @@ def _version_rule(entry: CatalogueEntry, products: Sequence[Product], question: 
     if not must_be_listed or rows_of(tables, products, question):
         return VersionRule(entry.entry.rule._replace(rows=rows), met)
     # Of two products, the one with fewer rows of its own has the nearer ones.
-    alone = [rows_of(tables, [product], question, naming=[product]) for product in products]
-    alone.sort(key=len)
-    nearest = tuple(dict.fromkeys(chain(*alone))) if all(alone) else ()
+    rows_by_product = [rows_of(tables, [product], question, naming=[product]) for product in products]
+    rows_by_product.sort(key=len)
+    nearest = tuple(dict.fromkeys(chain(*rows_by_product))) if all(rows_by_product) else ()
     return VersionRule(entry.entry.rule._replace(rows=nearest), met, _UNLISTED[tables[0].unlisted])
 
 
-def _is_life_cycle_table_for(matrix: Matrix, named: set[str]) -> bool:
+def _is_life_cycle_table_for(matrix: Matrix, named_fields: set[str]) -> bool:
     """Return whether a life-cycle table is for the named products: an application's policy may also date its operating system."""
     groups = {column.rpartition(".")[0] for column in matrix.columns if _is_release(column)}
-    return not groups or any(field.rpartition(".")[0] in groups for field in named)
+    return not groups or any(field.rpartition(".")[0] in groups for field in named_fields)
 
 
 def _has_release(product: Product) -> bool:

@@ -154,27 +154,27 @@ def _describe_conditions(clause: Clause) -> str | None:
 def table_row(row: Row) -> TableRow:
     """Return a row of a table in words."""
     cells = [cell for cell in row.cells if cell is not None]
-    words = [(cell_in_words(cell), "" if cell.field in SCOPE_FIELDS else label(cell.field)) for cell in cells]
-    named = [text if name in text else f"{name} {text}" for text, name in words]
+    texts_and_labels = [(cell_in_words(cell), "" if cell.field in SCOPE_FIELDS else label(cell.field)) for cell in cells]
+    cell_texts = [text if name in text else f"{name} {text}" for text, name in texts_and_labels]
     # A row that rules out from its own publication does not say when support ended.
     is_undated = not row.listed and row.dates.since == row.dates.published
     days = {"from": None if is_undated else row.dates.since, "until": row.planned_end or row.dates.until}
     period = [f"{word} {day_in_words(day)}" for word, day in days.items() if day]
     outcome = " ".join(period if row.listed else ["ruled out", *period])
     values = {cell.field: sorted(values_of(cell)) for cell in cells if cell.field in SCOPE_FIELDS}
-    return TableRow(": ".join(filter(None, (", ".join(named), outcome))), values, row.dates)
+    return TableRow(": ".join(filter(None, (", ".join(cell_texts), outcome))), values, row.dates)
 
 
 def _list_name_terms(clause: Clause, entry: Entry) -> list[str]:
     """Return one term for each value that a clause is about, so that any alias of the value finds it."""
-    named: set[tuple[str, str]] = set()
+    field_values: set[tuple[str, str]] = set()
     for field, values in entry.scope.items():
         if is_specific(field, values):
-            named.update((field, value) for value in values)
+            field_values.update((field, value) for value in values)
     for row in entry.rows:
-        named.update((field, value) for field, values in row.values.items() for value in values)
+        field_values.update((field, value) for field, values in row.values.items() for value in values)
     conditions = [condition for condition in (clause.applies, clause.requires) if condition is not None]
     for test in chain.from_iterable(map(walk, conditions)):
         if isinstance(test, Is | Order) and test.field not in SCOPE_FIELDS and FIELDS[test.field].kind == "name":
-            named.update((test.field, value) for value in values_of(test))
-    return [name_term(field, value) for field, value in sorted(named) if value != NONE]
+            field_values.update((test.field, value) for value in values_of(test))
+    return [name_term(field, value) for field, value in sorted(field_values) if value != NONE]

@@ -128,9 +128,9 @@ class Index:
 
     def _select_in(self, select: str, values: Iterable[str | int]) -> list[Any]:
         """Return the rows of `select` + `IN (values)`, in batches, because SQLite limits the number of parameters."""
-        wanted = list(values)
-        parts = (wanted[start : start + 500] for start in range(0, len(wanted), 500))
-        return [row for part in parts for row in self._fetch(f"{select} IN ({', '.join('?' * len(part))})", *part)]
+        all_values = list(values)
+        batches = (all_values[start : start + 500] for start in range(0, len(all_values), 500))
+        return [row for batch in batches for row in self._fetch(f"{select} IN ({', '.join('?' * len(batch))})", *batch)]
 
     def _fetch(self, statement: str, *parameters: object) -> list[Any]:
         """Run a statement. The database is opened on first use, and built again once if it turns out to be damaged."""
@@ -148,8 +148,8 @@ class Index:
 
     def _open(self, *, reuse: bool) -> sqlite3.Connection:
         model = self._model
-        name, more = ("search", ()) if self._vectors is None else ("search+vectors", (self._vectors / "onnx",))
-        entries = self._cache.entries(self._folders, (*_BUILT_FROM, *more))
+        name, model_folders = ("search", ()) if self._vectors is None else ("search+vectors", (self._vectors / "onnx",))
+        entries = self._cache.entries(self._folders, (*_BUILT_FROM, *model_folders))
         if reuse and (file := entries.file(name)):
             database = sqlite3.connect(f"{file.absolute().as_uri()}?immutable=1", uri=True, check_same_thread=False)
         else:
@@ -174,13 +174,13 @@ def _build_database(packs: Sequence[Pack], model: Model | None) -> sqlite3.Conne
     database = sqlite3.connect(":memory:", check_same_thread=False)
     if ("ENABLE_FTS5",) not in database.execute("PRAGMA compile_options").fetchall():
         database.close()
-        raise NoFullTextSearchError("this Python's SQLite has no full-text search (FTS5)", None, "install a Python build that has it")
+        raise NoFullTextSearchError("this Python's SQLite has no full-text search (FTS5)", hint="install a Python build that has it")
     database.executescript(_SCHEMA)
     with database:
         entries = list(entries_of(packs))
         # The last of a rule's texts is its names, which have a table of their own.
-        rules_with = Counter(word for _, texts in entries for word in set(words_of(" ".join(texts[:-1]))))
-        common = [(word,) for word, count in rules_with.items() if count > max(COMMON * len(entries), COMMON_MIN)]
+        rule_counts = Counter(word for _, texts in entries for word in set(words_of(" ".join(texts[:-1]))))
+        common = [(word,) for word, count in rule_counts.items() if count > max(COMMON * len(entries), COMMON_MIN)]
         database.executemany("INSERT INTO common VALUES (?)", common)
         for number, (entry, texts) in enumerate(entries):
             vector = model.vector([texts.says, *texts.example_questions.splitlines()]) if model else None

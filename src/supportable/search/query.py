@@ -27,7 +27,7 @@ SYNONYM_WORDS = 4
 
 _LISTS = "language/search.yaml"
 _WORD = re.compile(r"\d+(?:\.\d+)+|[^\W_]+")
-_DENIED = re.compile(r"(?i)\bnon-\w+")
+_NON_WORD = re.compile(r"(?i)\bnon-\w+")
 """A word such as "non-Microsoft" names no product, also not together with the next word."""
 _ADDRESS = re.compile(r"https?://\S+")
 
@@ -35,10 +35,10 @@ _ADDRESS = re.compile(r"https?://\S+")
 class Query(NamedTuple):
     """The search terms. `words`, `name_words` and `synonyms` are disjoint and contain no stop words.
 
-    `name_words` are part of a name and `words` are not. `pairs` are adjacent words. `named` holds the values that the text names by any
-    alias; a name without a release stands for every release. `names` are the terms for the values that it names unambiguously.
+    `name_words` are part of a name and `words` are not. `pairs` are adjacent words. `named_values` are those that the text names by
+    any alias; a name without a release stands for every release. `name_terms` are for the values that it names unambiguously.
     `release_words` are the name words that name a release, and `aliases` the synonyms that only spell a named product differently.
-    `subject` are the words that neither name a product nor belong to any question about support.
+    `subject_words` neither name a product nor belong to any question about support.
     """
 
     text: str
@@ -101,78 +101,78 @@ def query_of(text: str, without: Collection[str] = ()) -> Query:
     """
     text = text[:TEXT_MAX]
     prose = _ADDRESS.sub(" ", text)
-    affirmed = _DENIED.sub(lambda word: " " * len(word[0]), prose)
-    understood = read_text(affirmed, None, {}, typos=False)
-    named, name_terms = _find_named_values(understood)
-    names = list(_written_names(prose, understood))
-    in_names = set(words_of(" ".join(name.text for name in names)))
-    in_products = _words_naming(SCOPE_FIELDS, names)
+    without_denials = _NON_WORD.sub(lambda word: " " * len(word[0]), prose)
+    parsed = read_text(without_denials, None, {}, typos=False)
+    named_values, name_terms = _find_named_values(parsed)
+    names = list(_written_names(prose, parsed))
+    words_in_names = set(words_of(" ".join(name.text for name in names)))
+    words_in_products = _words_naming(SCOPE_FIELDS, names)
 
-    every = words_of(prose)
-    stop = word_list("stop").union(without)
-    content = [word for word in dict.fromkeys(every) if word not in stop]
-    words = tuple(word for word in content if word not in in_names)
-    name_words = tuple(word for word in content if word in in_names)
-    adjacent = [pair for pair in pairwise(every) if stop.isdisjoint(pair)]
-    pairs = [" ".join(pair) for pair in adjacent if not in_names.issuperset(pair)]
-    no_subject = in_products | word_list("verdict") | word_list("support") | word_list("intent")
-    subject = tuple(word for word in content if word not in no_subject)
+    all_words = words_of(prose)
+    stop_words = word_list("stop").union(without)
+    content_words = [word for word in dict.fromkeys(all_words) if word not in stop_words]
+    words = tuple(word for word in content_words if word not in words_in_names)
+    name_words = tuple(word for word in content_words if word in words_in_names)
+    adjacent = [pair for pair in pairwise(all_words) if stop_words.isdisjoint(pair)]
+    pairs = [" ".join(pair) for pair in adjacent if not words_in_names.issuperset(pair)]
+    non_subject_words = words_in_products | word_list("verdict") | word_list("support") | word_list("intent")
+    subject = tuple(word for word in content_words if word not in non_subject_words)
 
-    full_names = list(_words_of_full_names(understood, named))
-    synonyms = [word for _, word in full_names] + _synonyms(every)
-    taken = stop.union(content)
-    new_terms = [term for term in dict.fromkeys(synonyms) if term not in taken]
+    full_names = list(_words_of_full_names(parsed, named_values))
+    synonyms = [word for _, word in full_names] + _find_synonyms(all_words)
+    used_words = stop_words.union(content_words)
+    new_terms = [term for term in dict.fromkeys(synonyms) if term not in used_words]
     # A synonym is an alias if only a product's name brought it in, so find those that the text has without these names.
     # The empty word keeps the words on both sides of a name from forming a phrase.
-    without_products = ["" if word in in_products else word for word in every]
-    of_subject = {word for field, word in full_names if field not in SCOPE_FIELDS}
-    of_subject.update(_synonyms(without_products))
+    without_products = ["" if word in words_in_products else word for word in all_words]
+    subject_synonyms = {word for field, word in full_names if field not in SCOPE_FIELDS}
+    subject_synonyms.update(_find_synonyms(without_products))
     return Query(
         text=text,
         words=words,
         name_words=name_words,
         synonyms=tuple(new_terms),
         pairs=tuple(dict.fromkeys(pairs)),
-        named=named,
+        named=named_values,
         names=tuple(name_terms),
         release_words=_words_naming((RELEASE, SYSTEM), names),
-        aliases=frozenset(synonyms) - of_subject,
+        aliases=frozenset(synonyms) - subject_synonyms,
         subject=subject,
     )
 
 
-def _find_named_values(understood: ParsedText) -> tuple[dict[str, list[str]], list[str]]:
+def _find_named_values(parsed: ParsedText) -> tuple[dict[str, list[str]], list[str]]:
     """Return the values that a text may name, by field, and the terms of those that it certainly names."""
     certain: list[tuple[str, object]] = []
-    for mention in understood.mentions:
+    for mention in parsed.mentions:
         certain += [*mention.fields.items(), *mention.implied.items()]
     possible = list(certain)
-    for question in understood.questions:
+    for question in parsed.questions:
         for meaning in question.meanings:
             possible += meaning.items()
-    named: dict[str, list[str]] = {}
+    named_values: dict[str, list[str]] = {}
     for field, value in dict.fromkeys(possible):
         if isinstance(value, str) and FIELDS[field].kind == "name":
-            named.setdefault(field, []).append(value)
+            named_values.setdefault(field, []).append(value)
     terms = []
-    for field, values in named.items():
+    for field, values in named_values.items():
         terms += [name_term(field, value) for value in values if (field, value) in certain]
-    return named, terms
+    return named_values, terms
 
 
-def _written_names(prose: str, understood: ParsedText) -> Iterator[_Name]:
-    for mention in understood.mentions:
+def _written_names(prose: str, parsed: ParsedText) -> Iterator[_Name]:
+    for mention in parsed.mentions:
         yield _Name(prose[mention.start : mention.end], mention.fields)
-    for question in understood.questions:
+    for question in parsed.questions:
         if question.meanings:
             yield _Name(prose[question.start : question.end], question.meanings[0])
 
 
-def _words_of_full_names(understood: ParsedText, named: dict[str, list[str]]) -> Iterator[tuple[str, str]]:
+def _words_of_full_names(parsed: ParsedText, named_values: dict[str, list[str]]) -> Iterator[tuple[str, str]]:
     """Yield a field and a word for each word in the full name of a written value. Rules spell out what a text abbreviates."""
-    for mention in understood.mentions:
+    for mention in parsed.mentions:
         for field, value in mention.fields.items():
-            if value in named.get(field, ()):
+            if value in named_values.get(field, ()):
                 for word in words_of(full_name_of(field, value)):
                     yield field, word
 
@@ -189,10 +189,10 @@ def with_product(query: Query, product: str) -> Query:
     >>> asked.words, asked.name_words, asked.named["workload.release"]
     (('witness',), (), ['subscription-edition'])
     """
-    about = query_of(product)
-    words = tuple(dict.fromkeys(query.words + about.words))
-    names = tuple(dict.fromkeys(query.names + about.names))
-    return query._replace(words=words, named=query.named | about.named, names=names)
+    product_query = query_of(product)
+    words = tuple(dict.fromkeys(query.words + product_query.words))
+    names = tuple(dict.fromkeys(query.names + product_query.names))
+    return query._replace(words=words, named=query.named | product_query.named, names=names)
 
 
 @cache
@@ -205,7 +205,7 @@ def word_list(name: str) -> frozenset[str]:
     return frozenset(words)
 
 
-def _synonyms(words: Sequence[str]) -> list[str]:
+def _find_synonyms(words: Sequence[str]) -> list[str]:
     """Return the other members of each group of synonyms that has one in the text. A plural finds its singular."""
     phrases: set[str] = set()
     for start in range(len(words)):

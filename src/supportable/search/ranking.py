@@ -71,37 +71,37 @@ class Found(NamedTuple):
 def search(index: Index, text: str, question: PolicyQuery, *, limit: int, issuers: Collection[str] = (), product: str = "") -> Found:
     """Return up to `limit` rules for a text, of `issuers` alone if any are given; those for a `product` rank higher."""
     if limit < 1:
-        raise UsageError(f"the limit is {limit}", None, "specify a limit of at least 1")
+        raise UsageError(f"the limit is {limit}", hint="specify a limit of at least 1")
     document_keys = index.documents(keys_in(text[:TEXT_MAX]))
     documents = tuple(dict.fromkeys(document for _, document in document_keys))
     # The words that name a document, such as its number, are no search terms.
     query = query_of(text, without={word for key, _ in document_keys for word in words_of(key)})
     query = with_product(query, product) if product else query
-    scores = _scores(index, query)
+    scores = _score_keywords(index, query)
     # A question about a document gets all its rules first. A story that cites one only gets them higher.
     head_start = 0.0 if query.is_long_post else max(scores.values(), default=1.0)
     scores |= {number: (head_start + scores.get(number, 0.0)) * NAMED_DOCUMENT for number in index.numbers_in(documents)}
     # A rule's vendor is known only once its entry is loaded, so with `issuers` every match is a candidate.
     candidate_count = len(scores) if issuers else limit + CANDIDATES
-    best = nlargest(candidate_count, scores, key=lambda number: (scores[number], -number))
+    candidates = nlargest(candidate_count, scores, key=lambda number: (scores[number], -number))
     has_terms = bool(query.words or query.name_words)
     hits = []
-    for number, entry in index.entries(best).items():
+    for number, entry in index.entries(candidates).items():
         if entry.dates.known_on(question.known) and (not issuers or entry.rule.issuer in issuers):
-            weight = _weight(entry, query, question) if has_terms else 1.0
+            weight = _weigh_rule(entry, query, question) if has_terms else 1.0
             hits.append(Hit(entry.rule, entry, number, scores[number] * weight))
     similarities: dict[int, float] = {}
     if hits and not documents:
         similarities = index.similarities(query.text, (hit.number for hit in hits))
-    shown = (hit._replace(rule=as_shown(hit.entry, query, question)) for hit in _rank(hits, similarities)[:limit])
-    return Found(query, tuple(shown), documents)
+    results = (hit._replace(rule=as_shown(hit.entry, query, question)) for hit in _rank(hits, similarities)[:limit])
+    return Found(query, tuple(results), documents)
 
 
 def _rank(hits: Sequence[Hit], similarities: Mapping[int, float]) -> list[Hit]:
     """Return the hits, best first. Each sentence is kept once, because revisions of a document repeat it."""
-    top = max((hit.score for hit in hits), default=0.0)
+    top_score = max((hit.score for hit in hits), default=0.0)
     distinct: dict[str, Hit] = {}
-    for hit in sorted(hits, key=lambda hit: (-hit.score - MEANING * top * similarities.get(hit.number, 0.0), hit.number)):
+    for hit in sorted(hits, key=lambda hit: (-hit.score - MEANING * top_score * similarities.get(hit.number, 0.0), hit.number)):
         distinct.setdefault(hit.rule.text, hit)
     return list(distinct.values())
 
@@ -116,12 +116,14 @@ def as_shown(entry: Entry, query: Query, question: PolicyQuery) -> Rule:
     """Complete a rule for a query and date: whether it applies, why it may not, and its matching rows."""
     fit = fit_of(entry.scope, query.named)
     known_rows = (row for row in entry.rows if row.dates.known_on(question.known))
-    rows = [row.text for row in known_rows if _is_named(row.values, query.named)]
-    more = [f"and {len(rows) - ROWS_MAX} more rows"] if len(rows) > ROWS_MAX + 1 else rows[ROWS_MAX:]
-    return entry.rule._replace(applies=fit.applies, notes=tuple(_list_notes(entry, fit, question.as_of)), rows=(*rows[:ROWS_MAX], *more))
+    rows = [row.text for row in known_rows if _is_row_about(row.values, query.named)]
+    last_rows = [f"and {len(rows) - ROWS_MAX} more rows"] if len(rows) > ROWS_MAX + 1 else rows[ROWS_MAX:]
+    return entry.rule._replace(
+        applies=fit.applies, notes=tuple(_list_notes(entry, fit, question.as_of)), rows=(*rows[:ROWS_MAX], *last_rows)
+    )
 
 
-def _scores(index: Index, query: Query) -> dict[int, float]:
+def _score_keywords(index: Index, query: Query) -> dict[int, float]:
     """Return the keyword score of each matching rule, by its number. Very common words count only if the text has no others."""
     words, name_words = index.without_common(query.words), index.without_common(query.name_words)
     scores = index.scores(words if words or name_words else (*query.words, *query.name_words))
@@ -145,11 +147,11 @@ def _scores(index: Index, query: Query) -> dict[int, float]:
             scores[number] = scores.get(number, 0.0) + weight * score
     if not has_subject:
         return scores
-    on_subject = index.scores((*query.subject, *other_terms))
-    return {number: score if number in on_subject else score * BESIDE_SUBJECT for number, score in scores.items()}
+    subject_scores = index.scores((*query.subject, *other_terms))
+    return {number: score if number in subject_scores else score * BESIDE_SUBJECT for number, score in scores.items()}
 
 
-def _weight(entry: Entry, query: Query, question: PolicyQuery) -> float:
+def _weigh_rule(entry: Entry, query: Query, question: PolicyQuery) -> float:
     """Return the factor on a rule's score: 1, and less for each sign that the text is not about this rule."""
     fit = fit_of(entry.scope, query.named)
     weight = 1.0
@@ -182,12 +184,12 @@ def _is_overruled(entry: Entry, as_of: str) -> bool:
     return entry.overruled_from is not None and entry.overruled_from <= as_of
 
 
-def _is_named(row: Values, named: Values) -> bool:
+def _is_row_about(row: Values, named_values: Values) -> bool:
     """Whether a row is about a named value, and about no other in the columns that were named."""
     has_named_column = False
     for field, values in row.items():
-        if field in named:
-            if not any(value in values for value in named[field]):
+        if field in named_values:
+            if not any(value in values for value in named_values[field]):
                 return False
             has_named_column = True
     return has_named_column

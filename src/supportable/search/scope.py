@@ -32,8 +32,8 @@ Values = Mapping[str, Collection[str]]
 class Fit(NamedTuple):
     """How a scope compares with the values that a text names.
 
-    `other_product` and `other_release` are named values that the rule excludes. `matched` are the fields in which it is for something
-    that was named, `unnamed` those in which it is for something that was not.
+    `other_product` and `other_release` are named values that the rule excludes. In the `matched_fields`, it is for something
+    that the text names; in the `unnamed_fields`, it is for something that the text does not mention.
     """
 
     other_product: tuple[tuple[str, str], ...]
@@ -118,13 +118,13 @@ def is_specific(field: str, values: Collection[str]) -> bool:
     return NONE not in values and len(values) * 2 <= len(FIELDS[field].values)
 
 
-def fit_of(scope: Values, named: Values) -> Fit:
+def fit_of(scope: Values, named_values: Values) -> Fit:
     """Compare a scope with the values that a text names. One matching value is enough, because long posts name several."""
     other_product: list[tuple[str, str]] = []
     other_release: list[tuple[str, str]] = []
     matched, unnamed = [], []
     for field, allowed in scope.items():
-        values = named.get(field, ())
+        values = named_values.get(field, ())
         if not values:
             if is_specific(field, allowed):
                 unnamed.append(field)

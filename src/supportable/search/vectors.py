@@ -16,7 +16,7 @@ try:
     import onnxruntime
     from tokenizers import Tokenizer
 except ImportError as error:
-    raise UsageError(f"SUPPORTABLE_VECTORS needs the package `{error.name}`", None, f"run `{install_command('vectors')}`") from None
+    raise UsageError(f"SUPPORTABLE_VECTORS needs the package `{error.name}`", hint=f"run `{install_command('vectors')}`") from None
 
 TOKENS_MAX = 256
 TEXTS_MAX = 8
@@ -34,7 +34,7 @@ class Model:
             self._session = onnxruntime.InferenceSession(str(folder / "onnx" / "model.onnx"), providers=["CPUExecutionProvider"])
         except Exception as error:  # both libraries raise plain exceptions
             hint = "the folder needs `tokenizer.json` and `onnx/model.onnx`; or unset SUPPORTABLE_VECTORS"
-            raise SupportableError(f"the model in `{folder}` cannot be loaded: {error}", None, hint) from None
+            raise SupportableError(f"the model in `{folder}` cannot be loaded: {error}", hint=hint) from None
 
     def vector(self, texts: Sequence[str]) -> bytes:
         """Return the mean of the vectors of some texts, at length 1."""

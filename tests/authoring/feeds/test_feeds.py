@@ -242,8 +242,8 @@ def test_an_interruption_at_any_point_leaves_the_old_or_the_new_packs(feed, tmp_
     monkeypatch.setattr("supportable.authoring.feeds.commands.TemporaryDirectory", lambda: nullcontext(tmp_path))
     # Parsing changes nothing on disk, and would be most of the time of each round.
     monkeypatch.setattr("supportable.authoring.updating.change_lines", lambda *_: ())
-    monkeypatch.setattr("supportable.authoring.updating._in_use", lambda _: None)
-    monkeypatch.setattr("supportable.authoring.updating._validated", lambda *_: None)
+    monkeypatch.setattr("supportable.authoring.updating._load_pack_in_use", lambda _: None)
+    monkeypatch.setattr("supportable.authoring.updating._load_and_check", lambda *_: None)
     old = feed.installed()
     feed.publish(2033)
     new = [] if undo else [files_of(feed.pack)]

@@ -5,7 +5,7 @@ of the vendor's grades of support.
 
 - `clause_flaws` finds clauses that never apply, hold or fail, and tiers that no deployment can get. A clause that applies to service
   pack 1 and requires at least service pack 2 "never holds where it applies".
-- `disagreements` compares documents. One requires at least service pack 2, another one below 2: they "cannot both hold".
+- `find_conflicts` compares documents. One requires at least service pack 2, another one below 2: they "cannot both hold".
 
 Each check searches for a deployment that meets some conditions. A search that reaches its limit proves nothing, and reports no flaw.
 """
@@ -47,10 +47,10 @@ class _Finder:
         self.unfinished = 0
 
     def ask(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> Search:
-        found = find(conditions, matrices, self.limit)
+        search = find(conditions, matrices, self.limit)
         self.searches += 1
-        self.unfinished += not found.whole
-        return found
+        self.unfinished += not search.whole
+        return search
 
     def is_never_met(self, conditions: Sequence[Condition], table_versions: Sequence[tuple[Matrix, ...]]) -> bool:
         """Whether it is proven that no deployment meets the conditions, with any of these versions of the tables."""
@@ -94,11 +94,11 @@ def _list_table_versions(clause: Clause, pack: Pack) -> list[tuple[Matrix, ...]]
     calendar = calendar_of(pack._replace(documents=(), clauses=(), matrices=tables))
     # Each pair is the day of a check, and the day up to which published rows are known. `NO_DATE` is later than any day.
     days = [("0001-01-01", NO_DATE)]
-    days += [(as_of, NO_DATE) for as_of in calendar.as_of]
-    days += [(NO_DATE, known) for known in calendar.known]
+    days += [(as_of_day, NO_DATE) for as_of_day in calendar.as_of]
+    days += [(NO_DATE, known_day) for known_day in calendar.known]
     if len(days) > DAYS_MAX:
         return []
-    return [tuple(table.on(as_of, known) for table in tables) for as_of, known in days]
+    return [tuple(table.on(as_of_day, known_day) for table in tables) for as_of_day, known_day in days]
 
 
 def _constant_outcome_flaws(
@@ -185,7 +185,7 @@ def _publication_day(clause: Clause, pack: Pack) -> str:
 def disagreements(packs: Sequence[Pack], limit: int = TRIES_MAX) -> Flaws:
     """Return the conflicts between requirements from different documents of one vendor.
 
-    The packs must be reduced to one date with `select`.
+    The packs must be reduced to one date with `select`, which drops the clauses that are not in force then.
     """
     finder = _Finder(limit)
     flaws: list[Flaw] = []
@@ -216,11 +216,11 @@ def _find_contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, .
     assert clause.requires is not None and other.requires is not None
     if Always(FALSE) in (clause.requires, other.requires) or not _may_clash(clause.requires, other.requires, matrices):
         return None
-    both = [clause.applies, other.applies]
-    if not finder.ask([*both, clause.requires, other.requires], matrices).impossible:
+    both_apply = [clause.applies, other.applies]
+    if not finder.ask([*both_apply, clause.requires, other.requires], matrices).impossible:
         return None
-    search = finder.ask([*both, clause.requires], matrices)
-    if search.witness is None or finder.ask([*both, other.requires], matrices).witness is None:
+    search = finder.ask([*both_apply, clause.requires], matrices)
+    if search.witness is None or finder.ask([*both_apply, other.requires], matrices).witness is None:
         return None
     message = f"`{clause.id}` and `{other.id}` apply to the same deployment and cannot both hold"
     return _conflict_flaw(clause, other, "documents contradict", message, search.witness)

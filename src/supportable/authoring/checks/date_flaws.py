@@ -89,8 +89,8 @@ def copies_in(files: Sequence[tuple[str, str]], releases: Sequence[DatedRelease]
             copies = list(_copies_in_values(line, list_item, ends_by_day, cited_documents))
             if is_message:
                 copies += _copies_in_message(line, ends, cited_documents)
-            for written, reference in copies:
-                yield file, Copy(number, written, reference)
+            for date_text, reference in copies:
+                yield file, Copy(number, date_text, reference)
 
 
 def _lines_in_context(text: str) -> Iterator[tuple[int, str, str, bool]]:
@@ -150,15 +150,15 @@ def _copies_in_message(line: str, ends: Sequence[_End], cited_documents: set[str
     years = _YEAR.findall(line)
     references: dict[str, str] = {}
     for end in (end for end in ends if end.day[:4] in years):
-        in_words = day_in_words(end.day)
-        spellings = [end.day, in_words]  # "2031-10-14", "14 October 2031"
+        spelled_day = day_in_words(end.day)
+        spellings = [end.day, spelled_day]  # "2031-10-14", "14 October 2031"
         if _is_named(end.release, line, cited_documents):
-            month_and_year = in_words.partition(" ")[2]
+            month_and_year = spelled_day.partition(" ")[2]
             spellings.append(month_and_year)
-        for written in spellings:
+        for date_text in spellings:
             # Skip a quoted value, as in `until: "2031-10-14"`, and the tail of another date: "October 2031" in "1 October 2031".
-            if re.search(rf"(?<![\d\"'])(?<!\d ){written}", line):
-                references.setdefault(written, end.reference(end.day))
+            if re.search(rf"(?<![\d\"'])(?<!\d ){date_text}", line):
+                references.setdefault(date_text, end.reference(end.day))
     yield from references.items()
 
 

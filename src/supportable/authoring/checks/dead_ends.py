@@ -63,32 +63,32 @@ class _DeadEnd(NamedTuple):
 
 
 def dead_ends(
-    packs: Sequence[Pack], day: str, model: Model, limit: int = TRIES_MAX, make: Callable[[SearchSpace], Planner] = Planner
+    packs: Sequence[Pack], day: str, model: Model, limit: int = TRIES_MAX, make_planner: Callable[[SearchSpace], Planner] = Planner
 ) -> DeadEnds:
     """Return the values of the main fields whose supported deployments have no upgrade path.
 
-    `make` creates the planner; one with a solver proves more.
+    `make_planner` creates the planner; one with a solver proves more.
     """
     requirements_on = cache(partial(_compile_requirements, packs, model, known=day))
     all_expiring = list(_find_expiring_deployments(packs, day, limit))
-    found, unfinished = [], []
+    proven_dead_ends, unfinished = [], []
     for expiring in all_expiring:
-        planner = make(SearchSpace(requirements_on(expiring.end), expiring.deployment, model))
-        way = planner.cheapest()
-        if way.choice is not None:
+        planner = make_planner(SearchSpace(requirements_on(expiring.end), expiring.deployment, model))
+        solution = planner.cheapest()
+        if solution.choice is not None:
             continue
-        if way.proven:
-            found.append(_DeadEnd(expiring, _find_blocking_clauses(planner, way.cost)))
+        if solution.proven:
+            proven_dead_ends.append(_DeadEnd(expiring, _find_blocking_clauses(planner, solution.cost)))
         else:
             unfinished.append(in_words(expiring.start))
-    flaws = tuple(_flaw(packs[0].issuer, similar, day) for similar in _group_by_cause(found))
+    flaws = tuple(_dead_end_flaw(packs[0].issuer, same_cause, day) for same_cause in _group_by_cause(proven_dead_ends))
     return DeadEnds(packs[0].issuer, flaws, len(all_expiring), tuple(unfinished))
 
 
 def _find_expiring_deployments(packs: Sequence[Pack], day: str, limit: int) -> Iterator[_Expiring]:
-    """Yield a supported deployment for each value of the main fields, if it loses support within `YEARS`."""
-    today = [select(pack, (), day, day) for pack in packs]
-    supported = _build_query_for_support(today)
+    """Yield a supported deployment for each value of the main fields, if it loses support within `YEARS_AHEAD`."""
+    todays_packs = [select(pack, as_of=day, known=day) for pack in packs]
+    support_query = _build_query_for_support(todays_packs)
     last_day = f"{int(day[:4]) + YEARS}{day[4:]}"
     all_change_days = {change_day for pack in packs for change_day in calendar_of(pack).as_of} - {NO_DATE}
     change_days = sorted(change_day for change_day in all_change_days if day < change_day <= last_day)
@@ -97,8 +97,8 @@ def _find_expiring_deployments(packs: Sequence[Pack], day: str, limit: int) -> I
     def requirements_on(later_day: str) -> list[tuple[Clause, Pack]]:
         return list_requirements([select(pack, as_of=later_day, known=day) for pack in packs])
 
-    for start in starts(list_requirements(today)):
-        witness = supported.ask(start, limit).witness
+    for start in starts(list_requirements(todays_packs)):
+        witness = support_query.ask(start, limit).witness
         if witness is None:
             continue
         deployment = deployment_from(witness)
@@ -118,7 +118,7 @@ def _build_query_for_support(packs: Sequence[Pack]) -> WitnessQuery:
 
 def _compile_requirements(packs: Sequence[Pack], model: Model, day: str, *, known: str) -> Requirements:
     """Return the requirements for the issuer's best tier on a date."""
-    compiled = [compile_pack(select(pack, (), day, known)) for pack in packs]
+    compiled = [compile_pack(select(pack, as_of=day, known=known)) for pack in packs]
     best_level = max(tier.level for pack in packs for tier in pack.tiers)
     return Requirements(compiled, best_level, (packs[0].issuer,), model.rules)
 
@@ -130,10 +130,10 @@ def _find_blocking_clauses(planner: Planner, cost: int) -> tuple[Clause, ...]:
     return tuple(requirements[number].clause for number in numbers if number != NO_POLICY_APPLIES)
 
 
-def _group_by_cause(found: Sequence[_DeadEnd]) -> list[list[_DeadEnd]]:
+def _group_by_cause(proven_dead_ends: Sequence[_DeadEnd]) -> list[list[_DeadEnd]]:
     """Group the dead ends that have the same date and the same blocking clauses."""
     groups: dict[tuple[str, ...], list[_DeadEnd]] = {}
-    for dead_end in found:
+    for dead_end in proven_dead_ends:
         clause_ids = [clause.id for clause in dead_end.blocking]
         groups.setdefault((dead_end.expiring.end, *clause_ids), []).append(dead_end)
     return list(groups.values())
@@ -147,9 +147,9 @@ def _fails(clause: Clause, pack: Pack, deployment: Deployment) -> bool:
     return requires.truth is FALSE
 
 
-def _flaw(issuer: str, similar: Sequence[_DeadEnd], day: str) -> Flaw:
-    first, blocking = similar[0]
-    values = "; ".join(in_words(dead_end.expiring.start) for dead_end in similar)
+def _dead_end_flaw(issuer: str, same_cause: Sequence[_DeadEnd], day: str) -> Flaw:
+    first, blocking = same_cause[0]
+    values = "; ".join(in_words(dead_end.expiring.start) for dead_end in same_cause)
     message = (
         f"{issuer}: a deployment with {values} is supported from {day} until {add_days(first.end, -1)}, and no change in the cost "
         "model keeps it supported"

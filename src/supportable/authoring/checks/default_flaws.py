@@ -18,22 +18,22 @@ from supportable.policy.tables.defaults import Default
 from supportable.verdict.deciding import candidate_values
 
 
-def default_flaws(folder: str, entries: Sequence[Default]) -> Iterator[Flaw]:
+def default_flaws(folder: str, all_defaults: Sequence[Default]) -> Iterator[Flaw]:
     """Yield a flaw for each default of the pack in a folder, and each default of another pack that it can clash with."""
-    own_defaults = [entry for entry in entries if _folder_of(entry) == folder]
-    for own in own_defaults:
-        for other in entries:
-            if other.rank != own.rank or _folder_of(other) == folder:
+    own_defaults = [entry for entry in all_defaults if _folder_of(entry) == folder]
+    for default in own_defaults:
+        for other in all_defaults:
+            if other.rank != default.rank or _folder_of(other) == folder:
                 continue
-            shared_fields = [field for field in own.values if field in other.values]
-            if shared_fields and can_hold(All((own.when, other.when)), {}):
+            shared_fields = [field for field in default.values if field in other.values]
+            if shared_fields and can_hold(All((default.when, other.when)), {}):
                 field = shared_fields[0]
                 yield Flaw(
                     severity=ERROR,
                     kind="defaults clash",
-                    message=f"this default and the one at {other.place} can both assume `{field}`, and both have rank {own.rank}",
+                    message=f"this default and the one at {other.place} can both assume `{field}`, and both have rank {default.rank}",
                     hint="give the one that overrides the other a lower `rank`, or narrow its `when`",
-                    place=own.place,
+                    place=default.place,
                 )
 
 

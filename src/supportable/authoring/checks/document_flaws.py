@@ -33,17 +33,17 @@ class CaseRun(NamedTuple):
     tested: frozenset[str]
 
 
-def run_cases(cases: Sequence[DocumentCase], pack: Pack, answering: Answering) -> CaseRun:
+def run_cases(cases: Sequence[DocumentCase], pack: Pack, check_deployment: Answering) -> CaseRun:
     """Compare each case with the answer that a user would get."""
     flaws: list[Flaw] = []
-    tested: set[str] = set()
+    tested_ids: set[str] = set()
     for case in cases:
-        answer = answering(case.deployment, case.day)
+        answer = check_deployment(case.deployment, case.day)
         if flaw := _find_disagreement(case, answer, pack):
             flaws.append(flaw)
         elif answer.status in _REFUSALS:
-            tested.update(problem.clause for problem in answer.findings if case.document in _documents_of(problem, pack))
-    return CaseRun(tuple(flaws), frozenset(tested))
+            tested_ids.update(problem.clause for problem in answer.findings if case.document in _documents_of(problem, pack))
+    return CaseRun(tuple(flaws), frozenset(tested_ids))
 
 
 def _find_disagreement(case: DocumentCase, answer: Answer, pack: Pack) -> Flaw | None:
@@ -77,13 +77,13 @@ def _documents_of(problem: Problem, pack: Pack) -> set[str]:
     return {citation.document for citation in citations}
 
 
-def tested_flaws(listed: frozenset[str], tested: frozenset[str], upkeep: Place) -> Iterator[Flaw]:
-    """Compare the rules that `upkeep.yaml` lists as tested with those that the cases test."""
-    if untested := sorted(listed - tested):
+def tested_flaws(listed_ids: frozenset[str], tested_ids: frozenset[str], upkeep_place: Place) -> Iterator[Flaw]:
+    """Compare the rules that `upkeep_place.yaml` lists as tested with those that the cases test."""
+    if untested := sorted(listed_ids - tested_ids):
         message = f"listed as tested, but no case of its document makes it fail: {', '.join(untested)}"
         hint = "add a case from the document, or remove the rule from `tested`"
-        yield Flaw(severity=ERROR, kind="rule not tested", message=message, hint=hint, place=upkeep, clauses=tuple(untested))
-    if unlisted := sorted(tested - listed):
+        yield Flaw(severity=ERROR, kind="rule not tested", message=message, hint=hint, place=upkeep_place, clauses=tuple(untested))
+    if unlisted := sorted(tested_ids - listed_ids):
         message = f"tested by a case, but not listed: {', '.join(unlisted)}"
         hint = "add the rule to `tested`, so that answers say so"
-        yield Flaw(severity=NOTE, kind="tested rule not listed", message=message, hint=hint, place=upkeep, clauses=tuple(unlisted))
+        yield Flaw(severity=NOTE, kind="tested rule not listed", message=message, hint=hint, place=upkeep_place, clauses=tuple(unlisted))

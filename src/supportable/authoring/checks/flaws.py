@@ -57,7 +57,7 @@ KINDS = {
 
 
 class Flaw(NamedTuple):
-    """A flaw: one of `KINDS`, its message, a hint on how to fix it, and the ids of the clauses (rules) concerned.
+    """A flaw: one of `FLAW_KINDS`, its message, a hint on how to fix it, and the ids of the clauses (rules) concerned.
 
     `facts` describes a deployment that shows the flaw, if there is one.
     """

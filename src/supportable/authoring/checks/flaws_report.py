@@ -19,8 +19,8 @@ from supportable.errors import ErrorDetail
 from supportable.pages.words import counted, wrap_lines
 
 SCHEMA = "supportable/lint/1"
-_UNSHOWN_MAX = 3
-_UNSHOWN_HINT = (
+_TOPICS_NAMED_MAX = 3
+_UNDETECTABLE_TOPIC_HINT = (
     "no change is needed: users state a topic in a question, or under `uses` in a deployment file. "
     "If a resource or package reveals it, add that to `signs` in the vocabulary"
 )
@@ -29,7 +29,7 @@ _UNSHOWN_HINT = (
 class Checked(NamedTuple):
     """The results for one pack, with its numbers of clauses, examples and cases.
 
-    `problems` are the examples that fail. `unshown` are the topics, such as BitLocker, that the pack forbids but no evidence can reveal.
+    `undetectable_topics` are the topics, such as BitLocker, that the pack forbids but no evidence can reveal.
     """
 
     pack: str
@@ -45,8 +45,8 @@ class Checked(NamedTuple):
 class Compared(NamedTuple):
     """The results of `--deep` for one issuer.
 
-    Of the `values` tried (products, releases and cluster services), `stuck` cannot reach the best grade of support. Of the `searches` for
-    conflicts between documents, `unfinished` reached their limit; so did the search for each of the `unfinished_values`.
+    Of the `values` tried (products, releases and cluster services), `blocked_count` cannot reach the best grade of support. Of the
+    `searches` for conflicts between documents, `unfinished_searches` reached their limit; so did those for the `unfinished_values`.
     """
 
     issuer: str
@@ -74,57 +74,57 @@ class FoundFlaws(NamedTuple):
         return (*flaws, *self.systems)
 
 
-def clean(found: FoundFlaws) -> bool:
+def clean(results: FoundFlaws) -> bool:
     """Return whether there are no errors."""
-    has_error = any(flaw.severity == ERROR for flaw in found.flaws)
-    has_failing_example = any(result.problems for result in found.checked)
+    has_error = any(flaw.severity == ERROR for flaw in results.flaws)
+    has_failing_example = any(result.problems for result in results.checked)
     return not has_error and not has_failing_example
 
 
-def witnesses(found: FoundFlaws) -> dict[str, str]:
+def witnesses(results: FoundFlaws) -> dict[str, str]:
     """Return the deployment files that demonstrate flaws, by deployment name."""
-    flaws = [flaw for flaw in found.flaws if flaw.facts]
+    flaws = [flaw for flaw in results.flaws if flaw.facts]
     return {f"flaw-{number}": witness_file(flaw.facts, f"flaw-{number}") for number, flaw in enumerate(flaws, 1)}
 
 
-def render(found: FoundFlaws, notes: bool, width: int) -> str:
-    """Return the results as text. Notes are always counted, but listed only if `notes` is set."""
+def render(results: FoundFlaws, show_notes: bool, width: int) -> str:
+    """Return the results as text. Notes are always counted, but listed only if `show_notes` is set."""
     lines: list[str] = []
     note_count = 0
-    for result in found.checked:
-        lines += _pack_lines(result, notes, width)
+    for result in results.checked:
+        lines += _pack_lines(result, show_notes, width)
         note_count += _count_notes(result.flaws)
-    if found.systems:
-        lines += _flaw_lines(found.systems, notes=True, width=width)
-        lines.append(f"typical systems: {len(found.systems)} with an unexpected status")
-    for compared in found.compared:
-        lines += _flaw_lines(compared.flaws, notes, width)
-        lines += _deep_summary(compared, found.as_of, width)
-        note_count += _count_notes(compared.flaws)
-    for ending in found.ending:
-        lines += _flaw_lines(ending.flaws, notes, width)
-        lines += wrap_lines(_dead_ends_summary(ending, found.as_of), width, 0, 2)
-        note_count += len(ending.flaws)
-    if not notes:
-        topics = sorted({topic for result in found.checked for topic in result.unshown})
+    if results.systems:
+        lines += _flaw_lines(results.systems, show_notes=True, width=width)
+        lines.append(f"typical systems: {len(results.systems)} with an unexpected status")
+    for vendor_results in results.compared:
+        lines += _flaw_lines(vendor_results.flaws, show_notes, width)
+        lines += _deep_summary(vendor_results, results.as_of, width)
+        note_count += _count_notes(vendor_results.flaws)
+    for dead_ends in results.ending:
+        lines += _flaw_lines(dead_ends.flaws, show_notes, width)
+        lines += wrap_lines(_dead_ends_summary(dead_ends, results.as_of), width, 0, 2)
+        note_count += len(dead_ends.flaws)
+    if not show_notes:
+        topics = sorted({topic for result in results.checked for topic in result.unshown})
         if topics:
-            names = f": {', '.join(topics)}" if len(topics) <= _UNSHOWN_MAX else " (`--notes` lists them)"
-            lines += wrap_lines(f"{_count_unshown(topics)}{names}", width, 0, 2)
+            names = f": {', '.join(topics)}" if len(topics) <= _TOPICS_NAMED_MAX else " (`--notes` lists them)"
+            lines += wrap_lines(f"{_describe_undetectable_topics(topics)}{names}", width, 0, 2)
         if note_count:
             lines.append("use `--notes` to show the notes")
     return "\n".join(lines) + "\n"
 
 
-def _pack_lines(result: Checked, notes: bool, width: int) -> Iterator[str]:
+def _pack_lines(result: Checked, show_notes: bool, width: int) -> Iterator[str]:
     """Yield what is wrong with one pack or left to do, and then its summary."""
     for problem in result.problems:
         yield from str(problem).splitlines()
-    yield from _flaw_lines(result.flaws, notes, width)
+    yield from _flaw_lines(result.flaws, show_notes, width)
     for task in result.to_do:
         yield from wrap_lines(f"{result.pack}: to do: {task}", width, 0, 2)
-    if notes and result.unshown:
-        yield from wrap_lines(f"{result.pack}: {_count_unshown(result.unshown)}: {', '.join(result.unshown)}", width, 0, 2)
-        yield from wrap_lines(f"hint: {_UNSHOWN_HINT}", width, 0, 2)
+    if show_notes and result.unshown:
+        yield from wrap_lines(f"{result.pack}: {_describe_undetectable_topics(result.unshown)}: {', '.join(result.unshown)}", width, 0, 2)
+        yield from wrap_lines(f"hint: {_UNDETECTABLE_TOPIC_HINT}", width, 0, 2)
 
     note_count = _count_notes(result.flaws)
     counts = [counted(result.clauses, "clause"), counted(result.examples, "example")]
@@ -140,23 +140,23 @@ def _count_notes(flaws: Sequence[Flaw]) -> int:
     return sum(flaw.severity == NOTE for flaw in flaws)
 
 
-def _count_unshown(topics: Sequence[str]) -> str:
+def _describe_undetectable_topics(topics: Sequence[str]) -> str:
     return f"evidence cannot show {counted(len(topics), 'forbidden topic')}"
 
 
-def _dead_ends_summary(ending: DeadEnds, as_of: str) -> str:
+def _dead_ends_summary(dead_ends: DeadEnds, as_of: str) -> str:
     text = (
-        f"{ending.issuer}, on {as_of}: of {counted(ending.looked_at, 'value')} whose support ends within {YEARS} years, "
-        f"{counted(len(ending.flaws), 'dead end')}"
+        f"{dead_ends.issuer}, on {as_of}: of {counted(dead_ends.looked_at, 'value')} whose support ends within {YEARS} years, "
+        f"{counted(len(dead_ends.flaws), 'dead end')}"
     )
-    return text + (f"; search limit reached: {'; '.join(ending.unfinished)}" if ending.unfinished else "")
+    return text + (f"; search limit reached: {'; '.join(dead_ends.unfinished)}" if dead_ends.unfinished else "")
 
 
-def _flaw_lines(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]:
+def _flaw_lines(flaws: Sequence[Flaw], show_notes: bool, width: int) -> Iterator[str]:
     # All flaws of the kind "no way out" have the same hint, so only the last one shows it.
     last_blocked = next((flaw for flaw in reversed(flaws) if flaw.kind == "no way out"), None)
     for flaw in flaws:
-        if flaw.severity != ERROR and not notes:
+        if flaw.severity != ERROR and not show_notes:
             continue
         if flaw.kind == "no way out":
             yield from wrap_lines(f"{flaw.severity}: {flaw.message}; blocked by: {', '.join(flaw.clauses)}", width, 0, 2)
@@ -170,34 +170,37 @@ def _flaw_lines(flaws: Sequence[Flaw], notes: bool, width: int) -> Iterator[str]
             yield from wrap_lines(f"example: {witness_in_short(flaw.facts)}", width, 0, 2)
 
 
-def _deep_summary(compared: Compared, as_of: str, width: int) -> Iterator[str]:
-    errors = sum(flaw.severity == ERROR for flaw in compared.flaws)
-    blocked = sum(flaw.kind == "no way out" for flaw in compared.flaws)
-    disagreements = len(compared.flaws) - errors - blocked
+def _deep_summary(vendor_results: Compared, as_of: str, width: int) -> Iterator[str]:
+    errors = sum(flaw.severity == ERROR for flaw in vendor_results.flaws)
+    unreachable_count = sum(flaw.kind == "no way out" for flaw in vendor_results.flaws)
+    disagreements = len(vendor_results.flaws) - errors - unreachable_count
     text = (
-        f"{compared.issuer}, all documents together, on {as_of}: {counted(errors, 'problem')}, "
+        f"{vendor_results.issuer}, all documents together, on {as_of}: {counted(errors, 'problem')}, "
         f"{counted(disagreements, 'note')} on documents that disagree; "
-        f"{compared.stuck} of {compared.values} values cannot reach the best tier"
+        f"{vendor_results.stuck} of {vendor_results.values} values cannot reach the best tier"
     )
-    if compared.unfinished or compared.unfinished_values:
-        text += f"; search limit reached: {counted(compared.unfinished, 'search')}"
-        text += "".join(f", {value}" for value in compared.unfinished_values)
+    if vendor_results.unfinished or vendor_results.unfinished_values:
+        text += f"; search limit reached: {counted(vendor_results.unfinished, 'search')}"
+        text += "".join(f", {value}" for value in vendor_results.unfinished_values)
     yield from wrap_lines(text, width, 0, 2)
 
 
-def render_json(found: FoundFlaws) -> str:
-    # One counter runs through all sections, so that each witness has the name that `witnesses` gives it.
+def render_json(results: FoundFlaws) -> str:
+    # One counter runs through all sections, so that each witness has the name that `witness_files` gives it.
     witness_numbers = count(1)
-    packs = [_pack_as_data(result, witness_numbers) for result in found.checked]
-    deep = [_deep_as_data(compared, found.as_of, witness_numbers) for compared in found.compared]
-    ends = [_ending_as_data(ending, found.as_of, witness_numbers) for ending in found.ending]
-    systems = [_flaw_as_data(flaw, witness_numbers) for flaw in found.systems]
-    document = {"schema": SCHEMA, "packs": packs, "deep": deep, "ends": ends, "typical_systems": {"flaws": systems}}
+    packs = [_pack_as_data(result, witness_numbers) for result in results.checked]
+    deep = [_deep_as_data(vendor_results, results.as_of, witness_numbers) for vendor_results in results.compared]
+    dead_end_results = [_dead_ends_as_data(dead_ends, results.as_of, witness_numbers) for dead_ends in results.ending]
+    systems = [_flaw_as_data(flaw, witness_numbers) for flaw in results.systems]
+    document = {"schema": SCHEMA, "packs": packs, "deep": deep, "ends": dead_end_results, "typical_systems": {"flaws": systems}}
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
 def _pack_as_data(result: Checked, witness_numbers: Iterator[int]) -> dict[str, Any]:
-    problems = [{"message": p.message, "place": str(p.place) if p.place else None, "hint": p.hint} for p in result.problems]
+    problems = [
+        {"message": problem.message, "place": str(problem.place) if problem.place else None, "hint": problem.hint}
+        for problem in result.problems
+    ]
     return {
         "pack": result.pack,
         "clauses": result.clauses,
@@ -210,26 +213,26 @@ def _pack_as_data(result: Checked, witness_numbers: Iterator[int]) -> dict[str, 
     }
 
 
-def _deep_as_data(compared: Compared, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
+def _deep_as_data(vendor_results: Compared, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
     return {
-        "issuer": compared.issuer,
+        "issuer": vendor_results.issuer,
         "as_of": as_of,
-        "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in compared.flaws],
-        "values_without_a_way_out": compared.stuck,
-        "values": compared.values,
-        "searches": compared.searches,
-        "unfinished": compared.unfinished,
-        "unfinished_values": list(compared.unfinished_values),
+        "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in vendor_results.flaws],
+        "values_without_a_way_out": vendor_results.stuck,
+        "values": vendor_results.values,
+        "searches": vendor_results.searches,
+        "unfinished": vendor_results.unfinished,
+        "unfinished_values": list(vendor_results.unfinished_values),
     }
 
 
-def _ending_as_data(ending: DeadEnds, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
+def _dead_ends_as_data(dead_ends: DeadEnds, as_of: str, witness_numbers: Iterator[int]) -> dict[str, Any]:
     return {
-        "issuer": ending.issuer,
+        "issuer": dead_ends.issuer,
         "as_of": as_of,
-        "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in ending.flaws],
-        "values": ending.looked_at,
-        "unfinished": list(ending.unfinished),
+        "flaws": [_flaw_as_data(flaw, witness_numbers) for flaw in dead_ends.flaws],
+        "values": dead_ends.looked_at,
+        "unfinished": list(dead_ends.unfinished),
     }
 
 

@@ -22,15 +22,15 @@ def newest_day(packs: Iterable[Pack]) -> str:
     return max((document.retrieved for pack in packs for document in pack.documents), default=NO_DATE)
 
 
-def outdated_flaws(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], shipped: Collection[str], day: str) -> dict[str, list[Flaw]]:
+def outdated_flaws(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], built_in_ids: Collection[str], day: str) -> dict[str, list[Flaw]]:
     """Return the flaws by pack id on a day; if that is empty, on the newest day on which a document was retrieved.
 
-    `upkeep` has each pack's `upkeep.yaml`, and `shipped` the ids of the built-in packs.
+    `upkeep` has each pack's `upkeep.yaml`, and `built_in_ids` the ids of the built-in packs.
     """
     day = day or newest_day(packs)
-    in_force = [select(pack, (), day, day) for pack in packs]
-    severity = {pack.id: ERROR if pack.id in shipped else NOTE for pack in packs}
-    looked_for = [entry for own in upkeep.values() for entry in own.looked_for]
+    in_force = [select(pack, as_of=day, known=day) for pack in packs]
+    severity = {pack.id: ERROR if pack.id in built_in_ids else NOTE for pack in packs}
+    looked_for = [entry for pack_upkeep in upkeep.values() for entry in pack_upkeep.looked_for]
     flaws: dict[str, list[Flaw]] = {pack.id: [] for pack in packs}
 
     # A gap belongs to the pack of the clause that it names.

@@ -33,7 +33,7 @@ Start = Mapping[FactRef, Value | Absence]
 class Reachability(NamedTuple):
     """The values that cannot reach the best tier, the number checked, and those whose search reached its limit.
 
-    `flaws` groups the values of a field that the same clauses block. `stuck` has the facts of each value.
+    `flaws` groups the values of a field that the same clauses block. `blocked_facts` has the facts of each value.
     """
 
     flaws: tuple[Flaw, ...]
@@ -64,7 +64,7 @@ def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> R
         if not search.whole:  # The search reached its limit, and proves nothing.
             unfinished.append(in_words(start))
             continue
-        # `against` numbers the conditions that ruled out some attempt. Condition 0 is `one_applies`; the clauses follow.
+        # The search numbers the conditions that ruled out some attempt. Condition 0 is `one_applies`; the clauses follow.
         suspects = [clauses[number - 1] for number in search.against if number]
         blockers = _reduce_blockers(suspects, [one_applies], matrices, start, limit)
         # Values of the same fields with the same blockers make one flaw, but releases only within their product.
@@ -72,8 +72,8 @@ def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> R
         key = (tuple(start), product, *(clause.id for clause in blockers))
         similar_starts, _ = groups.setdefault(key, ([], blockers))
         similar_starts.append(start)
-    flaws = (_flaw(packs[0].issuer, similar, blockers, day) for similar, blockers in groups.values())
-    stuck = tuple(witness_of(start) for similar, _ in groups.values() for start in similar)
+    flaws = (_flaw(packs[0].issuer, similar_starts_of_flaw, blockers, day) for similar_starts_of_flaw, blockers in groups.values())
+    stuck = tuple(witness_of(start) for similar_starts_of_flaw, _ in groups.values() for start in similar_starts_of_flaw)
     return Reachability(flaws=tuple(flaws), stuck=stuck, looked_at=looked_at, unfinished=tuple(unfinished))
 
 
@@ -85,10 +85,10 @@ def list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
     return requirements
 
 
-def _flaw(issuer: str, similar: Sequence[Start], blockers: Sequence[Clause], day: str) -> Flaw:
+def _flaw(issuer: str, similar_starts_of_flaw: Sequence[Start], blockers: Sequence[Clause], day: str) -> Flaw:
     # Similar starts differ only in their last value, such as the release of a product.
-    others = [_value_text(list(start.values())[-1]) for start in similar[1:]]
-    values = ", ".join([in_words(similar[0]), *others])
+    others = [_value_text(list(start.values())[-1]) for start in similar_starts_of_flaw[1:]]
+    values = ", ".join([in_words(similar_starts_of_flaw[0]), *others])
     message = f"{issuer}: no deployment with {values} reaches the best tier on {day}"
     return Flaw(
         severity=NOTE,
@@ -97,7 +97,7 @@ def _flaw(issuer: str, similar: Sequence[Start], blockers: Sequence[Clause], day
         hint="expected if the issuer has ended support; otherwise check the listed clauses",
         place=blockers[0].place if blockers else None,
         clauses=tuple(clause.id for clause in blockers),
-        facts=witness_of(similar[0]),
+        facts=witness_of(similar_starts_of_flaw[0]),
     )
 
 
@@ -161,7 +161,7 @@ def _products_named(condition: Condition) -> tuple[Value, ...]:
     """Return the products to which a condition is limited, by the first of its parts that names any."""
     match condition:
         case All(parts):
-            return next((named for named in map(_products_named, parts) if named), ())
+            return next((distinct_facts for distinct_facts in map(_products_named, parts) if distinct_facts), ())
         case Is(field, values) if field == PRODUCT:
             return tuple(value for value in values if value is not ABSENT)
         case _:
@@ -177,8 +177,8 @@ def witness_of(start: Start) -> Witness:
 
 def in_words(start: Start) -> str:
     """Describe the starting facts, each once."""
-    named = dict.fromkeys((field, value) for (field, _), value in start.items())
-    return ", ".join(f"`{field}` {_value_text(value)}" for field, value in named)
+    distinct_facts = dict.fromkeys((field, value) for (field, _), value in start.items())
+    return ", ".join(f"`{field}` {_value_text(value)}" for field, value in distinct_facts)
 
 
 def _value_text(value: Value | Absence) -> str:

@@ -1,10 +1,10 @@
 """Finds packs that rest on an old reading of a vendor's document, or read more into it than it says.
 
-- `old_revisions`: one pack read a page as of 2020, and another cites its text of 2025.
-- `old_packs`: a pack has the revision 2025-12-30, but a document in it was retrieved on 2025-12-31.
-- `wide_tables`: a row allows SQL Server on Windows Server 2019 with an empty cell for the release, and so would also allow a release
-  that came out after the document.
-- `tables_without_releases`: a table of the systems on which a product runs has no column for the product's release at all.
+- `outdated_revision_flaws`: one pack read a page as of 2020, and another cites its text of 2025.
+- `outdated_pack_flaws`: a pack has the revision 2025-12-30, but a document in it was retrieved on 2025-12-31.
+- `wide_table_flaws`: a row allows SQL Server on Windows Server 2019 with an empty cell for the release, and so would also allow a
+  release that came out after the document.
+- `missing_release_column_flaws`: a table of the operating systems on which a product runs has no column for the product's release at all.
 
 Each yields its flaws with the id of their pack. `severity` says, by pack id, whether they are errors or notes.
 """
@@ -98,7 +98,7 @@ def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[
     products_with_releases: set[tuple[str, Value]] = set()
     for clause, pack in requirements:
         if required_tables(clause, pack, RELEASE):
-            products_with_releases.update((pack.issuer, product) for product in _products(clause))
+            products_with_releases.update((pack.issuer, product) for product in _products_in_scope(clause))
     for clause, pack in requirements:
         # A clause settles a question by the fields that it requires, or by declaring it: `answers: [product-on-system]`.
         settled_ids = [question.id for question in questions.values() if can_answer(question, clause, pack)]
@@ -107,7 +107,7 @@ def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[
         declared_ids = [question_id for question_id in settled_ids if question_id in clause.answers]
         if declared_ids and RELEASE not in fields_read(clause, pack.matrices):
             # The whole clause is too wide: it requires Windows Server 2019 for "SQL Server", and declares that this settles it.
-            products = [product for product in _products(clause) if (pack.issuer, product) in products_with_releases]
+            products = [product for product in _products_in_scope(clause) if (pack.issuer, product) in products_with_releases]
             if products:
                 message = (
                     f"`{clause.id}` answers `{declared_ids[0]}` for every release of {name_of(PRODUCT, products[0])} together, "
@@ -124,18 +124,20 @@ def tables_without_releases(packs: Sequence[Pack], severity: Mapping[str, str]) 
     """Yield, with its pack, a flaw for each operating system table that ignores a product's releases, if no other clause covers them."""
     for question in required_questions():
         if question.id == "product-on-system":
-            yield from _without_releases(question, packs, severity)
+            yield from _find_tables_without_releases(question, packs, severity)
 
 
-def _without_releases(question: RequiredQuestion, packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
+def _find_tables_without_releases(
+    question: RequiredQuestion, packs: Sequence[Pack], severity: Mapping[str, str]
+) -> Iterator[tuple[str, Flaw]]:
     requirements = _requirements_without_life_cycles(packs)
-    answering = [(clause, pack) for clause, pack in requirements if can_answer(question, clause, pack)]
+    answering_clauses = [(clause, pack) for clause, pack in requirements if can_answer(question, clause, pack)]
     for clause, pack in requirements:
         if RELEASE in fields_read(clause, pack.matrices):
             continue
-        other_answering = [(other, other_pack) for other, other_pack in answering if other is not clause]
+        other_answering = [(other, other_pack) for other, other_pack in answering_clauses if other is not clause]
         # The question is not asked of every product.
-        products = [product for product in _products(clause) if fits(question.when, {PRODUCT: product})]
+        products = [product for product in _products_in_scope(clause) if fits(question.when, {PRODUCT: product})]
         for table in required_tables(clause, pack, SYSTEM):
             if unanswered := _find_unanswered(products, table, other_answering):
                 product, system = unanswered
@@ -150,13 +152,13 @@ def _find_unanswered(products: Sequence[Value], table: Matrix, others: Sequence[
     """Return the names of a product and a listed system, if no other clause applies to the product's newest release there."""
     column = table.columns.index(SYSTEM)
     listed_rows = [row for row in table.rows if row.listed]
-    systems = [system for row in listed_rows for system in _values_named(row.cells[column])]
+    os_releases = [os_release for row in listed_rows for os_release in _values_named(row.cells[column])]
     for product in products:
-        for system in systems:
+        for os_release in os_releases:
             newest_release = FIELDS[RELEASE].family(str(product))[-1]
-            deployment = _one_node_deployment({PRODUCT: product, RELEASE: newest_release, SYSTEM: system})
+            deployment = _one_node_deployment({PRODUCT: product, RELEASE: newest_release, SYSTEM: os_release})
             if not any(_applies_to(clause, pack, deployment) is TRUE for clause, pack in others):
-                return name_of(PRODUCT, str(product)), name_of(SYSTEM, str(system))
+                return name_of(PRODUCT, str(product)), name_of(SYSTEM, str(os_release))
     return None
 
 
@@ -174,7 +176,7 @@ def _requirements_without_life_cycles(packs: Sequence[Pack]) -> list[tuple[Claus
     return [(clause, pack) for clause, pack in list_requirements(packs) if not clause.life_cycle]
 
 
-def _products(clause: Clause) -> list[Value]:
+def _products_in_scope(clause: Clause) -> list[Value]:
     return list(dict.fromkeys(_names_in_scope(PRODUCT, clause)))
 
 
@@ -227,8 +229,8 @@ def _sample_facts(table: Matrix, row: Row) -> dict[str, Value | Absence]:
 
 
 def _one_node_deployment(facts: Mapping[str, Value | Absence]) -> Deployment:
-    found: list[Observation | Listed] = [Listed("nodes", ("a",), _SOURCE)]
+    observations: list[Observation | Listed] = [Listed("nodes", ("a",), _SOURCE)]
     for field, value in facts.items():
         item = "a" if FIELDS[field].listing else None
-        found.append(Observation(field=field, value=value, source=_SOURCE, item=item))
-    return assemble("example", found)
+        observations.append(Observation(field=field, value=value, source=_SOURCE, item=item))
+    return assemble("example", observations)

@@ -2,7 +2,7 @@
 
 For example, a rule about fencing applies to RHEL 8 and 9. It is silent on RHEL 10, so lint notes that no clause "covers RHEL 10".
 
-Another rule may fill the gap, so rules are judged in groups with one `Subject`. A gap is no flaw if `looked_for` in `upkeep.yaml`
+Another rule may fill the gap, so rules are judged in groups with one subject. A gap is no flaw if `looked_for` in `upkeep.yaml`
 records that somebody searched for a newer document and found none.
 """
 
@@ -29,10 +29,10 @@ from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.engine.looked_for import LookedFor
 from supportable.verdict.pack_runs import outcome_of
 
-_SOURCE = Source("example")
+_EXAMPLE_SOURCE = Source("example")
 RELEASES = ("workload.release", "nodes.os.release")
-_SYSTEM_FIELDS = frozenset(name for name in FIELDS if name.startswith("nodes.os."))
-_VERSION_FIELDS = _SYSTEM_FIELDS | {"workload.release", "workload.service_pack", "workload.cumulative_update"}
+_OS_FIELDS = frozenset(name for name in FIELDS if name.startswith("nodes.os."))
+_VERSION_FIELDS = _OS_FIELDS | {"workload.release", "workload.service_pack", "workload.cumulative_update"}
 """Fields that only refine an operating system or release, and are not a separate subject."""
 
 _MESSAGES = {
@@ -142,23 +142,23 @@ def _find_omitted(field: str, supported: Mapping[str, Deployment], covered: set[
 
 
 def _recorded_searches(subject: Subject, looked_for: Sequence[LookedFor]) -> list[LookedFor]:
-    names = {clause.id for clause, _ in subject.clauses}
-    return [entry for entry in looked_for if not names.isdisjoint(entry.clauses)]
+    clause_ids = {clause.id for clause, _ in subject.clauses}
+    return [entry for entry in looked_for if not clause_ids.isdisjoint(entry.clauses)]
 
 
 def _find_supported_releases(field: str, packs: Sequence[Pack]) -> dict[str, Deployment]:
     """Return the long-term releases in support, each with a deployment of which nothing else is known."""
-    found = {}
+    deployments = {}
     for release in long_term_only(field, FIELDS[field].values):
         # A fact about nodes needs a node to belong to.
         item = "a" if FIELDS[field].listing else None
-        observed = Observation(field=field, value=release, source=_SOURCE, item=item)
-        observations: list[Observation | Listed] = [observed, Listed("nodes", ("a",), _SOURCE)]
+        release_fact = Observation(field=field, value=release, source=_EXAMPLE_SOURCE, item=item)
+        observations: list[Observation | Listed] = [release_fact, Listed("nodes", ("a",), _EXAMPLE_SOURCE)]
         # The life cycle of an operating system may depend on the product that runs on it. With `other`, the system's own dates count.
-        other_product = [Observation(field="workload.product", value="other", source=_SOURCE)] if item else []
+        other_product = [Observation(field="workload.product", value="other", source=_EXAMPLE_SOURCE)] if item else []
         if _is_in_support(assemble("example", [*observations, *other_product]), packs):
-            found[release] = assemble("example", observations)
-    return found
+            deployments[release] = assemble("example", observations)
+    return deployments
 
 
 def _family_number(field: str, release: str) -> int:

@@ -28,7 +28,7 @@ from supportable.policy.parsing.upkeep import Reviewed
 _RELEASE_FIELDS = ("nodes.os.release", "workload.release")
 
 
-def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], answering: Answering, *, day: str, severity: str) -> Iterator[Flaw]:
+def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], check_deployment: Answering, *, day: str, severity: str) -> Iterator[Flaw]:
     """Yield the flaws of all requirements that lower support. An example without its own date is checked on `day`."""
     for clause in pack.clauses:
         if clause.caps is None or clause.life_cycle or pack.tier(clause.caps).level is Level.FULL:
@@ -37,7 +37,7 @@ def scope_flaws(pack: Pack, reviewed: Sequence[Reviewed], answering: Answering, 
         reviewed_values = {value for review in reviews for value in review.values}
         examples = _FailingExamples(clause, pack)
 
-        releases = [release for release in examples.find_supported_neighbours(answering, day) if release not in reviewed_values]
+        releases = [release for release in examples.find_supported_neighbours(check_deployment, day) if release not in reviewed_values]
         if releases:
             message = f"what `{clause.id}` refuses is supported on {', '.join(releases)}"
             hint = (
@@ -74,7 +74,7 @@ class _FailingExamples:
         self._examples = [example for example in clause.examples if example.kind == "fails"]
         self._required_fields = fields_in(clause.requires, self._tables)
 
-    def find_supported_neighbours(self, answering: Answering, day: str) -> list[str]:
+    def find_supported_neighbours(self, check_deployment: Answering, day: str) -> list[str]:
         """Return the neighbouring releases on which the rule does not apply, and an example is then supported."""
         fields = fields_read(self._clause, self._tables)
         if set(fields) <= set(IDENTIFYING_FIELDS):
@@ -90,7 +90,7 @@ class _FailingExamples:
                     variant = _with_value(example, field, neighbour)
                     if neighbour in releases or self._outcome(variant) != "not-applicable":
                         continue
-                    if answering(example_deployment(variant), example.as_of or day).status == SUPPORTED:
+                    if check_deployment(example_deployment(variant), example.as_of or day).status == SUPPORTED:
                         releases.append(neighbour)
         return releases
 
@@ -137,13 +137,13 @@ class _FailingExamples:
 
     def _named_values(self, field: str) -> list[str]:
         """Return a field's values that a condition lists. A bound, such as "2016 or later", considers its whole family."""
-        named: set[object] = set()
+        named_values_of_field: set[object] = set()
         for test in conditions_read(self._clause, self._tables):
             if isinstance(test, Is) and test.field == field:
-                named.update(test.values)
+                named_values_of_field.update(test.values)
             elif isinstance(test, Order) and test.field == field:
-                named.update(FIELDS[field].family(family_of(test.bound, field)))
-        return [value for value in FIELDS[field].values if value in named]
+                named_values_of_field.update(FIELDS[field].family(family_of(test.bound, field)))
+        return [value for value in FIELDS[field].values if value in named_values_of_field]
 
     def _examples_with_value(self, field: str) -> list[tuple[Example, str]]:
         """Return the examples that give a field exactly one value (the same on all nodes), each with that value."""
@@ -172,16 +172,16 @@ def _neighbours(field: str, release: str) -> tuple[str, ...]:
     ('rhel-8', 'rhel-10')
     """
     family = FIELDS[field].family(family_of(release, field))
-    place = family.index(release) if release in family else 0
-    return (*family[max(place - 1, 0) : place], *family[place + 1 : place + 2])
+    index = family.index(release) if release in family else 0
+    return (*family[max(index - 1, 0) : index], *family[index + 1 : index + 2])
 
 
-def _may_replace(field: str, own: str, value: str) -> bool:
+def _may_replace(field: str, example_value: str, value: str) -> bool:
     """Return whether a value is worth trying. Of releases, only a later one of the same product may be unknown to a document."""
     if not FIELDS[field].ordered:
         return True
-    family = FIELDS[field].family(family_of(own, field))
-    return value in family and family.index(value) > family.index(own)
+    family = FIELDS[field].family(family_of(example_value, field))
+    return value in family and family.index(value) > family.index(example_value)
 
 
 def _values_of(node: object, field: str, path: str = "") -> Iterator[Scalar]:
@@ -193,20 +193,20 @@ def _values_of(node: object, field: str, path: str = "") -> Iterator[Scalar]:
             yield from _values_of(item, field, path)
     elif isinstance(node, Table):
         for key, value in node.pairs:
-            below = path if key.text == "items" else f"{path}.{key.text}".lstrip(".")
-            yield from _values_of(value, field, below)
+            child_path = path if key.text == "items" else f"{path}.{key.text}".lstrip(".")
+            yield from _values_of(value, field, child_path)
 
 
 def _with_value(example: Example, field: str, value: str) -> Example:
     """Return an example with another value wherever it writes one for the field."""
-    written = list(_values_of(example.deployment, field))
+    value_nodes = list(_values_of(example.deployment, field))
 
     def replace_in(node: Node) -> Node:
         if isinstance(node, Items):
             return node._replace(items=[replace_in(item) for item in node.items])
         if isinstance(node, Table):
             return node._replace(pairs=[(key, replace_in(child)) for key, child in node.pairs])
-        return node._replace(text=value) if node in written else node
+        return node._replace(text=value) if node in value_nodes else node
 
     assert isinstance(example.deployment, Table)
     return example._replace(deployment=replace_in(example.deployment))

@@ -16,7 +16,9 @@ _KIND = "name is built in"
 def shared_name_flaws(pack: str) -> Iterator[Flaw]:
     """Yield a note for each field and topic of a user's pack that is built in too, and for each field with such values."""
     built_in = {**BUILT_IN.fields, **BUILT_IN.topics}
-    vocabulary = next((own for own in reversed(own_vocabularies()) if own.pack == pack), Vocabulary(pack))
+    vocabulary = next(
+        (users_vocabulary for users_vocabulary in reversed(own_vocabularies()) if users_vocabulary.pack == pack), Vocabulary(pack)
+    )
     for field in vocabulary.definitions:
         displaced = [name for name in list_displaced(field, built_in) if name in displaced_names()]
         for name in displaced:
@@ -25,11 +27,11 @@ def shared_name_flaws(pack: str) -> Iterator[Flaw]:
         if field.name in built_in and not displaced:
             message = f"{_describe(field)} is built in too, so the rules of both packs read it"
             yield Flaw(NOTE, _KIND, message, f"rename yours if it is not the same as “{built_in[field.name].meaning}”")
-    shared: dict[str, list[str]] = {}
+    shared_values: dict[str, list[str]] = {}
     for family in vocabulary.families:
         if family.field in built_in and family.field not in displaced_names():
-            shared.setdefault(family.field, []).extend(value for value in family.values if value in built_in[family.field].values)
-    for name, values in shared.items():
+            shared_values.setdefault(family.field, []).extend(value for value in family.values if value in built_in[family.field].values)
+    for name, values in shared_values.items():
         if values:
             message = f"these values of `{name}` are built in too, so the rules of both packs apply: {', '.join(values)}"
             yield Flaw(NOTE, _KIND, message, "give yours another `id` if it means something else")

@@ -12,7 +12,7 @@ from supportable.answer.status import NOT_COVERED, OPEN
 from supportable.authoring.checks.flaws import Flaw
 from supportable.authoring.coverage.systems import Outcome
 
-_CURES = {
+_FIXES = {
     OPEN: "give the field that is asked for a default, or make it a topic",
     NOT_COVERED: "restore the rule or row that covered the system",
 }
@@ -25,7 +25,7 @@ def system_flaws(outcomes: Iterable[Outcome], severity: str) -> Iterator[Flaw]:
         if status == expected.status:
             continue
         message = f'"{outcome.system}" should be {expected.status}, but is {status} on {outcome.day}: {outcome.because}'
-        cure = _CURES.get(status, "correct the rule or date that changed")
-        hint = f"{cure}; if the new answer is right, write `status: {status}`"
+        fix = _FIXES.get(status, "correct the rule or date that changed")
+        hint = f"{fix}; if the new answer is right, write `status: {status}`"
         clauses = tuple(problem.clause for problem in outcome.answer.findings)
         yield Flaw(severity=severity, kind="typical system changed", message=message, hint=hint, place=expected.place, clauses=clauses)

@@ -33,8 +33,8 @@ _ACCEPTED_ADVICE = re.compile(r"\byou accept\b.*")
 def with_tested_topics(pack: Pack) -> Pack:
     """Return the pack with its clauses about topics, each with all its examples, for the checks that every clause gets."""
     pairs = zip(pack.topic_rules, all_topic_clauses(pack), strict=True)
-    parts = (clause._replace(examples=tuple(examples_of_rule(rule)), yields_to=()) for rule, clause in pairs)
-    return pack._replace(clauses=(*pack.clauses, *parts), topic_rules=())
+    topic_clauses = (clause._replace(examples=tuple(examples_of_rule(rule)), yields_to=()) for rule, clause in pairs)
+    return pack._replace(clauses=(*pack.clauses, *topic_clauses), topic_rules=())
 
 
 def missing_examples(pack: Pack) -> Iterator[Flaw]:
@@ -55,12 +55,12 @@ def missing_examples(pack: Pack) -> Iterator[Flaw]:
 
 def unevaluated_conditions(pack: Pack, severity: str) -> Iterator[Flaw]:
     """Yield the rules whose `provided` names something that a field may hold, and that neither check it nor say why not."""
-    checked = {rule.checks.rule for rule in pack.topic_rules if rule.checks}
+    checked_ids = {rule.checks.rule for rule in pack.topic_rules if rule.checks}
     for rule in pack.topic_rules:
         # No fact can contradict that the user accepts a drawback.
-        named = _MEASURABLE.search(_ACCEPTED_ADVICE.sub("", rule.provided))
-        if named and rule.id not in checked and not rule.unchecked:
-            message = f'the `provided` of `{rule.id}` says "{named[0]}", but no fact is compared with it'
+        measurable = _MEASURABLE.search(_ACCEPTED_ADVICE.sub("", rule.provided))
+        if measurable and rule.id not in checked_ids and not rule.unchecked:
+            message = f'the `provided` of `{rule.id}` says "{measurable[0]}", but no fact is compared with it'
             hint = "add the condition under `checked`, or say in `unchecked` why no field expresses it"
             yield flaw_in(rule, severity, ONLY_TEXT, message, hint)
 
@@ -69,13 +69,13 @@ def missing_kinds(rule: TopicRule) -> list[str]:
     """Return the kinds of example that a rule needs and lacks."""
     applies, requires = own_conditions(rule)
     if requires is not None:
-        needed = ["holds", "fails"]
+        needed_kinds = ["holds", "fails"]
     elif applies is not None:
-        needed = ["fails" if rule.caps else "holds"]
+        needed_kinds = ["fails" if rule.caps else "holds"]
     else:
-        needed = []
-    present = {example.kind for example in rule.examples}
-    return [kind for kind in needed if kind not in present]
+        needed_kinds = []
+    present_kinds = {example.kind for example in rule.examples}
+    return [kind for kind in needed_kinds if kind not in present_kinds]
 
 
 def unread_topics(topics: Iterable[str], packs: Iterable[Pack]) -> list[str]:

@@ -97,12 +97,12 @@ def _normalise(text: str) -> str:
     return " ".join(text.casefold().replace("\N{RIGHT SINGLE QUOTATION MARK}", "'").split())
 
 
-def _is_binding(quoted: str) -> bool:
-    return bool(_NO_SUPPORT.search(quoted) or _MUST.search(quoted))
+def _is_binding(quotation: str) -> bool:
+    return bool(_NO_SUPPORT.search(quotation) or _MUST.search(quotation))
 
 
-def _is_only_advice(quoted: str) -> bool:
-    return _ADVICE.search(quoted) is not None and not _is_binding(quoted)
+def _is_only_advice(quotation: str) -> bool:
+    return _ADVICE.search(quotation) is not None and not _is_binding(quotation)
 
 
 def _needs_evaluation(statement: Clause) -> bool:
@@ -125,25 +125,25 @@ def _find_mismatch(clause: Clause, pack: Pack, *, has_lowering_rule: bool) -> st
     if clause.cannot_work is not None:
         ends_support = clause.caps is not None and pack.tier(clause.caps).level is Level.UNSUPPORTED
         return None if ends_support else _STILL_SUPPORTED
-    quoted = _normalise(clause.level_words or clause.citation.words)
+    quotation = _normalise(clause.level_words or clause.citation.words)
     if clause.kind == "recommendation":
-        return _BINDING if _is_binding(quoted) and not _ADVICE.search(quoted) else None
-    if (clause.caps or has_lowering_rule) and _is_only_advice(quoted):
+        return _BINDING if _is_binding(quotation) and not _ADVICE.search(quotation) else None
+    if (clause.caps or has_lowering_rule) and _is_only_advice(quotation):
         return _ONLY_ADVICE
     if clause.caps is None or clause.life_cycle:
         return None
     tier = pack.tier(clause.caps)
-    if _names_grade(quoted, tier) or tier.level is Level.FULL:
+    if _names_grade(quotation, tier) or tier.level is Level.FULL:
         return None
     if tier.level is Level.LIMITED:
-        return _TOO_MILD if _NO_SUPPORT.search(quoted) else None
+        return _TOO_MILD if _NO_SUPPORT.search(quotation) else None
     # The clause ends support. A table of what is supported justifies that, unless the document only says "must".
-    is_support_table = matrices_read(clause) and not _MUST.search(quoted)
-    return None if is_support_table or _SUPPORT_OR_LIMIT.search(quoted) else _TOO_STRICT
+    is_support_table = matrices_read(clause) and not _MUST.search(quotation)
+    return None if is_support_table or _SUPPORT_OR_LIMIT.search(quotation) else _TOO_STRICT
 
 
-def _names_grade(quoted: str, tier: Tier) -> bool:
+def _names_grade(quotation: str, tier: Tier) -> bool:
     """Whether a quotation itself names this grade, as "not supported beyond commercially reasonable efforts" names limited support."""
     if tier.basis is Basis.REQUIREMENT:
         return False
-    return _normalise(tier.label) in quoted or (tier.level is Level.LIMITED and _REDUCED_GRADE.search(quoted) is not None)
+    return _normalise(tier.label) in quotation or (tier.level is Level.LIMITED and _REDUCED_GRADE.search(quotation) is not None)

@@ -1,6 +1,6 @@
 """Lists what was added, removed or changed between two revisions of a pack: documents, tiers (grades), clauses (rules), tables and rows.
 
-If the row `one` of the table `m` gets another end date, the result is a `Change` of the row `m#one`, with the part `dates`.
+If the row `one` of the table `m` gets another end date, the result is a `PackChange` of the row `m#one`, with the part `dates`.
 Examples are not compared. `diff_effects` finds out whether a change matters to any deployment.
 """
 
@@ -49,7 +49,7 @@ _Entries = Mapping[str, Mapping[str, object]]
 def pack_changes(before: Pack, after: Pack) -> list[Change]:
     """Return all changes, in a fixed order."""
     changes: list[Change] = []
-    head_parts = _differing_parts(_parts_of_head(before), _parts_of_head(after))
+    head_parts = _list_changed_parts(_parts_of_head(before), _parts_of_head(after))
     if head_parts:
         changes.append(Change(what="pack", id=after.id, how=CHANGED, parts=head_parts))
 
@@ -69,7 +69,7 @@ def pack_changes(before: Pack, after: Pack) -> list[Change]:
     return changes
 
 
-def _differing_parts(old: Mapping[str, object], new: Mapping[str, object]) -> tuple[Part, ...]:
+def _list_changed_parts(old: Mapping[str, object], new: Mapping[str, object]) -> tuple[Part, ...]:
     return tuple(Part(key, old.get(key), value) for key, value in new.items() if old.get(key) != value)
 
 
@@ -77,7 +77,7 @@ def _compare(what: str, before: _Entries, after: _Entries) -> Iterator[Change]:
     for name, new in after.items():
         if name not in before:
             yield Change(what, name, ADDED)
-        elif parts := _differing_parts(before[name], new):
+        elif parts := _list_changed_parts(before[name], new):
             yield Change(what=what, id=name, how=CHANGED, parts=parts)
     yield from (Change(what, name, REMOVED) for name in before if name not in after)
 
@@ -174,7 +174,7 @@ def _compare_tables(before: Pack, after: Pack) -> Iterator[Change]:
         if name not in old:
             yield Change("table", name, ADDED)
             continue
-        differing = _differing_parts(_parts_of_table(old[name]), _parts_of_table(table))
+        differing = _list_changed_parts(_parts_of_table(old[name]), _parts_of_table(table))
         if differing:
             yield Change(what="table", id=name, how=CHANGED, parts=differing)
         yield from _compare_rows(old[name], table)

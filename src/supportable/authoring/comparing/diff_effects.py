@@ -27,7 +27,7 @@ DAYS_MAX = 150
 class Effect(NamedTuple):
     """The effect of one changed requirement. Without a `witness`, no changed verdict was found.
 
-    `whole`: every search completed. `day` is the date of the witness.
+    `is_exhaustive` says that no search reached its limit. `day` is the date of the witness.
     """
 
     clause: str
@@ -66,14 +66,14 @@ def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) ->
     effects: dict[str, Effect] = {}
     searches = 0
     for date in days:
-        sides = _make_sides(select(before, (), date, date), select(after, (), date, date))
+        sides = _make_sides(select(before, as_of=date, known=date), select(after, as_of=date, known=date))
         for clause_id in _list_changed_ids(*sides):
-            earlier = effects.get(clause_id)
-            if earlier is not None and earlier.witness is not None:
+            earlier_effect = effects.get(clause_id)
+            if earlier_effect is not None and earlier_effect.witness is not None:
                 continue
             effect, new_searches = _find_effect(clause_id, date, sides, limit)
             searches += new_searches
-            if earlier is not None and not earlier.whole:
+            if earlier_effect is not None and not earlier_effect.whole:
                 effect = effect._replace(whole=False)
             effects[clause_id] = effect
     clause_ids = dict.fromkeys(clause.id for clause in (*after.clauses, *before.clauses))
@@ -93,7 +93,7 @@ def _list_other_days(before: Pack, after: Pack, day: str) -> list[str]:
     return [*future_dates, *reversed(past_dates)]
 
 
-class _Side:
+class _PackOnDate:
     """One of the two packs on a date, with its requirements and their levels."""
 
     def __init__(self, pack: Pack) -> None:
@@ -105,16 +105,16 @@ class _Side:
         """Return the level at which a failing requirement caps."""
         return self.pack.tier(clause.caps or "").level
 
-    def meaning(self, name: str) -> object:
+    def meaning(self, clause_id: str) -> object:
         """Return a requirement's meaning on this date, or `None` if it is absent."""
-        clause = self.requirements.get(name)
+        clause = self.requirements.get(clause_id)
         return None if clause is None else (clause.applies, clause.requires, self.level(clause))
 
 
-_Sides = tuple[_Side, _Side]
+_BothPacks = tuple[_PackOnDate, _PackOnDate]
 
 
-def _make_sides(before: Pack, after: Pack) -> _Sides:
+def _make_sides(before: Pack, after: Pack) -> _BothPacks:
     """Return both packs with differing tables renamed, so that one query can use both versions."""
     old_contents = {matrix.id: _contents_of(matrix) for matrix in before.matrices}
     new_ids = {}
@@ -129,47 +129,47 @@ def _make_sides(before: Pack, after: Pack) -> _Sides:
         for clause in after.clauses
     )
     tables = tuple(matrix._replace(id=new_ids.get(matrix.id, matrix.id)) for matrix in after.matrices)
-    return _Side(before), _Side(after._replace(clauses=clauses, matrices=tables))
+    return _PackOnDate(before), _PackOnDate(after._replace(clauses=clauses, matrices=tables))
 
 
 def _contents_of(table: Matrix) -> object:
     return table.columns, table.unlisted, [(row.cells, row.listed) for row in table.rows]
 
 
-def _list_changed_ids(first: _Side, other: _Side) -> list[str]:
+def _list_changed_ids(first: _PackOnDate, other: _PackOnDate) -> list[str]:
     names = dict.fromkeys([*other.requirements, *first.requirements])
     return [name for name in names if first.meaning(name) != other.meaning(name)]
 
 
-def _find_effect(name: str, day: str, sides: _Sides, limit: int) -> tuple[Effect, int]:
+def _find_effect(clause_id: str, day: str, sides: _BothPacks, limit: int) -> tuple[Effect, int]:
     """Return the effect of the requirement with this id on one day, and the number of searches that it took."""
-    whole, searches = True, 0
+    is_exhaustive, searches = True, 0
     tables = tuple({**sides[0].tables, **sides[1].tables}.values())
-    for conditions, is_part_of_proof in _goals(name, sides):
+    for conditions, is_part_of_proof in _list_queries(clause_id, sides):
         searches += 1
         search = WitnessQuery(tuple(dict.fromkeys(conditions)), tables).ask(limit=limit)
         if is_part_of_proof and not search.whole:
-            whole = False
+            is_exhaustive = False
         if search.witness is not None:
             deployment = deployment_from(search.witness)
             before, after = (judge(deployment, [compile_pack(side.pack)])[0] for side in sides)
-            return Effect(clause=name, witness=search.witness, day=day, before=before, after=after, whole=True), searches
-    return Effect(clause=name, witness=None, day=day, before=None, after=None, whole=whole), searches
+            return Effect(clause=clause_id, witness=search.witness, day=day, before=before, after=after, whole=True), searches
+    return Effect(clause=clause_id, witness=None, day=day, before=None, after=None, whole=is_exhaustive), searches
 
 
-def _goals(name: str, sides: _Sides) -> Iterator[tuple[list[Condition], bool]]:
+def _list_queries(clause_id: str, sides: _BothPacks) -> Iterator[tuple[list[Condition], bool]]:
     """Yield the conditions for a changed verdict, and whether each query is part of the proof that there is none."""
     # Both directions are tried: `here` is a pack that has the requirement, and `there` is the other one.
-    ways = [(here, there, here.requirements[name]) for here, there in (sides, sides[::-1]) if name in here.requirements]
+    directions = [(here, there, here.requirements[clause_id]) for here, there in (sides, sides[::-1]) if clause_id in here.requirements]
     # The clearest witness: it fails here, and nothing else fails in either pack. If there is none, that proves nothing.
-    for here, there, clause in ways:
-        others = [not_failed(requirement) for requirement in here.requirements.values() if requirement.id != name]
+    for here, there, clause in directions:
+        others = [not_failed(requirement) for requirement in here.requirements.values() if requirement.id != clause_id]
         yield [fails(clause), *others, *map(not_failed, there.requirements.values())], False
     # It fails here, and nothing as severe fails there.
-    for here, there, clause in ways:
+    for here, there, clause in directions:
         for level in range(here.level(clause), Level.FULL):
-            as_low = [requirement for requirement in there.requirements.values() if there.level(requirement) <= level]
-            yield [fails(clause), *map(not_failed, as_low)], True
+            as_severe = [requirement for requirement in there.requirements.values() if there.level(requirement) <= level]
+            yield [fails(clause), *map(not_failed, as_severe)], True
     # It applies here, and there is no verdict there.
-    for _, there, clause in ways:
+    for _, there, clause in directions:
         yield [clause.applies, *(Not(requirement.applies) for requirement in there.requirements.values())], True

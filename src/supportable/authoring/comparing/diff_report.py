@@ -37,20 +37,20 @@ def witness_name(effects: Effects, effect: Effect) -> str:
 
 def witnesses(effects: Effects) -> dict[str, str]:
     """Return the deployment file that shows each effect, by the name of its deployment."""
-    shown = [(witness_name(effects, effect), effect.witness) for effect in effects.effects if effect.witness is not None]
-    return {name: witness_file(witness, name) for name, witness in shown}
+    named_witnesses = [(witness_name(effects, effect), effect.witness) for effect in effects.effects if effect.witness is not None]
+    return {name: witness_file(witness, name) for name, witness in named_witnesses}
 
 
 def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[Change], effects: Effects, width: int) -> str:
-    lines = wrap_lines(f"{names[0]} -> {names[1]}: {_tally(changes)}", width, 0, 2)
-    says = {clause.id: f" ({clause.kind}): {clause.says}" for pack in packs for clause in pack.clauses}
+    lines = wrap_lines(f"{names[0]} -> {names[1]}: {_count_changes(changes)}", width, 0, 2)
+    descriptions = {clause.id: f" ({clause.kind}): {clause.says}" for pack in packs for clause in pack.clauses}
     for what, title in _HEADINGS.items():
         section = [change for change in changes if change.what == what]
         if section:
             lines += ["", title]
         for change in section:
-            about = says.get(change.id, "") if what == "clause" else ""
-            lines += wrap_lines(f"{change.how} {change.id}{about}", width, 2, 4)
+            description = descriptions.get(change.id, "") if what == "clause" else ""
+            lines += wrap_lines(f"{change.how} {change.id}{description}", width, 2, 4)
             if change.what == "clause" and not change.means:
                 lines += wrap_lines("wording only", width, 4, 6)
             lines += [line for part in change.parts for line in _part_lines(part, width)]
@@ -63,22 +63,22 @@ def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[C
     return "\n".join(lines) + "\n"
 
 
-def _tally(changes: Sequence[Change]) -> str:
+def _count_changes(changes: Sequence[Change]) -> str:
     count = Counter((change.what, change.how) for change in changes)
     return ", ".join(f"{counted(number, what)} {how}" for (what, how), number in count.items()) or "no differences"
 
 
 def conclusion(effects: Effects) -> str:
     """State whether any verdict changes, and how certain that is."""
-    number = sum(effect.witness is not None for effect in effects.effects)
+    witness_count = sum(effect.witness is not None for effect in effects.effects)
     requested_day, *other_days = effects.days
     days = f"on {requested_day}"
     if other_days:
         days += f" and on the {len(other_days)} dates on which either pack changes"
     if len(effects.days) < effects.of_days:
         days += f" (of {effects.of_days - 1}; the others were not compared)"
-    if number:
-        return f"{number} of {counted(len(effects.effects), 'changed requirement')} can change a verdict {days}"
+    if witness_count:
+        return f"{witness_count} of {counted(len(effects.effects), 'changed requirement')} can change a verdict {days}"
     if not effects.effects:
         return f"no verdict changes {days}: all requirements are equivalent"
     if effects.whole:
@@ -91,13 +91,13 @@ def conclusion(effects: Effects) -> str:
 
 def _effect_lines(effect: Effect, width: int) -> Iterator[str]:
     if effect.witness is None or effect.before is None or effect.after is None:
-        rest = "changes no verdict by itself" if effect.whole else "not fully checked (search limit reached)"
-        yield from wrap_lines(f"{effect.clause}: {rest}", width, 2, 4)
+        outcome = "changes no verdict by itself" if effect.whole else "not fully checked (search limit reached)"
+        yield from wrap_lines(f"{effect.clause}: {outcome}", width, 2, 4)
         return
     yield from wrap_lines(f"{effect.clause}: {level(effect.before)} becomes {level(effect.after)}, on {effect.day}", width, 2, 4)
     before, after = because(effect.before, effect), because(effect.after, effect)
-    changed = "it caps at a different tier" if before == after else f"it {before} before, and {after} after"
-    yield from wrap_lines(f"because {changed}", width, 4, 6)
+    reason = "it caps at a different tier" if before == after else f"it {before} before, and {after} after"
+    yield from wrap_lines(f"because {reason}", width, 4, 6)
     yield from wrap_lines(f"example: {witness_in_short(effect.witness)}", width, 4, 6)
 
 
@@ -105,8 +105,8 @@ def level(verdict: Verdict) -> str:
     """Return a verdict's level with the issuer's label, or that there is no verdict."""
     if not verdict.applies:
         return "no verdict"
-    named = verdict.level.word.upper() if verdict.level is not None else "UNDECIDED"
-    return f"{named} ({verdict.label})"
+    level_name = verdict.level.word.upper() if verdict.level is not None else "UNDECIDED"
+    return f"{level_name} ({verdict.label})"
 
 
 def because(verdict: Verdict, effect: Effect) -> str:

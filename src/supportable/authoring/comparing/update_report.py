@@ -28,27 +28,29 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
     yield f"{after.id}: revision {before.revision}, now {after.revision}"
     before = with_all_topics(before)
     changes = [change for change in pack_changes(before, after) if change.what in _NOUNS]
-    listed = [change for change in changes if change.what != "clause" or change.means]
-    says = {clause.id: clause.says for pack in (before, after) for clause in pack.clauses}
-    for change in listed[:CHANGES_MAX]:
-        yield printable(f"  {change.how} {_NOUNS[change.what]} {change.id}{_detail(change)} {says.get(change.id, '')}".rstrip(": "))
-    if len(listed) > CHANGES_MAX:
-        yield f"  and {len(listed) - CHANGES_MAX} more; `supportable policy diff OLD NEW` compares two folders in full"
-    if len(changes) > len(listed):
-        yield f"  {counted(len(changes) - len(listed), 'rule')} reworded"
+    changes_to_list = [change for change in changes if change.what != "clause" or change.means]
+    clause_texts = {clause.id: clause.says for pack in (before, after) for clause in pack.clauses}
+    for change in changes_to_list[:CHANGES_MAX]:
+        yield printable(
+            f"  {change.how} {_NOUNS[change.what]} {change.id}{_describe_parts(change)} {clause_texts.get(change.id, '')}".rstrip(": ")
+        )
+    if len(changes_to_list) > CHANGES_MAX:
+        yield f"  and {len(changes_to_list) - CHANGES_MAX} more; `supportable policy diff OLD NEW` compares two folders in full"
+    if len(changes) > len(changes_to_list):
+        yield f"  {counted(len(changes) - len(changes_to_list), 'rule')} reworded"
     elif not changes:
         yield "  no rule changed"
 
 
-def _detail(change: Change) -> str:
-    parts = "; ".join(map(_part_in_words, change.parts))
+def _describe_parts(change: Change) -> str:
+    parts = "; ".join(map(_describe_part, change.parts))
     return f" ({parts}):" if change.how == CHANGED else ":"
 
 
-def _part_in_words(part: Part) -> str:
+def _describe_part(part: Part) -> str:
     """Describe a changed part. Only dates and grades are shown with their values.
 
-    >>> _part_in_words(Part("dates", Dates(), Dates(until="2026-06-30")))
+    >>> _describe_part(Part("dates", Dates(), Dates(until="2026-06-30")))
     'until none, now 2026-06-30'
     """
     if isinstance(part.before, Dates) and isinstance(part.after, Dates):

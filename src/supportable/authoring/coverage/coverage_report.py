@@ -27,11 +27,11 @@ class _Row(NamedTuple):
 
 def render(packs: Sequence[Pack], scopes: Sequence[Scope], width: int) -> str:
     """Return the totals, then a row for each product. `scopes` say which packs belong to a product; any other pack has its own row."""
-    groups = {scope.product: scope.own(packs) for scope in scopes}
-    grouped_ids = {pack.id for own in groups.values() for pack in own}
-    groups |= {pack.id: [pack] for pack in packs if pack.id not in grouped_ids}
+    packs_by_product = {scope.product: scope.own(packs) for scope in scopes}
+    grouped_ids = {pack.id for product_packs in packs_by_product.values() for pack in product_packs}
+    packs_by_product |= {pack.id: [pack] for pack in packs if pack.id not in grouped_ids}
     evidence = showable()
-    rows = [_row(product, own, evidence) for product, own in groups.items()]
+    rows = [_row(product, product_packs, evidence) for product, product_packs in packs_by_product.items()]
     total = _row("", packs, evidence)
     summary = (
         f"Evidence can reach {total.reached:,} of the {total.rules:,} rules that forbid or limit something. "
@@ -39,8 +39,8 @@ def render(packs: Sequence[Pack], scopes: Sequence[Scope], width: int) -> str:
     )
     table = ["reached  rules  tested  product"]
     table += [f"{row.reached:>7}  {row.rules:>5}  {row.tested:>6}  {row.product}" for row in rows if row.rules]
-    others = "A rule that is not reached needs a fact that no file shows. `supportable policy lint --notes` lists the topics among those."
-    return "\n".join([*wrap_lines(summary, width), "", *table, "", *wrap_lines(others, width)]) + "\n"
+    footnote = "A rule that is not reached needs a fact that no file shows. `supportable policy lint --notes` lists the topics among those."
+    return "\n".join([*wrap_lines(summary, width), "", *table, "", *wrap_lines(footnote, width)]) + "\n"
 
 
 def _row(product: str, packs: Sequence[Pack], evidence: Showable) -> _Row:

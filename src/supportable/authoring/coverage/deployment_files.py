@@ -41,8 +41,8 @@ def deployment_file(facts: Facts, name: str) -> str:
         listing = FIELDS[field].listing
         if listing is not None:
             items.setdefault(listing, {})[field] = value
-    whole = [(field, value) for field, value in facts if FIELDS[field].listing is None]
-    return _file_text(name, whole, {listing: [item] for listing, item in items.items()})
+    system_facts = [(field, value) for field, value in facts if FIELDS[field].listing is None]
+    return _file_text(name, system_facts, {listing: [item] for listing, item in items.items()})
 
 
 def witness_file(witness: Witness, name: str) -> str:

@@ -3,7 +3,7 @@
 A rule can fail if evidence can make its `applies` condition true and its `requires` condition false. So a rule that forbids a topic
 (something that a system uses, such as BitLocker) is out of reach if no file can show that the topic is used.
 
-`showable` collects all that evidence can show, and `reach_of` counts the rules of a pack (one vendor's rules on one subject) against it.
+`find_detectable_facts` collects all that evidence can show, and `reach_of` counts the rules of a pack (one vendor's rules) against it.
 The result is an upper bound: a field that some reader of files yields counts with all its values, on every platform.
 """
 

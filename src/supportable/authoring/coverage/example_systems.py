@@ -22,7 +22,7 @@ NEEDED = ("workload.product", "cluster.service")
 Facts = tuple[tuple[str, Value | Absence], ...]
 
 
-def witness_of(facts: Facts, name: str = "witness") -> Deployment:
+def witness_of(facts: Facts, field_name: str = "witness") -> Deployment:
     """Return a deployment with only these facts. A listing, such as `nodes`, gets one item if a fact is about it."""
     by_field: dict[str, Fact] = {field: fact_for(value) for field, value in facts}
     listings = {}
@@ -32,7 +32,7 @@ def witness_of(facts: Facts, name: str = "witness") -> Deployment:
             item = item_of(f"{listing.removesuffix('s')} 1", item_facts)
             listings[listing] = Listing((item,), True, "")
     system_facts = {field: fact for field, fact in by_field.items() if FIELDS[field].listing is None}
-    return deployment_of(name, system_facts, listings)
+    return deployment_of(field_name, system_facts, listings)
 
 
 def any_document_applies(facts: Facts, packs: Sequence[Compiled]) -> bool:
@@ -43,18 +43,18 @@ def any_document_applies(facts: Facts, packs: Sequence[Compiled]) -> bool:
 def values_to_try(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Value | Absence, ...]]:
     """Return the values to try for each field on which it depends whether these clauses apply.
 
-    One value stands for all that the clauses treat the same. The `NEEDED` fields come first, then those that most clauses read.
+    One value stands for all that the clauses treat the same. The `REQUIRED_FIELDS` come first, then those that most clauses read.
     """
     scopes = [(clause._replace(requires=None), pack.matrices) for clause, pack in clauses]
-    readers: dict[str, int] = dict.fromkeys(NEEDED, 0)
+    clause_counts: dict[str, int] = dict.fromkeys(NEEDED, 0)
     for clause, matrices in scopes:
-        for name in fields_read(clause, matrices):
-            if name not in LISTINGS:
-                readers[name] = readers.get(name, 0) + 1
+        for field_name in fields_read(clause, matrices):
+            if field_name not in LISTINGS:
+                clause_counts[field_name] = clause_counts.get(field_name, 0) + 1
     values_of = domains(scopes, Deployment("witness"))
     values: dict[str, tuple[Value | Absence, ...]] = {}
-    for name in NEEDED:
-        values[name] = tuple(value for value in values_of((name, None)) if value is not ABSENT)
-    for name in sorted(readers.keys() - set(NEEDED), key=lambda name: (-readers[name], name)):
-        values[name] = tuple(values_of((name, None)))
+    for field_name in NEEDED:
+        values[field_name] = tuple(value for value in values_of((field_name, None)) if value is not ABSENT)
+    for field_name in sorted(clause_counts.keys() - set(NEEDED), key=lambda field_name: (-clause_counts[field_name], field_name)):
+        values[field_name] = tuple(values_of((field_name, None)))
     return values

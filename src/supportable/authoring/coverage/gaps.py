@@ -41,8 +41,8 @@ class SupportGap(NamedTuple):
     """A gap and its witness. `provider` is the vendor with whom the case is opened (empty if no document applies).
 
     `issue` is `yes` or `no`: whether the customer's issue is related to the workload. `groups` counts the groups of systems that have the
-    gap; in a group, the same duties apply. `others` are further witnesses for "nobody speaks". `component` is the kind of third-party
-    product that the case is about.
+    gap; in a group, the same duties apply. `other_witnesses` are for "nobody speaks". `component` is the kind of third-party product
+    that the case is about.
     """
 
     provider: str
@@ -57,8 +57,8 @@ class SupportGap(NamedTuple):
 class FoundGaps(NamedTuple):
     """The gaps, and how far the two searches got within their limits.
 
-    The first tried `combinations` out `of` all combinations of values of `fields`, which fell into `groups` with the same duties.
-    The second, for systems that no document covers, tried `silent_sets` out of `silent_of` sets of facts.
+    The first tried `combinations` of the `total_combinations` of values of `fields`, which fell into `groups` with the same duties.
+    The second, for systems that no document covers, tried `fact_sets` of the `total_fact_sets`.
     """
 
     gaps: tuple[SupportGap, ...]
@@ -78,22 +78,22 @@ class FoundGaps(NamedTuple):
 def find_gaps(packs: Sequence[Compiled], limit: int = COMBINATIONS_MAX) -> FoundGaps:
     """Return the support gaps of these packs, checking at most `limit` combinations of facts."""
     searches = [PartyDuties(packs, component) for component in _components_in_duties(packs)]
-    case_gaps, tried, groups = _find_case_gaps(searches, limit)
+    case_gaps, tried_count, groups = _find_case_gaps(searches, limit)
     fields: list[str] = []
     total = 0
     for search in searches:
         for issuer in search.issuers:
             fields += search.values[issuer].keys()
             total += search.count_combinations(issuer)
-    uncovered, silent_of = _uncovered_systems(packs)
+    uncovered, fact_set_total = _uncovered_systems(packs)
     return FoundGaps(
         gaps=(*case_gaps, *uncovered),
         fields=tuple(dict.fromkeys(fields)),
-        combinations=tried,
+        combinations=tried_count,
         of=total,
         groups=groups,
-        silent_sets=min(silent_of, SILENT_MAX),
-        silent_of=silent_of,
+        silent_sets=min(fact_set_total, SILENT_MAX),
+        silent_of=fact_set_total,
     )
 
 
@@ -101,9 +101,9 @@ def _find_case_gaps(searches: Sequence[PartyDuties], limit: int) -> tuple[list[S
     """Play through the cases. Return the gaps, the number of systems tried, and the number of groups with the same duties."""
     gaps: dict[tuple[str, GapKey], SupportGap] = {}
     groups: set[tuple[str, str, tuple[DutyTruths, ...]]] = set()
-    tried = 0
+    tried_count = 0
     for search, provider, facts in islice(_every_combination(searches), limit):
-        tried += 1
+        tried_count += 1
         duties = search.duties(provider, facts)
         # Systems with the same duties have the same gaps, so the first of each group is enough.
         group = (provider, search.component.id, truths_of(duties))
@@ -111,15 +111,15 @@ def _find_case_gaps(searches: Sequence[PartyDuties], limit: int) -> tuple[list[S
             continue
         groups.add(group)
         for key in search.gaps(provider, duties):
-            earlier = gaps.get((provider, key))
-            if earlier is None:
+            known_gap = gaps.get((provider, key))
+            if known_gap is None:
                 witness, gap = search.smallest_witness(provider, facts, key)
                 gaps[provider, key] = SupportGap(provider, key.issue, gap, witness, groups=1, component=search.component)
             else:
-                gaps[provider, key] = earlier._replace(groups=earlier.groups + 1)
+                gaps[provider, key] = known_gap._replace(groups=known_gap.groups + 1)
     # Within a kind, issues that are related to the workload come first.
-    in_order = sorted(gaps.values(), key=lambda found: (KINDS.index(found.gap.kind), found.issue != "yes"))
-    return in_order, tried, len(groups)
+    in_order = sorted(gaps.values(), key=lambda support_gap: (KINDS.index(support_gap.gap.kind), support_gap.issue != "yes"))
+    return in_order, tried_count, len(groups)
 
 
 def _every_combination(searches: Sequence[PartyDuties]) -> Iterator[tuple[PartyDuties, str, Facts]]:
@@ -139,10 +139,10 @@ def _clauses_of_kind(kind: str, packs: Iterable[Pack]) -> list[tuple[Clause, Pac
 def _components_in_duties(packs: Sequence[Compiled]) -> list[Component]:
     """Return the cluster service, and a component of each other kind that a duty names."""
     duties = _clauses_of_kind("duty", (compiled.pack for compiled in packs))
-    named = {kind for duty, _ in duties for kind in duty.components} - {CLUSTER_SERVICE.id}
+    named_kinds = {kind for duty, _ in duties for kind in duty.components} - {CLUSTER_SERVICE.id}
     components = [CLUSTER_SERVICE]
     for kind in component_kinds():
-        if kind.id in named and (component := component_named(kind.id)):
+        if kind.id in named_kinds and (component := component_named(kind.id)):
             components.append(component)
     return components
 
@@ -150,12 +150,12 @@ def _components_in_duties(packs: Sequence[Compiled]) -> list[Component]:
 def silent_makers(packs: Sequence[Pack]) -> list[str]:
     """Return the cluster services whose vendor's documents were searched for, and for whose vendor no case duty is known."""
     duties = [(duty, pack) for duty, pack in _clauses_of_kind("duty", packs) if duty.party == "cluster-vendor"]
-    silent = []
+    silent_services = []
     for service in dict.fromkeys(_services_looked_for(packs)):
         deployment = witness_of((("cluster.service", service),))
         if all(outcome_of(duty, deployment, pack.matrices) == NOT_APPLICABLE for duty, pack in duties):
-            silent.append(service)
-    return silent
+            silent_services.append(service)
+    return silent_services
 
 
 def _services_looked_for(packs: Sequence[Pack]) -> Iterator[str]:
@@ -181,19 +181,19 @@ def _uncovered_systems(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int
         start = tuple(zip(NEEDED, pair, strict=True))
         if is_possible(dict(start)):
             starts.append(start)
-    further = list(_further_facts(values))
+    further_fact_sets = list(_further_facts(values))
     uncovered: list[Facts] = []
-    for more, start in islice(product(further, starts), SILENT_MAX):
-        facts = (*start, *more)
+    for extra_facts, start in islice(product(further_fact_sets, starts), SILENT_MAX):
+        facts = (*start, *extra_facts)
         has_smaller_witness = any(set(witness) <= set(facts) for witness in uncovered)
         if not has_smaller_witness and not any_document_applies(facts, packs):
             uncovered.append(facts)
-    total = len(further) * len(starts)
+    total = len(further_fact_sets) * len(starts)
     if not uncovered:
         return [], total
     gap = Gap(kind="nobody speaks", why="no document of any issuer applies to this deployment", course=(), clauses=())
-    found = SupportGap(provider="", issue="", gap=gap, witness=uncovered[0], groups=len(uncovered), others=tuple(uncovered[1:]))
-    return [found], total
+    support_gap = SupportGap(provider="", issue="", gap=gap, witness=uncovered[0], groups=len(uncovered), others=tuple(uncovered[1:]))
+    return [support_gap], total
 
 
 def _further_facts(values: Mapping[str, tuple[Value | Absence, ...]]) -> Iterator[Facts]:
@@ -201,7 +201,7 @@ def _further_facts(values: Mapping[str, tuple[Value | Absence, ...]]) -> Iterato
     other_fields = [name for name in values if name not in NEEDED]
     others = [(name, value) for name in other_fields for value in values[name]]
     for size in range(3):
-        for more in combinations(others, size):
-            are_different_fields = len({name for name, _ in more}) == size
+        for extra_facts in combinations(others, size):
+            are_different_fields = len({name for name, _ in extra_facts}) == size
             if are_different_fields:
-                yield more
+                yield extra_facts

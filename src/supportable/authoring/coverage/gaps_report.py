@@ -45,7 +45,7 @@ def witness_file(gap: SupportGap, number: int) -> str:
 
 
 def render(
-    found: FoundGaps, packs: Iterable[Pack], as_of: str, width: int, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()
+    search: FoundGaps, packs: Iterable[Pack], as_of: str, width: int, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()
 ) -> str:
     """Return the gaps as text.
 
@@ -54,15 +54,15 @@ def render(
     """
     packs = list(packs)
     pack_of_clause = {clause.id: pack for pack in packs for clause in pack.clauses}
-    lines = wrap_lines(f"{counted(len(found.gaps), 'support gap')} in the policies in force on {as_of}", width, 0, 0)
+    lines = wrap_lines(f"{counted(len(search.gaps), 'support gap')} in the policies in force on {as_of}", width, 0, 0)
     if makers:
         lines += ["", *_silent_vendor_lines(makers, packs, width)]
     if not_found:
         lines += ["", *wrap_lines("Cluster software vendors' documents that were searched for and not found:", width, 0, 0)]
         lines += [line for text in not_found for line in wrap_lines(f"- {text}", width, 2, 4)]
-    for number, gap in enumerate(found.gaps, 1):
+    for number, gap in enumerate(search.gaps, 1):
         lines += ["", *_gap_lines(number, gap, pack_of_clause, width)]
-    return "\n".join([*lines, "", *wrap_lines(f"checked: {_search_coverage(found)}", width, 0, 0)]) + "\n"
+    return "\n".join([*lines, "", *wrap_lines(f"checked: {_search_coverage(search)}", width, 0, 0)]) + "\n"
 
 
 def _silent_vendor_lines(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterator[str]:
@@ -76,21 +76,21 @@ def _silent_vendor_lines(makers: Sequence[str], packs: Sequence[Pack], width: in
                 yield from wrap_lines(f"- {issuer_name(pack.issuer)} says: {clause.says} ({clause.id})", width, 2, 4)
 
 
-def _search_coverage(found: FoundGaps) -> str:
-    some = "all" if found.combinations == found.of else f"the first {found.combinations} of"
-    silent = "all" if found.silent_sets == found.silent_of else f"the first {found.silent_sets} of"
+def _search_coverage(search: FoundGaps) -> str:
+    combinations_tried = "all" if search.combinations == search.of else f"the first {search.combinations} of"
+    sets_tried = "all" if search.silent_sets == search.silent_of else f"the first {search.silent_sets} of"
     return (
-        f"{some} {found.of} combinations of {', '.join(found.fields)}, which fall into {counted(found.groups, 'group')} by the "
-        f"duties that apply; {silent} {found.silent_of} sets of two to four facts that no document might cover; each value "
-        "represents all values that the clauses treat the same"
+        f"{combinations_tried} {search.of} combinations of {', '.join(search.fields)}, "
+        f"which fall into {counted(search.groups, 'group')} by the duties that apply; {sets_tried} {search.silent_of} sets of two to four "
+        "facts that no document might cover; each value represents all values that the clauses treat the same"
     )
 
 
 def _gap_lines(number: int, support_gap: SupportGap, pack_of_clause: Mapping[str, Pack], width: int) -> Iterator[str]:
     system = " with ".join(name_of_value(field, str(value)) for field, value in support_gap.witness if field in NEEDED)
-    about = "" if support_gap.component == CLUSTER_SERVICE else f", in a case about {support_gap.component.name}"
+    component_note = "" if support_gap.component == CLUSTER_SERVICE else f", in a case about {support_gap.component.name}"
     title = _TITLES.get(support_gap.gap.kind, support_gap.gap.kind)
-    yield from wrap_lines(f"{number}. {title}: {system}{about}", width, 0, 3)
+    yield from wrap_lines(f"{number}. {title}: {system}{component_note}", width, 0, 3)
     yield from wrap_lines(support_gap.gap.why, width, 3, 3)
     if support_gap.issue:
         groups = f"in {counted(support_gap.groups, 'group')} of deployments"
@@ -109,7 +109,7 @@ def _gap_lines(number: int, support_gap: SupportGap, pack_of_clause: Mapping[str
         yield from wrap_lines(f"also: {in_short(other)}", width, 3, 5)
 
 
-def render_json(found: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()) -> str:
+def render_json(search: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), makers: Sequence[str] = ()) -> str:
     """Return the gaps as JSON. The arguments are those of `render`."""
     document = {
         "schema": SCHEMA,
@@ -117,15 +117,15 @@ def render_json(found: FoundGaps, as_of: str, *, not_found: Sequence[str] = (), 
         "not_found": list(not_found),
         "silent_makers": list(makers),
         "looked_at": {
-            "fields": list(found.fields),
-            "combinations": found.combinations,
-            "of": found.of,
-            "groups": found.groups,
-            "silent_sets": found.silent_sets,
-            "silent_of": found.silent_of,
-            "whole": found.whole,
+            "fields": list(search.fields),
+            "combinations": search.combinations,
+            "of": search.of,
+            "groups": search.groups,
+            "silent_sets": search.silent_sets,
+            "silent_of": search.silent_of,
+            "whole": search.whole,
         },
-        "gaps": [_gap_json(number, gap) for number, gap in enumerate(found.gaps, 1)],
+        "gaps": [_gap_json(number, gap) for number, gap in enumerate(search.gaps, 1)],
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 

@@ -184,15 +184,15 @@ def _explore_gaps(duties: tuple[Duty, ...]) -> Iterator[tuple[GapKey, Gap]]:
     """Play through a case twice: for an issue that is related to the workload ("yes"), and for one that is not ("no")."""
     possible_duties = tuple(duty for duty in duties if duty.applies is not FALSE)
     for gap in support_gaps(explore(possible_duties), possible_duties):
-        yield _key("yes", gap), gap
+        yield _gap_key("yes", gap), gap
     # The second case adds a gap only if nobody helps before any step was taken (`course`), and a clause on help is the cause.
     for gap in support_gaps(explore(possible_duties, State(related="no")), possible_duties):
         is_unhelped_from_start = gap.kind == "no one troubleshoots" and not gap.course
         if is_unhelped_from_start and any(clause.act == HELP for clause in gap.clauses):
-            yield _key("no", gap), gap
+            yield _gap_key("no", gap), gap
 
 
-def _key(issue: str, gap: Gap) -> GapKey:
+def _gap_key(issue: str, gap: Gap) -> GapKey:
     return GapKey(issue, gap.kind, tuple(clause.id for clause in gap.clauses))
 
 
@@ -207,11 +207,11 @@ def _possible_systems(values: Mapping[str, tuple[Value | Absence, ...]]) -> list
             choices = dict.fromkeys((*values[name], "other"))
         else:
             choices = dict.fromkeys(reversed(values[name]))  # Newer releases first.
-        longer: list[Facts] = []
+        extended_systems: list[Facts] = []
         for system in systems:
             extended = [(*system, (name, value)) for value in choices]
             possible = [facts for facts in extended if is_possible(dict(facts))]
             # If no value of this field fits the system, the field stays unknown.
-            longer += possible or [system]
-        systems = longer
+            extended_systems += possible or [system]
+        systems = extended_systems
     return systems

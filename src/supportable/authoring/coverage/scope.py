@@ -37,12 +37,12 @@ class Scope(NamedTuple):
 
     def cells(self, packs: Sequence[Pack]) -> tuple[str, ...]:
         """Return the product's row, in the order of `COLUMNS`. "Rules" are those that `check` evaluates."""
-        own = self.own(packs)
-        clauses = [clause for pack in own for clause in pack.clauses]
-        rules = sum(clause.judged for clause in clauses) + sum(len(pack.topic_rules) for pack in own)
-        forbidding = sum(len(forbidding_rules(pack)) for pack in own)
-        tested = f"{tested_rules(own)} of {forbidding}"
-        documents = [document for pack in own for document in pack.documents]
+        product_packs = self.own(packs)
+        clauses = [clause for pack in product_packs for clause in pack.clauses]
+        rules = sum(clause.judged for clause in clauses) + sum(len(pack.topic_rules) for pack in product_packs)
+        forbidding = sum(len(forbidding_rules(pack)) for pack in product_packs)
+        tested = f"{tested_rules(product_packs)} of {forbidding}"
+        documents = [document for pack in product_packs for document in pack.documents]
         read_in_full = sum(document.confidence == "full" for document in documents)
         return self.product, self.covers, str(rules), tested, f"{read_in_full} of {len(documents)}", self.lacks
 
@@ -57,10 +57,10 @@ def parse_scopes(tree: Node, problems: Problems) -> tuple[Scope, ...]:
     if not isinstance(tree, Table):
         problems.add("the scope must be a mapping", tree.place, "start with `products:`")
         return ()
-    return tuple(_scope(entry, problems) for entry in tables_of(tree, "products", problems))
+    return tuple(_parse_scope(entry, problems) for entry in tables_of(tree, "products", problems))
 
 
-def _scope(entry: Table, problems: Problems) -> Scope:
+def _parse_scope(entry: Table, problems: Problems) -> Scope:
     known_keys(entry, ("product", "packs", "covers", "lacks"), problems)
     product, covers, lacks = (text_of(entry, key, problems) for key in ("product", "covers", "lacks"))
     return Scope(product, tuple(texts_of(entry, "packs", problems)), covers, lacks)

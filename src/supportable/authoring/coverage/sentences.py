@@ -54,16 +54,18 @@ def sentences(text: str) -> list[Sentence]:
     >>> [(sentence.line, sentence.text, sentence.hash[16:]) for sentence in sentences("Yes. No.\\n---\\nYes")]
     [(1, 'Yes.', ''), (1, 'No.', ''), (3, 'Yes', '-2')]
     """
-    found: list[Sentence] = []
-    times: dict[str, int] = {}
+    all_sentences: list[Sentence] = []
+    occurrences: dict[str, int] = {}
     for number, line in enumerate(text.splitlines(), 1):
         for part in _END.split(line):
             if _WORD.search(part.casefold()):
-                name = sentence_hash(part)
-                times[name] = times.get(name, 0) + 1
+                digest = sentence_hash(part)
+                occurrences[digest] = occurrences.get(digest, 0) + 1
                 # Tables repeat cells, so each occurrence gets its own name.
-                found.append(Sentence(number, part.strip(), name if times[name] == 1 else f"{name}-{times[name]}"))
-    return found
+                all_sentences.append(
+                    Sentence(number, part.strip(), digest if occurrences[digest] == 1 else f"{digest}-{occurrences[digest]}")
+                )
+    return all_sentences
 
 
 def coverage(pack: Pack, document: str, text: str) -> list[Covered]:

@@ -83,12 +83,12 @@ class Outcome(NamedTuple):
 
 def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
     """Parse the systems of a file, adding any errors to `problems`."""
-    written = tree.get("systems") if isinstance(tree, Table) else None
-    if not isinstance(written, Items):
+    systems_node = tree.get("systems") if isinstance(tree, Table) else None
+    if not isinstance(systems_node, Items):
         problems.add("there is no list of systems", tree.place, "write `systems:` and one `- system: NAME` per system, with `facts:`")
         return ()
     systems: dict[str, System] = {}
-    for entry in written.items:
+    for entry in systems_node.items:
         if not isinstance(entry, Table):
             problems.add("a system must be a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
             continue
@@ -112,21 +112,21 @@ def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
 
 
 def _parse_expected(entry: Table, problems: Problems) -> Expected | None:
-    written = required_scalar(entry, "status", problems)
-    if written is None:
+    status_node = required_scalar(entry, "status", problems)
+    if status_node is None:
         return None
-    if written.text not in list(Status):
-        problems.add(f"`{written.text}` is not a status", written.place, f"write one of {', '.join(Status)}")
+    if status_node.text not in list(Status):
+        problems.add(f"`{status_node.text}` is not a status", status_node.place, f"write one of {', '.join(Status)}")
         return None
-    return Expected(Status(written.text), written.place)
+    return Expected(Status(status_node.text), status_node.place)
 
 
 def outcomes(systems: Iterable[System], packs_on: Callable[[str], list[Compiled]], today: str) -> list[Outcome]:
     """Answer each system for its date, with what is known `today`. `packs_on` returns the rules that are in force on a date."""
     compiled = cache(packs_on)
-    found = []
+    answers = []
     for system in systems:
         day = system.day or today
         answer = answer_of(make_judgement(system.deployment, compiled(day), as_of=day, known=today))
-        found.append(Outcome(system=system.name, day=day, answer=answer, expected=system.expected))
-    return found
+        answers.append(Outcome(system=system.name, day=day, answer=answer, expected=system.expected))
+    return answers

@@ -41,16 +41,16 @@ def merge_builds(name: str, text: str, source: Sequence[SourceBuild], day: str) 
     products = sorted({table.product for table in tables.values()} & {entry.product for entry in source})
     if not products:
         return MergedBuilds(text, [], [])
-    offered: dict[str, list[Build]] = {}
+    source_builds: dict[str, list[Build]] = {}
     for product, release, build in source:
         if product in products and release in FIELDS[RELEASE].values:
             tables.setdefault(release, ReleaseBuilds(product, release, day, ()))
-            offered.setdefault(release, []).append(build)
+            source_builds.setdefault(release, []).append(build)
     added = []
-    for release, builds in offered.items():
-        known = {build.numbers for build in tables[release].builds}
+    for release, builds in source_builds.items():
+        known_numbers = {build.numbers for build in tables[release].builds}
         table = tables[release] = _merge_table(tables[release], builds, day)
-        added += [SourceBuild(table.product, release, build) for build in table.builds if build.numbers not in known]
+        added += [SourceBuild(table.product, release, build) for build in table.builds if build.numbers not in known_numbers]
     oldest_first = sorted(tables.values(), key=lambda table: table.builds[0])
     lines = [line for table in oldest_first for line in _table_lines(table)]
     comments = BUILDS_KEY.split(text)[0]
@@ -68,16 +68,16 @@ def _parse_tables(name: str, text: str) -> list[ReleaseBuilds]:
     return tables
 
 
-def _merge_table(table: ReleaseBuilds, offered: Sequence[Build], day: str) -> ReleaseBuilds:
+def _merge_table(table: ReleaseBuilds, source_builds: Sequence[Build], day: str) -> ReleaseBuilds:
     rows = {build.numbers: build for build in table.builds}
-    for build in offered:
+    for build in source_builds:
         ours = rows.get(build.numbers) or _make_new_row(table, build)
         rows[build.numbers] = ours._replace(update=_better_name(ours, build), out=ours.out or build.out)
     builds = sorted(rows.values())
     if table.product == SQL_SERVER:
         builds = _with_security_branches(builds)
     # A source that lacks our newest build does not show that there is no later one.
-    is_current = max(offered).numbers == builds[-1].numbers
+    is_current = max(source_builds).numbers == builds[-1].numbers
     return table._replace(builds=tuple(builds), as_of=max(day, table.as_of) if is_current else table.as_of)
 
 
@@ -117,12 +117,12 @@ def _name_patch(table: ReleaseBuilds, build: Build) -> str:
 def _with_security_branches(builds: Sequence[Build]) -> list[Build]:
     """Mark the patches without a cumulative update, where their service pack also has a line of cumulative updates."""
     with_updates = {build.named_level(SERVICE_PACK) for build in builds if build.named_level(CUMULATIVE_UPDATE)}
-    marked = []
+    marked_builds = []
     for build in builds:
         is_bare_patch = build.update.endswith(PATCH) and not build.named_level(CUMULATIVE_UPDATE)
         is_separate = is_bare_patch and build.named_level(SERVICE_PACK) in with_updates
-        marked.append(build._replace(branch=_SECURITY_BRANCH) if is_separate else build)
-    return marked
+        marked_builds.append(build._replace(branch=_SECURITY_BRANCH) if is_separate else build)
+    return marked_builds
 
 
 def _table_lines(table: ReleaseBuilds) -> Iterator[str]:

@@ -71,25 +71,25 @@ def latest_builds(product: str, cycle: Mapping[str, Any]) -> Iterator[SourceBuil
         return
     latest = str(cycle.get("latest")), str(cycle.get("latestReleaseDate"))
     latest_security_only = str(cycle.get("latestGdr")), ""
-    for written, out in (latest, latest_security_only):
-        numbers = numbers_of(written)
+    for version_text, release_day in (latest, latest_security_only):
+        numbers = numbers_of(version_text)
         table = release_with(_AT_ENDOFLIFE[product], numbers)
         # For the old releases with service packs, its names contradict the full lists.
         if table is None or table.is_preview(numbers) or SERVICE_PACK in table.levels:
             continue
-        update = _LATEST_UPDATE.search(written)
+        update = _LATEST_UPDATE.search(version_text)
         name = " + ".join(filter(None, update.groups())) if update else ""
         # Exchange has its update in the label: `2019 CU15 SU5`. A patch of a listed update is named by its number.
-        if table.listed(numbers) is None and (labelled := _UPDATE_IN_LABEL.search(str(cycle.get("releaseLabel")))):
-            name = name or labelled[0]
+        if table.listed(numbers) is None and (label_match := _UPDATE_IN_LABEL.search(str(cycle.get("releaseLabel")))):
+            name = name or label_match[0]
         significant = numbers[:3] if table.product == SQL_SERVER else numbers
-        yield SourceBuild(table.product, table.release, Build(significant, name, out if is_date(out) else ""))
+        yield SourceBuild(table.product, table.release, Build(significant, name, release_day if is_date(release_day) else ""))
 
 
 def _dbatools_builds(rows: list[dict[str, Any]]) -> Iterator[SourceBuild]:
     """Yield the released builds. A row has the release, service pack and update of the rows above it, unless it names its own."""
     release = service_pack = update = ""
-    for row, following in pairwise([*rows, {}]):
+    for row, next_row in pairwise([*rows, {}]):
         if "Name" in row:
             release, service_pack = f"sql-server-{row['Name'].replace('R2', '-r2')}", ""
         if re.fullmatch(rf"{ORIGINAL}|SP[0-9]", row.get("SP", "")):
@@ -99,8 +99,8 @@ def _dbatools_builds(rows: list[dict[str, Any]]) -> Iterator[SourceBuild]:
             continue
         numbers = _require_numbers(row["Version"])[:3]
         # An update that was withdrawn and released again has its name only on the second build.
-        was_replaced = row.get("Retired") and numbers_of(following.get("Version")) == (*numbers[:2], numbers[2] + 1)
-        own_update = row.get("CU") or (following.get("CU") if was_replaced else None)
+        was_replaced = row.get("Retired") and numbers_of(next_row.get("Version")) == (*numbers[:2], numbers[2] + 1)
+        own_update = row.get("CU") or (next_row.get("CU") if was_replaced else None)
         if own_update and not re.fullmatch("CU[0-9]{1,3}", own_update):
             raise ValueError(own_update)
         update = own_update or update
@@ -116,12 +116,12 @@ def _exchange_builds(text: str) -> Iterator[SourceBuild]:
     except csv.Error as error:
         raise ValueError(error) from None
     for title, build, written_day, _article, *_ in rows:
-        named = _EXCHANGE_NAME.fullmatch(title.strip())
-        if named is None:
+        name_match = _EXCHANGE_NAME.fullmatch(title.strip())
+        if name_match is None:
             raise ValueError(title)
-        release = _EXCHANGE_RELEASES.get(named[1], named[1])
+        release = _EXCHANGE_RELEASES.get(name_match[1], name_match[1])
         # `CU9 (2030H1)` is `CU9`, and `SP1 RTM` is `SP1`.
-        name = re.sub(rf" \(\w+\)|(?<=SP[0-9]) {ORIGINAL}", "", named[2])
+        name = re.sub(rf" \(\w+\)|(?<=SP[0-9]) {ORIGINAL}", "", name_match[2])
         if release == "2013":
             # Its only service pack is one of its cumulative updates.
             name = name.replace("SP1", "CU4")

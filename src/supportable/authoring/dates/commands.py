@@ -1,6 +1,6 @@
 """`policy update --dates`: takes newer release dates and builds from a source such as endoflife.date, and reports what changed.
 
-A pack (a folder of rules) has its dates in vocabulary files. `merged` computes the new text of each such file, as a `Replacement`.
+A pack (a folder of rules) has its dates in vocabulary files. `merge_source` computes each such file anew, as a `Replacement`.
 `install_dates` saves these in one file of the user's, which is laid over the packs when they load; `undo_dates` removes that file.
 `write_dates` edits the packs themselves. Nothing is written unless all packs load with the new dates.
 
@@ -56,7 +56,7 @@ from supportable.program_dates.table import shipped_table
 
 _TO_CONFIRM = (Kind.REVIVED, Kind.END_REMOVED)
 _CHANGES = (Kind.NEW, Kind.MOVED, Kind.NOW_SHORT_TERM, Kind.NOW_LONG_TERM, *_TO_CONFIRM)
-_IMPORTED = re.compile(rb"^(?:dates_from|builds):", re.M)
+_HAS_IMPORTED_DATES = re.compile(rb"^(?:dates_from|builds):", re.M)
 
 
 class Update(NamedTuple):
@@ -135,7 +135,7 @@ def undo_dates(file: Path) -> str:
     except FileNotFoundError:
         return "no dates are installed; those of the packs are in use\n"
     except OSError as error:
-        raise SupportableError(f"`{file}` cannot be removed: {reason_of(error)}", None, "remove it by hand") from None
+        raise SupportableError(f"`{file}` cannot be removed: {reason_of(error)}", hint="remove it by hand") from None
     return "removed the installed dates; those of the packs are in use\n"
 
 
@@ -165,7 +165,7 @@ def merged(
     """Merge the source into the dates of `programs`, and of these packs or the `installed` ones that replace them. Nothing is saved."""
     day = data.as_of[:10]
     if day > next_date(today):
-        raise SupportableError(f"the source is dated {day}, after today ({today})", None, "check this machine's date; nothing was changed")
+        raise SupportableError(f"the source is dated {day}, after today ({today})", hint="check this machine's date; nothing was changed")
     overrides = read_overrides()
     update = Update([], [], [], [], [], [], [], [], {})
     for name, original in _dated_files(folders):
@@ -204,7 +204,7 @@ def _merge_dates(
 
     day = data.as_of[:10]
     differences = Merge(file, product, overrides, published=min(day, today), today=today).run(data.products[product.name])
-    if not _accept(product.title, differences, update, confirmed=confirmed):
+    if not _accept_differences(product.title, differences, update, confirmed=confirmed):
         return {}
 
     # A source of the same day that changes no entry leaves the file as it is.
@@ -216,8 +216,8 @@ def _merge_dates(
 
 def _merge_program(name: str, old: LifeCycle, data: SourceData, update: Update, *, today: str, confirmed: bool) -> None:
     """Add to `update` what becomes of the cycles of a common program."""
-    product, listed, day = shipped_table().products[name], data.programs.get(name), data.as_of[:10]
-    if listed is None:
+    product, source_cycles, day = shipped_table().products[name], data.programs.get(name), data.as_of[:10]
+    if source_cycles is None:
         # A list of builds, or a reply about one product, is not expected to have it.
         if len(data.programs) > 1:
             update.not_in_source.append(product.title)
@@ -225,13 +225,13 @@ def _merge_program(name: str, old: LifeCycle, data: SourceData, update: Update, 
     if day < old.as_of:
         update.newer_here.append(product.title)
         return
-    new = renew(old, LifeCycle(listed, old.source, day))
-    differences = [*list_differences(product, old, new, today), *list_missing(product, old, listed, today)]
-    if _accept(product.title, differences, update, confirmed=confirmed) and new != old:
+    new = renew(old, LifeCycle(source_cycles, old.source, day))
+    differences = [*list_differences(product, old, new, today), *list_missing(product, old, source_cycles, today)]
+    if _accept_differences(product.title, differences, update, confirmed=confirmed) and new != old:
         update.programs[name] = new
 
 
-def _accept(title: str, differences: Sequence[Difference], update: Update, *, confirmed: bool) -> bool:
+def _accept_differences(title: str, differences: Sequence[Difference], update: Update, *, confirmed: bool) -> bool:
     """Add the differences of a product to `update`, or only its doubts if it is held back. Return whether it is updated."""
     doubts = [difference for difference in differences if difference.kind in _TO_CONFIRM]
     if doubts and not confirmed:
@@ -245,7 +245,7 @@ def _accept(title: str, differences: Sequence[Difference], update: Update, *, co
 def _dated_files(folders: Sequence[Path]) -> list[tuple[str, bytes]]:
     """Return the name (`PACK/vocabulary/...`) and contents of each file whose dates or builds come from a source."""
     files = [file for folder in folders for file in read_files(folder, VOCABULARY_PARTS)]
-    return [(name, data) for name, data in files if _IMPORTED.search(data)]
+    return [(name, data) for name, data in files if _HAS_IMPORTED_DATES.search(data)]
 
 
 def _entry_file(name: str, text: str) -> EntryFile:
@@ -255,7 +255,7 @@ def _entry_file(name: str, text: str) -> EntryFile:
             return file
     except (yaml.YAMLError, LookupError, AttributeError, TypeError, ValueError):
         pass
-    raise SupportableError(f"`{name}` lacks a valid `dates_from` or releases", None, "run `supportable policy lint` on its pack")
+    raise SupportableError(f"`{name}` lacks a valid `dates_from` or releases", hint="run `supportable policy lint` on its pack")
 
 
 def _new_rules(pack: str, rules: Mapping[str, str], differences: Sequence[Difference]) -> Iterator[tuple[str, str]]:
@@ -270,9 +270,9 @@ def _check_acceptable(update: Update, day: str) -> None:
     if not update.updated and (error := _explain_doubts(update, "nothing was changed")):
         raise error
     if update.newer_here and not update.updated:
-        raise SupportableError(f"the source, of {day_in_words(day)}, is older than the dates in use", None, "nothing was changed")
+        raise SupportableError(f"the source, of {day_in_words(day)}, is older than the dates in use", hint="nothing was changed")
     if not update.updated and not update.with_builds:
-        raise UsageError("no pack takes its dates from a product in the source", None, "its vocabulary needs `dates_from`")
+        raise UsageError("no pack takes its dates from a product in the source", hint="its vocabulary needs `dates_from`")
 
 
 def _explain_doubts(update: Update, result: str) -> SupportableError | None:
@@ -291,11 +291,11 @@ def _check_loading(replacements: Sequence[Replacement], packs: Sequence[Path], t
         _save({file: serialised(replacements)})
         command = [sys.executable, "-P", "-m", trial.__name__, today, *map(str, packs)]
         environment = {**os.environ, DATES_VARIABLE: str(file)}
-        done = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False)
-    if done.returncode:
-        reason = done.stderr.decode(errors="replace").strip().rpartition("\n")[2]
+        process = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False)
+    if process.returncode:
+        reason = process.stderr.decode(errors="replace").strip().rpartition("\n")[2]
         hint = "install a newer version of supportable, which includes newer packs; nothing was changed"
-        raise SupportableError(f"the packs do not load with these dates: {reason}", None, hint)
+        raise SupportableError(f"the packs do not load with these dates: {reason}", hint=hint)
 
 
 def _report(update: Update, data: SourceData) -> list[str]:

@@ -76,7 +76,7 @@ class Merge:
 
     def run(self, cycles: Sequence[Cycle]) -> list[Difference]:
         """Merge the source's releases, and return the differences."""
-        seen: list[Entry] = []
+        matched_entries: list[Entry] = []
         for cycle in sorted(cycles, key=lambda cycle: numbers_in(cycle.name)):
             identifiers = self._product.translate(cycle.name, cycle.label)
             entries = self._entries_for(*identifiers) if identifiers else []
@@ -86,9 +86,9 @@ class Merge:
                 entries = [self._add(cycle, *identifiers)]
             elif cycle.out > self._previous_day:
                 self._record(Kind.LEFT_OUT, cycle)
-            seen += entries
+            matched_entries += entries
         for entry in self._file.entries:
-            if entry not in seen and self._is_in_support(entry):
+            if entry not in matched_entries and self._is_in_support(entry):
                 self._differences.append(Difference(Kind.MISSING, self._product, entry.get("row") or _release_of(entry)))
         return self._differences
 
@@ -104,24 +104,24 @@ class Merge:
         if not self._product.pattern:
             return entries
         condition = {self._service_pack_field: str(service_pack or 0)}
-        exact = [entry for entry in entries if entry.get("with") == condition]
-        if exact or service_pack:
-            return exact
+        exact_entries = [entry for entry in entries if entry.get("with") == condition]
+        if exact_entries or service_pack:
+            return exact_entries
         # The original release has no `with` until it gets a service pack.
         return [entry for entry in entries if "with" not in entry]
 
     def _is_new(self, cycle: Cycle, release: str, service_pack: int | None) -> bool:
         """Whether a release without an entry gets one. Older releases were left out on purpose."""
-        known = [_release_of(entry) for entry in self._file.entries]
-        form = _ROW_NAME if self._file.family else _PLAIN_NUMBER
-        if self._main_end not in cycle.ends or not form.fullmatch(cycle.name):
+        known_releases = [_release_of(entry) for entry in self._file.entries]
+        name_pattern = _ROW_NAME if self._file.family else _PLAIN_NUMBER
+        if self._main_end not in cycle.ends or not name_pattern.fullmatch(cycle.name):
             return False
-        if release in known:
+        if release in known_releases:
             return service_pack is not None
         if self._file.family and cycle.out > self._previous_day:
             # A vendor may continue an older line.
-            known = [other for other in known if numbers_in(other) < numbers_in(release)]
-        return bool(known) and is_later_release(release, known)
+            known_releases = [other for other in known_releases if numbers_in(other) < numbers_in(release)]
+        return bool(known_releases) and is_later_release(release, known_releases)
 
     def _add(self, cycle: Cycle, release: str, service_pack: int | None) -> Entry:
         entry: Entry = {"id": release, "row": cycle.name} if self._file.family else {"release": release}
@@ -178,18 +178,18 @@ class Merge:
 
     def _update_end(self, cycle: Cycle, entries: Sequence[Entry], end: str) -> None:
         """Give one end of a release the source's date."""
-        theirs = self._source_end(cycle, end)
+        source_day = self._source_end(cycle, end)
         with_end = [entry for entry in entries if end in entry.get("ends", {})]
         # An end that we do not have is added only if it had not passed at the last update.
-        if not with_end and (theirs is None or theirs < self._previous_day):
+        if not with_end and (source_day is None or source_day < self._previous_day):
             return
         old_day, last_to_end = _find_last_to_end(with_end or [entries[0]], end)
         support = end_of(last_to_end[0], self._main_end)
-        ours = find_extension(old_day, support) if end == EXTENDED else old_day
-        if self._check_override(cycle, end, ours, theirs):
+        our_day = find_extension(old_day, support) if end == EXTENDED else old_day
+        if self._check_override(cycle, end, our_day, source_day):
             return
-        new_day = theirs
-        if theirs is None and end == EXTENDED:
+        new_day = source_day
+        if source_day is None and end == EXTENDED:
             # Rules refer to an extension, so one that is withdrawn stays, and ends with the support.
             new_day = cycle.ends[self._main_end]
         if new_day == old_day:
@@ -199,20 +199,22 @@ class Merge:
                 # The table of final dates needs a row for the time before the extension was known.
                 entry.setdefault("ends", {})[end] = support or "none"
             set_end(entry, end, new_day, self._published)
-        if ours != theirs:
-            old_last_day = (ours or support) if end == EXTENDED else ours
-            self._record(classify_change(old_last_day, theirs, self._today), cycle, end, ours, theirs)
+        if our_day != source_day:
+            old_last_day = (our_day or support) if end == EXTENDED else our_day
+            self._record(classify_change(old_last_day, source_day, self._today), cycle, end, our_day, source_day)
 
-    def _check_override(self, cycle: Cycle, date: str, ours: str | None, theirs: str | None) -> bool:
+    def _check_override(self, cycle: Cycle, date: str, our_day: str | None, source_day: str | None) -> bool:
         """Return whether an override keeps our date. If the source's date differs from it, record that."""
         overridden = (cycle.name, date) in self._overrides
-        if overridden and ours != theirs:
-            self._record(Kind.OVERRIDDEN, cycle, date, ours, theirs)
+        if overridden and our_day != source_day:
+            self._record(Kind.OVERRIDDEN, cycle, date, our_day, source_day)
         return overridden
 
-    def _record(self, kind: Kind, cycle: Cycle, date: str = "", ours: str | None = None, theirs: str | None = None) -> None:
+    def _record(self, kind: Kind, cycle: Cycle, date: str = "", our_day: str | None = None, source_day: str | None = None) -> None:
         release = self._product.release_name(cycle.name, cycle.label)
-        self._differences.append(Difference(kind, self._product, release, date, ours, theirs, self._overrides.get((cycle.name, date))))
+        self._differences.append(
+            Difference(kind, self._product, release, date, our_day, source_day, self._overrides.get((cycle.name, date)))
+        )
 
 
 def classify_change(old_last_day: str | None, new_last_day: str | None, today: str) -> Kind:

@@ -15,10 +15,10 @@ _SUPPORT = "support"
 
 def list_differences(product: Product, old: LifeCycle, new: LifeCycle, today: str) -> Iterator[Difference]:
     """Yield how the renewed cycles of a product differ from the earlier ones."""
-    before = {cycle.name: cycle for cycle in old.cycles}
+    old_cycles = {cycle.name: cycle for cycle in old.cycles}
     for cycle in new.cycles:
-        if cycle.name in before:
-            yield from _compare_ends(product, before[cycle.name], cycle, today)
+        if cycle.name in old_cycles:
+            yield from _compare_ends(product, old_cycles[cycle.name], cycle, today)
         else:
             yield Difference(Kind.NEW, product, cycle.name, _SUPPORT, theirs=cycle.end)
 
@@ -32,9 +32,9 @@ def _compare_ends(product: Product, ours: Cycle, theirs: Cycle, today: str) -> I
         yield Difference(Kind.MOVED, product, ours.name, EXTENDED, ours.extended, theirs.extended)
 
 
-def list_missing(product: Product, old: LifeCycle, listed: tuple[Cycle, ...], today: str) -> Iterator[Difference]:
+def list_missing(product: Product, old: LifeCycle, source_cycles: tuple[Cycle, ...], today: str) -> Iterator[Difference]:
     """Yield the cycles that are in support, and that the source no longer lists."""
-    names = {cycle.name for cycle in listed}
+    names = {cycle.name for cycle in source_cycles}
     for cycle in old.cycles:
         is_in_support = not cycle.end or cycle.end >= today
         if is_in_support and cycle.name not in names:

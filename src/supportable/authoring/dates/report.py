@@ -62,8 +62,8 @@ def described(difference: Difference) -> str:
         return f"{release}, {date}: {theirs}"
     if difference.override is None:
         return f"{release}, {date}: {theirs} (was {ours})"
-    says = "still says" if difference.theirs == difference.override.instead_of else "now says"
-    return f"{release}, {date}: {ours}; endoflife.date {says} {theirs}\n    {difference.override.source}"
+    verb = "still says" if difference.theirs == difference.override.instead_of else "now says"
+    return f"{release}, {date}: {ours}; endoflife.date {verb} {theirs}\n    {difference.override.source}"
 
 
 def _describe_day(day: str | None) -> str:

@@ -44,7 +44,7 @@ _PRINTABLE_NAME = re.compile(r"[ -~]{1,60}")
 
 
 class Cycle(NamedTuple):
-    """A release as the source has it. `out` is its release date, and `ends` has the last day of each phase; `None` if unannounced."""
+    """A release as the source has it. `ends` has the last day of each phase of support, or `None` if that is not announced."""
 
     name: str
     label: str
@@ -91,11 +91,11 @@ def read_source(source: str) -> SourceData:
             with Path(source).open("rb") as file:
                 data = _from_reply(file.read(_SIZE_MAX + 1))
     except OSError as error:
-        raise SupportableError(f"`{source}` cannot be read: {reason_of(error)}", None, _HINT) from None
+        raise SupportableError(f"`{source}` cannot be read: {reason_of(error)}", hint=_HINT) from None
     except _UnusableError as error:
-        raise SupportableError(f"`{source}` cannot be used: {error}", None, _HINT) from None
+        raise SupportableError(f"`{source}` cannot be used: {error}", hint=_HINT) from None
     if not (data.products or data.programs or data.build_list):
-        raise SupportableError(f"`{source}` has none of the products that have built-in dates", None, _HINT)
+        raise SupportableError(f"`{source}` has none of the products that have built-in dates", hint=_HINT)
     return data
 
 
@@ -130,12 +130,12 @@ def _from_reply(data: bytes) -> SourceData:
         raise _UnusableError("it is cut off, or is not JSON" if text.strip() else "it is empty") from None
     if not isinstance(reply, dict) or not isinstance(reply.get("result"), dict | list):
         raise _UnusableError("it is not a reply of version 1 of the API")
-    listed = reply["result"] if isinstance(reply["result"], list) else [reply["result"]]
-    if reply.get("total", len(listed)) != len(listed):
-        raise _UnusableError(f"it announces {reply['total']!r} products, but has {len(listed)}")
+    api_products = reply["result"] if isinstance(reply["result"], list) else [reply["result"]]
+    if reply.get("total", len(api_products)) != len(api_products):
+        raise _UnusableError(f"it announces {reply['total']!r} products, but has {len(api_products)}")
     products, programs = {}, {}
     known_programs = shipped_table().map_addresses()
-    for entry in filter(_is_mapping, listed):
+    for entry in filter(_is_mapping, api_products):
         name = str(entry.get("name"))
         if product := DATED_PRODUCTS.get(name):
             products[product.name] = _parse_cycles(product, [_as_in_file(release) for release in _list_releases(product.title, entry)])
@@ -147,12 +147,12 @@ def _from_reply(data: bytes) -> SourceData:
 
 def _from_build_list(text: str) -> SourceData | None:
     try:
-        listed = read_build_list(text)
+        build_list = read_build_list(text)
     except ValueError:
         raise _UnusableError("its list of builds is empty, cut off or malformed") from None
-    if listed is None:
+    if build_list is None:
         return None
-    return SourceData({}, _in_utc(listed.as_of), f"list of {listed.as_of}", listed.name, tuple(listed.builds))
+    return SourceData({}, _in_utc(build_list.as_of), f"list of {build_list.as_of}", build_list.name, tuple(build_list.builds))
 
 
 def _as_in_file(release: Mapping[str, Any]) -> dict[str, Any]:
@@ -189,20 +189,20 @@ def _read_releases(clone: Checkout, commit: str, name: str, title: str) -> list[
     text = clone.text(file, commit)
     if text is None:
         return []
-    front = FRONT.match(text.replace("\r\n", "\n"))
-    if front is None:
+    front_matter = FRONT.match(text.replace("\r\n", "\n"))
+    if front_matter is None:
         raise _UnusableError(f"{file} is empty or cut off")
     try:
-        entry = yaml.load(front[1], LOADER)  # noqa: S506 - it makes only text, lists and mappings
+        entry = yaml.load(front_matter[1], LOADER)  # noqa: S506 - it makes only text, lists and mappings
     except (yaml.YAMLError, RecursionError):
         raise _UnusableError(f"{file} is not valid YAML") from None
     # A file leaves out `eoes`, the end of extended support, where there is none.
     return [{"eoes": False, **release} for release in _list_releases(title, entry)]
 
 
-def _in_utc(written: object) -> str:
+def _in_utc(time_text: object) -> str:
     try:
-        time = datetime.fromisoformat(str(written))
+        time = datetime.fromisoformat(str(time_text))
         return time.replace(tzinfo=time.tzinfo or UTC).astimezone(UTC).isoformat(timespec="seconds")
     except (ValueError, OverflowError):
         raise _UnusableError("it does not say when it was made (`generated_at`)") from None

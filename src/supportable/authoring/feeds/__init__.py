@@ -33,4 +33,4 @@ def require_libraries() -> None:
     """Raise `SupportableError` where the extra is not installed."""
     missing = [name for name in ("tuf", "cryptography") if find_spec(name) is None]
     if missing:
-        raise SupportableError(f"signed feeds need the package `{missing[0]}`", None, "install supportable with the extra `feed`")
+        raise SupportableError(f"signed feeds need the package `{missing[0]}`", hint="install supportable with the extra `feed`")

@@ -36,7 +36,7 @@ class SigningKey(NamedTuple):
 def publish_feed(packs: Sequence[Path], feed: Path, key: SigningKey, *, days: int, today: str) -> str:
     """Check the packs in these folders as `policy update` will, and publish them with an expiry in `days`."""
     if feed.resolve() in key.path.resolve().parents:
-        raise UsageError("the private key is inside the feed, where anyone could read it", None, "keep it in another folder")
+        raise UsageError("the private key is inside the feed, where anyone could read it", hint="keep it in another folder")
     signer = None if key.create else keys.load_signer(key.path, key.password)
     files = {folder.resolve().name: files_of(folder) for folder in packs}
     checked_packs(files, today=today)

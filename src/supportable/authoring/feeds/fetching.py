@@ -25,13 +25,17 @@ from supportable.authoring.feeds import ARCHIVE, FIRST_ROOT, is_address
 from supportable.authoring.feeds.keys import fingerprint_of
 from supportable.errors import SupportableError, UsageError, reason_of
 
-_AGAIN = "fetch or copy the feed again; if that does not help, tell the publisher"
+_FETCH_AGAIN_HINT = "fetch or copy the feed again; if that does not help, tell the publisher"
 _REFUSALS: tuple[tuple[type[Exception] | tuple[type[Exception], ...], str, str], ...] = (
     (exceptions.ExpiredMetadataError, "it has expired", "get a current copy, or ask the publisher to renew it; check this machine's date"),
     (exceptions.BadVersionNumberError, "it is older than a feed that was already seen with this key", "get a current copy"),
-    (exceptions.UnsignedMetadataError, "a signature does not match: a file was changed after it was signed", _AGAIN),
-    ((exceptions.LengthOrHashMismatchError, exceptions.DownloadLengthMismatchError), "a file was changed after it was signed", _AGAIN),
-    (exceptions.RepositoryError, "its metadata is damaged", _AGAIN),
+    (exceptions.UnsignedMetadataError, "a signature does not match: a file was changed after it was signed", _FETCH_AGAIN_HINT),
+    (
+        (exceptions.LengthOrHashMismatchError, exceptions.DownloadLengthMismatchError),
+        "a file was changed after it was signed",
+        _FETCH_AGAIN_HINT,
+    ),
+    (exceptions.RepositoryError, "its metadata is damaged", _FETCH_AGAIN_HINT),
     (exceptions.SlowRetrievalError, "the server did not answer in time", "try again later"),
     (exceptions.DownloadError, "the download failed", "check the address, the proxy and the server's certificate"),
 )
@@ -55,66 +59,70 @@ def _chunks(path: Path) -> Iterator[bytes]:
         yield from iter(partial(file.read, 1 << 18), b"")
 
 
-def fetch_packs(source: str, keys: Path, trust: str, into: Path) -> tuple[Path, str]:
-    """Return the verified archive of a feed, saved in the folder `into`, and the fingerprint of the key that signed it.
+def fetch_packs(source: str, keys_folder: Path, trust: str, download_folder: Path) -> tuple[Path, str]:
+    """Return the verified archive of a feed, saved in the folder `download_folder`, and the fingerprint of the key that signed it.
 
-    `keys` is the folder of trusted keys. With `trust`, only that key is accepted, and it is trusted from then on.
+    `keys_folder` is the folder of trusted keys. With `trust`, only that key is accepted, and it is trusted from then on.
     """
     base, fetcher = (f"{source.rstrip('/')}/", Urllib3Fetcher()) if is_address(source) else ("", _FolderFetcher(Path(source)))
     try:
         root = fetcher.download_bytes(base + FIRST_ROOT, UpdaterConfig().root_max_length)
-        key = _trusted_signer(root, keys, trust)
-        (keys / key).mkdir(parents=True, exist_ok=True)
-        updater = Updater(str(keys / key), f"{base}metadata", str(into), f"{base}targets", fetcher, bootstrap=root)
+        key = _trusted_signer(root, keys_folder, trust)
+        (keys_folder / key).mkdir(parents=True, exist_ok=True)
+        updater = Updater(str(keys_folder / key), f"{base}metadata", str(download_folder), f"{base}targets", fetcher, bootstrap=root)
         target = updater.get_targetinfo(ARCHIVE)
         if target is None:
             raise _refusal(source, "it contains no packs", "ask the publisher for the address")
         return Path(updater.download_target(target)), key
     except exceptions.DownloadHTTPError as error:
-        what = "a file is missing" if error.status_code == 404 else f"the server answered with status {error.status_code}"
-        raise _refusal(source, what, "specify the folder that contains `metadata` and `targets`, and copy all of it") from None
+        reason = "a file is missing" if error.status_code == 404 else f"the server answered with status {error.status_code}"
+        raise _refusal(source, reason, "specify the folder that contains `metadata` and `targets`, and copy all of it") from None
     except (exceptions.RepositoryError, exceptions.DownloadError) as error:
         raise next(_refusal(source, why, hint) for kind, why, hint in _REFUSALS if isinstance(error, kind)) from None
     except OSError as error:
-        raise _refusal(source, f"`{error.filename or keys}`: {reason_of(error)}", "check the permissions and the free space") from None
+        raise _refusal(
+            source, f"`{error.filename or keys_folder}`: {reason_of(error)}", "check the permissions and the free space"
+        ) from None
 
 
 def _refusal(source: str, why: str, hint: str) -> SupportableError:
-    shown = source
+    source_without_password = source
     if is_address(source):
         with suppress(ValueError):  # an address may hold a password
-            shown = source.replace(urlsplit(source).netloc, urlsplit(source).netloc.rpartition("@")[2], 1)
-    return SupportableError(f"the feed `{shown}` was not used: {why}", None, f"{hint}; the installed policies are unchanged")
+            source_without_password = source.replace(urlsplit(source).netloc, urlsplit(source).netloc.rpartition("@")[2], 1)
+    return SupportableError(
+        f"the feed `{source_without_password}` was not used: {why}", hint=f"{hint}; the installed policies are unchanged"
+    )
 
 
-def _trusted_signer(root: bytes, keys: Path, trust: str) -> str:
+def _trusted_signer(root: bytes, keys_folder: Path, trust: str) -> str:
     """Return the fingerprint of a trusted key that signed the first root of a feed.
 
-    If the user gave the fingerprint `trust`, only that key counts; otherwise any that has a folder in `keys`.
+    If the user gave the fingerprint `trust`, only that key counts; otherwise any that has a folder in `keys_folder`.
     """
     metadata = Metadata[Root].from_bytes(root)
     if not isinstance(metadata.signed, Root):
         raise exceptions.RepositoryError("not a root")
     for key_id, key in metadata.signed.keys.items():
         fingerprint = fingerprint_of(key)
-        if fingerprint == trust or (not trust and (keys / fingerprint).is_dir()):
+        if fingerprint == trust or (not trust and (keys_folder / fingerprint).is_dir()):
             try:
                 key.verify_signature(metadata.signatures[key_id], metadata.signed_bytes)
             except (KeyError, UnverifiedSignatureError):
                 raise exceptions.UnsignedMetadataError("root") from None
             return fingerprint
     # The feed's own fingerprint is not shown: a user who copied it from here would have verified nothing.
-    what = "the key that you specified" if trust else "a key that you trust"
+    reason = "the key that you specified" if trust else "a key that you trust"
     hint = "get the key's fingerprint from the publisher, not from the feed, and add `--trust FINGERPRINT`"
-    raise SupportableError(f"the feed is not signed with {what}", None, hint)
+    raise SupportableError(f"the feed is not signed with {reason}", hint=hint)
 
 
-def distrust(keys: Path, fingerprint: str) -> None:
+def distrust(keys_folder: Path, fingerprint: str) -> None:
     """Stop trusting a key."""
-    if not (keys / fingerprint).is_dir():
-        trusted = ", ".join(sorted(entry.name for entry in keys.glob("*"))) or "none"
-        raise UsageError("that key is not trusted", None, f"trusted keys: {trusted}")
+    if not (keys_folder / fingerprint).is_dir():
+        trusted = ", ".join(sorted(entry.name for entry in keys_folder.glob("*"))) or "none"
+        raise UsageError("that key is not trusted", hint=f"trusted keys: {trusted}")
     try:
-        shutil.rmtree(keys / fingerprint)
+        shutil.rmtree(keys_folder / fingerprint)
     except OSError as error:
-        raise SupportableError(f"`{keys / fingerprint}` cannot be removed: {reason_of(error)}", None, "remove it by hand") from None
+        raise SupportableError(f"`{keys_folder / fingerprint}` cannot be removed: {reason_of(error)}", hint="remove it by hand") from None

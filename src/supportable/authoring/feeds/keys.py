@@ -26,14 +26,14 @@ def parse_fingerprint(text: str) -> str:
     """Normalise a fingerprint entered by the user."""
     plain = re.sub(r"[\s:]", "", text.casefold())
     if not _FINGERPRINT.fullmatch(plain):
-        raise UsageError(f"`{text}` is not a key fingerprint", None, "ask the publisher for it: it has 64 hexadecimal digits")
+        raise UsageError(f"`{text}` is not a key fingerprint", hint="ask the publisher for it: it has 64 hexadecimal digits")
     return plain
 
 
 def create_key(path: Path, password: str) -> None:
     """Write a new private key that only its owner can read. An existing file is never replaced."""
     if path.exists():
-        raise UsageError(f"`{path}` already exists", None, "omit `--new-key` to sign with it")
+        raise UsageError(f"`{path}` already exists", hint="omit `--new-key` to sign with it")
     check_places([path], replace=False)
     protection = serialization.BestAvailableEncryption(password.encode()) if password else serialization.NoEncryption()
     pem = Ed25519PrivateKey.generate().private_bytes(serialization.Encoding.PEM, serialization.PrivateFormat.PKCS8, protection)
@@ -46,7 +46,7 @@ def load_signer(path: Path, password: str) -> CryptoSigner:
         data = path.read_bytes()
         return CryptoSigner(serialization.load_pem_private_key(data, password.encode() if password and b"ENCRYPTED" in data else None))
     except OSError as error:
-        raise UsageError(f"the key `{path}` cannot be read: {reason_of(error)}", None, "add `--new-key` to create one") from None
+        raise UsageError(f"the key `{path}` cannot be read: {reason_of(error)}", hint="add `--new-key` to create one") from None
     except (ValueError, TypeError, UnsupportedAlgorithm):
         hint = "specify a private key in PEM format, and set SUPPORTABLE_KEY_PASSWORD if it has a password"
-        raise UsageError(f"`{path}` is not a private key, or its password is missing or wrong", None, hint) from None
+        raise UsageError(f"`{path}` is not a private key, or its password is missing or wrong", hint=hint) from None

@@ -60,9 +60,9 @@ def published_archive(feed: Path, signer: CryptoSigner) -> Path | None:
         archive = feed / f"targets/{target.hashes['sha256']}.{ARCHIVE}"
         target.verify_length_and_hashes(archive.read_bytes())
     except OSError as error:
-        raise UsageError(f"`{error.filename}` cannot be read: {reason_of(error)}", None, _PUBLISH_ANEW) from None
+        raise UsageError(f"`{error.filename}` cannot be read: {reason_of(error)}", hint=_PUBLISH_ANEW) from None
     except (RepositoryError, KeyError):
-        raise UsageError(f"the feed in `{feed}` is damaged", None, _PUBLISH_ANEW) from None
+        raise UsageError(f"the feed in `{feed}` is damaged", hint=_PUBLISH_ANEW) from None
     return archive
 
 
@@ -71,15 +71,15 @@ def _previous_version(feed: Path, signer: CryptoSigner) -> int:
     if not (feed / FIRST_ROOT).is_file():
         names = [entry.name for entry in feed.iterdir()] if feed.exists() else []
         if any(name != "metadata" and not name.startswith(".") for name in names):
-            raise UsageError(f"`{feed}` is neither empty nor a feed", None, "specify a new folder")
+            raise UsageError(f"`{feed}` is neither empty nor a feed", hint="specify a new folder")
         return 0
     try:
         root = Metadata[Root].from_bytes((feed / FIRST_ROOT).read_bytes()).signed
         version = Metadata.from_bytes((feed / _TIMESTAMP).read_bytes()).signed.version if (feed / _TIMESTAMP).exists() else 0
     except RepositoryError:
-        raise UsageError(f"the feed in `{feed}` is damaged", None, _PUBLISH_ANEW) from None
+        raise UsageError(f"the feed in `{feed}` is damaged", hint=_PUBLISH_ANEW) from None
     if fingerprint_of(signer.public_key) not in map(fingerprint_of, root.keys.values()):
-        raise UsageError(f"the feed in `{feed}` was signed with another key", None, "use that key, or publish into a new folder")
+        raise UsageError(f"the feed in `{feed}` was signed with another key", hint="use that key, or publish into a new folder")
     return int(version)
 
 

@@ -24,15 +24,15 @@ def needs_revision(folder: Path, files: PackFiles, published: PackFiles | None, 
         # Nothing shows what was edited in a checkout since the release that users have.
         return not is_installed(folder)
     is_needed = False
-    for where, theirs in (("the feed", published), ("this version of supportable", files_of(SHIPPED / name))):
-        if not theirs or theirs == files:
+    for where, their_files in (("the feed", published), ("this version of supportable", files_of(SHIPPED / name))):
+        if not their_files or their_files == files:
             continue
-        their_revision = revision_in(theirs["pack.yaml"])
+        their_revision = revision_in(their_files["pack.yaml"])
         # The same files are published again, to extend the feed's expiry.
         is_renewal = files == published
         if revision < their_revision and not is_renewal and not is_future(name, their_revision, today):
-            what = f"users would skip the pack `{name}`: its revision is {revision}, and {where} has {their_revision}"
+            message = f"users would skip the pack `{name}`: its revision is {revision}, and {where} has {their_revision}"
             hint = "start from that pack, or write a `revision` that sorts after it in pack.yaml; nothing was published"
-            raise SupportableError(what, None, hint)
+            raise SupportableError(message, hint=hint)
         is_needed = is_needed or revision == their_revision
     return is_needed

@@ -22,9 +22,9 @@ SIZE_MAX = 64 * 2**20
 
 def read_mapping(path: Path, problems: Problems) -> Node | None:
     """Return the parsed mapping file, adding any errors to `problems`."""
-    tree, found = read_marked(_read_text(path), path.name)
-    problems.extend(found)
-    if tree is None and not found:
+    tree, yaml_problems = read_marked(_read_text(path), path.name)
+    problems.extend(yaml_problems)
+    if tree is None and not yaml_problems:
         problems.add("the file is empty", Place(path.name), "write the mapping of the catalogue")
     return tree
 
@@ -33,8 +33,8 @@ def read_rows(path: Path, problems: Problems) -> list[RawRow]:
     """Return the rows of a catalogue, adding any errors to `problems`."""
     text = _read_text(path)
     if text.lstrip()[:1] in ("[", "{"):
-        tree, found = read_marked(text, path.name)
-        problems.extend(found)
+        tree, yaml_problems = read_marked(text, path.name)
+        problems.extend(yaml_problems)
         return rows_of_tree(tree, problems) if tree is not None else []
     return _csv_rows(text, path.name, problems)
 

@@ -112,8 +112,8 @@ def parse_mapping(tree: Node, problems: Problems) -> CatalogueMapping | None:
         problems.add("the mapping file must contain a YAML mapping", tree.place, f"keys: {', '.join(_KEYS)}")
         return None
     known_keys(tree, _KEYS, problems)
-    of = one_of(_optional_text(tree, "of"), ("deployment", *LISTINGS), tree, "of", problems) or "deployment"
-    listing = "" if of == "deployment" else of
+    subject_key = one_of(_optional_text(tree, "of"), ("deployment", *LISTINGS), tree, "of", problems) or "deployment"
+    listing = "" if subject_key == "deployment" else subject_key
     if not listing and tree.get("only") is not None:
         problems.add(
             "`only` selects items, but the catalogue describes the whole deployment", place_of(tree, "only"), "use `applies`, or add `of`"
@@ -181,13 +181,13 @@ def _parse_field_values(tree: Table, key: str, listing: str, problems: Problems)
     if not isinstance(node, Table):
         problems.add(f"`{key}` must be a mapping from fields to values", place_of(tree, key), f"write `{key}: {{FIELD: VALUE}}`")
         return ()
-    found = []
+    field_values = []
     for name, value in node.pairs:
         if _check_field(name, listing, problems) and isinstance(value, Scalar):
-            found.append((name.text, _parse_value(name.text, value.text, value.place, {}, problems)))
+            field_values.append((name.text, _parse_value(name.text, value.text, value.place, {}, problems)))
         elif not isinstance(value, Scalar):
             problems.add(f"`{name.text}` takes one value here", value.place, "write one value")
-    return tuple(found)
+    return tuple(field_values)
 
 
 def _check_field(name: Scalar, listing: str, problems: Problems) -> bool:
@@ -253,37 +253,37 @@ def _parse_date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]
 
 def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: Problems) -> tuple[Entry, ...]:
     """Parse a catalogue's rows by its mapping, merging duplicates and adding any errors to `problems`."""
-    wanted = [column.column for column in mapping.columns] + [column for _, column in mapping.date_columns]
-    wanted += [mapping.id_column] if mapping.id_column else []
+    mapped_columns = [column.column for column in mapping.columns] + [column for _, column in mapping.date_columns]
+    mapped_columns += [mapping.id_column] if mapping.id_column else []
     if not rows:
         problems.add("the catalogue has no rows", Place(""), "specify a file with a header and rows")
         return ()
-    missing = [name for name in dict.fromkeys(wanted) if name not in rows[0].texts]
+    missing = [name for name in dict.fromkeys(mapped_columns) if name not in rows[0].texts]
     for column in missing:
         problems.add(
             f"the catalogue has no column `{column}`", rows[0].place, near(column, rows[0].texts, f"columns: {', '.join(rows[0].texts)}")
         )
     if missing:
         return ()
-    found: dict[tuple[tuple[str | None, ...], Dates], Entry] = {}
+    distinct_entries: dict[tuple[tuple[str | None, ...], Dates], Entry] = {}
     for row in rows:
         cells = tuple(_parse_cell(column, row, problems) for column in mapping.columns)
         dates = Dates(**{name: _parse_day(column, row, problems) for name, column in mapping.date_columns})
         if dates.since is not None and dates.until is not None and dates.until < dates.since:
             problems.add(f"the row ends on {dates.until}, before it begins on {dates.since}", row.place, "fix one of the two dates")
         name = row.texts.get(mapping.id_column, "").strip() or f"line-{row.place.line}"
-        found.setdefault((cells, dates), Entry(name, cells, dates))
-    return _make_ids_unique(found.values())
+        distinct_entries.setdefault((cells, dates), Entry(name, cells, dates))
+    return _make_ids_unique(distinct_entries.values())
 
 
 def _make_ids_unique(entries: Iterable[Entry]) -> tuple[Entry, ...]:
     """Number the entries that share an id: `A-1`, `A-1 (2)`."""
-    used: dict[str, int] = {}
-    named = []
+    id_counts: dict[str, int] = {}
+    renamed_entries = []
     for entry in entries:
-        used[entry.id] = used.get(entry.id, 0) + 1
-        named.append(entry if used[entry.id] == 1 else entry._replace(id=f"{entry.id} ({used[entry.id]})"))
-    return tuple(named)
+        id_counts[entry.id] = id_counts.get(entry.id, 0) + 1
+        renamed_entries.append(entry if id_counts[entry.id] == 1 else entry._replace(id=f"{entry.id} ({id_counts[entry.id]})"))
+    return tuple(renamed_entries)
 
 
 def _parse_cell(column: Column, row: RawRow, problems: Problems) -> str | None:

@@ -51,15 +51,15 @@ def write_clauses(life_cycle: LifeCycle, retrieved: str, day_of_data: str) -> st
 
 def _write_release_test(life_cycle: LifeCycle) -> str:
     """Return the test for the systems that the clauses apply to. If the data has every release from some on, it includes future ones."""
-    listed = [row.release for row in (*life_cycle.rows, *life_cycle.undated)]
+    listed_releases = [row.release for row in (*life_cycle.rows, *life_cycle.undated)]
     release_field, _ = life_cycle.fields
     family = FIELDS[release_field].family(life_cycle.product.family)
-    oldest = next((release for release in family if release in listed), None)
+    oldest = next((release for release in family if release in listed_releases), None)
     if life_cycle.origin != OPENEOX and oldest is not None:
         from_oldest_on = family[family.index(oldest) :]
-        if set(from_oldest_on) <= set(listed):
+        if set(from_oldest_on) <= set(listed_releases):
             return f"{{at_least: {oldest}}}"
-    return f"[{', '.join(dict.fromkeys(listed))}]"
+    return f"[{', '.join(dict.fromkeys(listed_releases))}]"
 
 
 def _requirement_lines(life_cycle: LifeCycle, ending: Ending) -> list[str]:

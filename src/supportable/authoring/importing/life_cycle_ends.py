@@ -46,8 +46,8 @@ def find_key(release: Release, column: str) -> str:
     spellings = (column, f"{column}From", _IN_OLD_API.get(column, column))
     keys = [key for key in (*spellings, f"is{column.title()}") if key in release]
     # Where version 1 of the API has no date, its flag says whether the end has passed.
-    filled = [key for key in keys if str(release[key]).lower() not in _EMPTY]
-    return next(iter(filled or keys), "")
+    filled_keys = [key for key in keys if str(release[key]).lower() not in _EMPTY]
+    return next(iter(filled_keys or keys), "")
 
 
 def is_long_term(release: Release) -> bool:
@@ -77,14 +77,14 @@ def read_ends(release: Release, columns: Mapping[str, str], product: Product | N
     ends: dict[str, str | None] = {}
     for end, column in columns.items():
         key = find_key(release, column)
-        written = str(release.get(key)).lower()
+        value = str(release.get(key)).lower()
         # Version 1 of the API has `eoesFrom: null`, and no flag, for a phase that is not offered.
-        is_not_offered = key == f"{column}From" and written in _EMPTY
-        if is_date(written):
-            ends[end] = product.last_day(written) if product else written
-        elif written == "false" or is_not_offered:
+        is_not_offered = key == f"{column}From" and value in _EMPTY
+        if is_date(value):
+            ends[end] = product.last_day(value) if product else value
+        elif value == "false" or is_not_offered:
             ends[end] = None
-        elif written == "true" or written in _EMPTY:  # A missing key reads as "none" too.
+        elif value == "true" or value in _EMPTY:  # A missing key reads as "none" too.
             continue
         else:
             raise InvalidEndError(key)

@@ -38,8 +38,8 @@ def list_ended_releases(life_cycle: LifeCycle, retrieved: str) -> list[ReleaseRo
     for row in life_cycle.rows:
         if row.service_pack is not None:
             last_to_end[row.release] = max(last_to_end.get(row.release, row), row, key=_last_day)
-    ended = [row for row in last_to_end.values() if _last_day(row) < retrieved]
-    return [row._replace(cycle=f"{row.release}-whole", service_pack=None) for row in ended]
+    ended_rows = [row for row in last_to_end.values() if _last_day(row) < retrieved]
+    return [row._replace(cycle=f"{row.release}-whole", service_pack=None) for row in ended_rows]
 
 
 def _last_day(row: ReleaseRow) -> str:
@@ -57,8 +57,8 @@ def examples_of(life_cycle: LifeCycle, retrieved: str) -> dict[str, list[str]]:
         by_outcome[outcome] = [_add_known_day(all_known_on, example) for example in examples]
     if last_publication:
         ended_releases = list_ended_releases(current, retrieved)
-        for outcome, known, example in _publication_date_examples(life_cycle, ended_releases, retrieved):
-            by_outcome[outcome].append(_add_known_day(known, example))
+        for outcome, known_day, example in _publication_date_examples(life_cycle, ended_releases, retrieved):
+            by_outcome[outcome].append(_add_known_day(known_day, example))
     return by_outcome
 
 
@@ -101,7 +101,7 @@ def _publication_date_examples(life_cycle: LifeCycle, ended_releases: list[Relea
         yield "holds", published, in_support
         if row.withdrawn is not None:
             # The first of two rows lists no other release. `_unknown_examples` tests that only for rows that are not withdrawn.
-            yield "unknown", published, _write_example(life_cycle, supported_day, row._replace(release="none"), beside=row)
+            yield "unknown", published, _write_example(life_cycle, supported_day, row._replace(release="none"), second_node=row)
     for row in ended_releases:
         published = row.known or retrieved
         after_end = _write_example(life_cycle, next_date(_last_day(row)), row)
@@ -109,9 +109,9 @@ def _publication_date_examples(life_cycle: LifeCycle, ended_releases: list[Relea
         yield "fails", published, after_end
 
 
-def _add_known_day(known: str, example: str) -> str:
+def _add_known_day(known_day: str, example: str) -> str:
     """Insert `known` as the first key of an example."""
-    return f'{{known: "{known}", {example.removeprefix("{")}'
+    return f'{{known: "{known_day}", {example.removeprefix("{")}'
 
 
 def _end_date_examples(life_cycle: LifeCycle, retrieved: str) -> dict[str, list[str]]:
@@ -136,11 +136,11 @@ def _failing_examples(life_cycle: LifeCycle, last_to_end: ReleaseRow, retrieved:
     # Once all its service packs have ended, a release fails without naming one.
     examples += [_write_example(life_cycle, next_date(_last_day(row)), row) for row in list_ended_releases(life_cycle, retrieved)]
     day = last_to_end.until or retrieved
-    ended = [row for row in life_cycle.rows if _last_day(row) < day]
-    if ended and not life_cycle.product.workload:
+    ended_rows = [row for row in life_cycle.rows if _last_day(row) < day]
+    if ended_rows and not life_cycle.product.workload:
         # One node with an ended release is enough, beside a supported node or an unlisted one.
         unlisted = last_to_end._replace(release="none", service_pack=None)
-        examples += [_write_example(life_cycle, day, ended[0], beside=other) for other in (last_to_end, unlisted)]
+        examples += [_write_example(life_cycle, day, ended_rows[0], second_node=other) for other in (last_to_end, unlisted)]
     return examples
 
 
@@ -160,7 +160,7 @@ def _unknown_examples(life_cycle: LifeCycle, last_to_end: ReleaseRow, retrieved:
 
     # The release is not listed. Without a listed node beside it, the rule would not apply.
     for row in dict.fromkeys([last_to_end._replace(service_pack=None), *with_service_pack]):
-        examples.append(_write_example(life_cycle, row.until or retrieved, row._replace(release="none"), beside=last_to_end))
+        examples.append(_write_example(life_cycle, row.until or retrieved, row._replace(release="none"), second_node=last_to_end))
 
     # The service pack is not stated, on the last day on which one of them is supported.
     examples += [_write_example(life_cycle, _last_day(row), row) for row in list_ended_releases(life_cycle, retrieved)]
@@ -176,17 +176,17 @@ def _before_the_oldest(life_cycle: LifeCycle, day: str) -> list[str]:
     """Return an example with the operating system just before the oldest in the data, such as RHEL 6 if the data begins with 7."""
     if life_cycle.product.workload:
         return []  # The rule of an application applies to all its releases.
-    listed = {row.release for row in (*life_cycle.rows, *life_cycle.undated)}
+    listed_releases = {row.release for row in (*life_cycle.rows, *life_cycle.undated)}
     release_field, _ = life_cycle.fields
     oldest_first = FIELDS[release_field].family(life_cycle.product.family)
-    older = list(takewhile(lambda system: system not in listed, oldest_first))
+    older = list(takewhile(lambda system: system not in listed_releases, oldest_first))
     if not older:
         return []
     return [_write_example(life_cycle, day, ReleaseRow(cycle="", release=older[-1], service_pack=None, until=None))]
 
 
 def _write_example(
-    life_cycle: LifeCycle, day: str, row: ReleaseRow, beside: ReleaseRow | None = None, beside_unknown_node: bool = False
+    life_cycle: LifeCycle, day: str, row: ReleaseRow, second_node: ReleaseRow | None = None, beside_unknown_node: bool = False
 ) -> str:
     """Return a system with the row's release on `day`. The last two arguments add a second node; a workload ignores them."""
     quoted_release = row.release if row.release == "none" else json.dumps(row.release)
@@ -195,8 +195,8 @@ def _write_example(
         workload = _write_workload(life_cycle, f", {release}")
         return f'{{as_of: "{day}", {workload}}}'
     nodes = [f"{{name: A, os: {{{release}}}}}"]
-    if beside is not None:
-        nodes.append(f"{{name: B, os: {{release: {beside.release}{_write_service_pack(beside)}}}}}")
+    if second_node is not None:
+        nodes.append(f"{{name: B, os: {{release: {second_node.release}{_write_service_pack(second_node)}}}}}")
     if beside_unknown_node:
         nodes.append("{name: B}")
     return f'{{as_of: "{day}", nodes: [{", ".join(nodes)}]}}'

@@ -40,17 +40,17 @@ def read_tree(path: Path, problems: Problems) -> Node | None:
     """Return the parsed file, adding any errors to `problems`."""
     text = decode(read_file(path))
     if text.lstrip()[:1] not in ("{", "["):
-        front = _front_matter(text)
-        if front is None and path.suffix.lower() == ".json":
+        front_matter = _front_matter(text)
+        if front_matter is None and path.suffix.lower() == ".json":
             problems.add("the file does not begin with JSON", Place(path.name, 1), "save the reply of the API, without anything before it")
             return None
-        if front is None:
+        if front_matter is None:
             problems.add("there is no YAML front matter", Place(path.name, 1), "a product file starts with YAML between two `---` lines")
             return None
-        text = front
-    tree, found = read_marked(text, path.name)
-    problems.extend(found)
-    if tree is None and not found:
+        text = front_matter
+    tree, yaml_problems = read_marked(text, path.name)
+    problems.extend(yaml_problems)
+    if tree is None and not yaml_problems:
         problems.add("the file is empty", Place(path.name), "specify a file from `products/`, or a JSON response of the API")
     return tree
 
@@ -75,12 +75,12 @@ def save_pack(folder: Path, files: Mapping[str, str]) -> str:
     if not _is_imported(folder / "pack.yaml") and not _awaits_import(folder):
         raise UsageError(f"`{folder}` already exists and is not an imported pack", hint="specify a folder that does not exist")
     contents = {folder / name: text.encode() for name, text in files.items()}
-    by_hand = [file for file in contents if file.exists() and not _is_imported(file)]
+    hand_written = [file for file in contents if file.exists() and not _is_imported(file)]
     existing = [file for part in PARTS for file in sorted(folder.glob(part))]
     # These get a copy too: one may be the user's, begun as a copy of an imported file.
     outdated = [file for file in existing if file not in contents and _is_imported(file)]
     notes = []
-    for file in by_hand + outdated:
+    for file in hand_written + outdated:
         copy = keep_copy(file)
         notes.append(f"the earlier `{file}` is no longer in use, and is kept as `{copy.name}`\n")
     if len(notes) > _NOTES_MAX:

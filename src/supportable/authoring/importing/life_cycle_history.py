@@ -41,12 +41,12 @@ class _ReleaseRevision(NamedTuple):
 
 def entries(text: str) -> list[Entry]:
     """Return the releases in a text's front matter; none if it is not a product file."""
-    front = FRONT.match(text.replace("\r\n", "\n"))
-    tree = read_marked(front[1], "front matter")[0] if front else None
+    front_matter = FRONT.match(text.replace("\r\n", "\n"))
+    tree = read_marked(front_matter[1], "front matter")[0] if front_matter else None
     releases = tree.get("releases") if isinstance(tree, Table) else None
     if not isinstance(releases, Items):
         return []
-    found = []
+    release_entries = []
     for release in releases.items:
         if not isinstance(release, Table):
             continue
@@ -54,12 +54,12 @@ def entries(text: str) -> list[Entry]:
         if "releaseCycle" in values:
             dates_and_flags = {key: text for key, text in values.items() if is_date(text) or text in ("true", "false")}
             days = {key: text for key, text in dates_and_flags.items() if not key.startswith("latest")}
-            found.append(Entry(values["releaseCycle"], values.get("releaseLabel", ""), days))
-    return found
+            release_entries.append(Entry(values["releaseCycle"], values.get("releaseLabel", ""), days))
+    return release_entries
 
 
-def with_history(life_cycle: LifeCycle, revisions: Iterable[tuple[str, str]], otherwise: str) -> LifeCycle:
-    """Return a life cycle in which each date is known from the oldest revision that has it, or else from the day `otherwise`.
+def with_history(life_cycle: LifeCycle, revisions: Iterable[tuple[str, str]], default_day: str) -> LifeCycle:
+    """Return a life cycle in which each date is known from the oldest revision that has it, or else from the day `default_day`.
 
     `revisions` are the day and the file's text of each commit. The life cycle is unchanged if no revision names a release.
     """
@@ -70,17 +70,17 @@ def with_history(life_cycle: LifeCycle, revisions: Iterable[tuple[str, str]], ot
                 history.append(revision)
     if not history:
         return life_cycle
-    rows = tuple(_add_known_days(row, history, life_cycle.product, otherwise) for row in life_cycle.rows)
+    rows = tuple(_add_known_days(row, history, life_cycle.product, default_day) for row in life_cycle.rows)
     return life_cycle._replace(rows=rows)
 
 
-def _add_known_days(row: ReleaseRow, history: list[_ReleaseRevision], product: Product, otherwise: str) -> ReleaseRow:
+def _add_known_days(row: ReleaseRow, history: list[_ReleaseRevision], product: Product, default_day: str) -> ReleaseRow:
     """Return a row with the days on which its end of support, and its end of extended support, became known."""
     revisions = [revision for revision in history if _describes(revision, row)]
     days_with_end = [revision.day for revision in revisions if row.until is None or row.until in revision.ends]
-    known = min(days_with_end, default=otherwise)
+    known_day = min(days_with_end, default=default_day)
     if not row.added_until:
-        return row._replace(known=known, added_known=None)
+        return row._replace(known=known_day, added_known=None)
 
     days_with_extension = []
     for revision in revisions:
@@ -88,8 +88,8 @@ def _add_known_days(row: ReleaseRow, history: list[_ReleaseRevision], product: P
         ends = {limit_extension(end, row.until, product.addition_years) for end in revision.ends}
         if row.added_until in ends:
             days_with_extension.append(revision.day)
-    extension_known = min(days_with_extension, default=otherwise)
-    return row._replace(known=known, added_known=max(known, extension_known))
+    extension_known = min(days_with_extension, default=default_day)
+    return row._replace(known=known_day, added_known=max(known_day, extension_known))
 
 
 def _identify_release(product: Product, entry: Entry, day: str) -> _ReleaseRevision | None:

@@ -72,7 +72,7 @@ class Product(NamedTuple):
     way_out: str
     """A remark for the fix of an ended release."""
     way_out_for: Mapping[str, str]
-    """By condition, the remarks that replace `way_out`."""
+    """By condition, the remarks that replace `fix_remark`."""
     note: str
     """A remark on the data, for the note of the cited document."""
     earlier: tuple[str, ...]
@@ -97,12 +97,12 @@ class Product(NamedTuple):
         """The name of the family of its releases; empty if no pack has them yet."""
         if self.workload:
             return self.workload if self.workload in FIELDS["workload.product"].values else ""
-        systems = [name for name in FIELDS["nodes.os.release"].family_names if self.release.startswith(f"{name}-")]
-        return max(systems, key=len, default="")
+        os_families = [name for name in FIELDS["nodes.os.release"].family_names if self.release.startswith(f"{name}-")]
+        return max(os_families, key=len, default="")
 
-    def last_day(self, written: str) -> str:
+    def last_day(self, source_day: str) -> str:
         """Return the last day of support that a date of the source stands for."""
-        return end_of_month(written) if self.ends_are_months and written.endswith("-01") else written
+        return end_of_month(source_day) if self.ends_are_months and source_day.endswith("-01") else source_day
 
     def release_name(self, cycle: str, label: str) -> str:
         """Return what users call a cycle."""
@@ -185,15 +185,15 @@ def _extracts_cycle(pattern: str) -> bool:
 
 
 def _texts_by_key(entry: Table, key: str) -> dict[str, str]:
-    written = entry.get(key)
-    if not isinstance(written, Table):
+    mapping = entry.get(key)
+    if not isinstance(mapping, Table):
         return {}
-    return {name.text: node.text for name, node in written.pairs if isinstance(node, Scalar)}
+    return {name.text: node.text for name, node in mapping.pairs if isinstance(node, Scalar)}
 
 
 def _read() -> tuple[dict[str, Product], dict[str, str]]:
-    tree, found = read_marked(FILE.read_text("utf-8"), FILE.name)
-    problems = Problems(found)
+    tree, yaml_problems = read_marked(FILE.read_text("utf-8"), FILE.name)
+    problems = Problems(yaml_problems)
     entries = tables_of(tree, "products", problems) if isinstance(tree, Table) else []
     products = [_parse_product(entry, problems) for entry in entries]
     tiers = tables_of(tree, "tiers", problems) if isinstance(tree, Table) else []

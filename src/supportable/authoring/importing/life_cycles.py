@@ -43,7 +43,7 @@ class ReleaseRow(NamedTuple):
     known: str | None = None
     """The day from which `until` counts as known."""
     added_known: str | None = None
-    """The day from which `added_until` counts as known."""
+    """The day from which `extended_until` counts as known."""
     withdrawn: str | None = None
     """The day on which another row replaced this one."""
     phases: tuple[tuple[str, str], ...] = ()
@@ -64,7 +64,7 @@ class SkippedCycle(NamedTuple):
 class LifeCycle(NamedTuple):
     """The life cycle of one product. `published` is the date of an API response; `origin` is the input format.
 
-    `revision` names the commit whose history dated the rows. `cut_off`: the clone is shallow.
+    `revision` names the commit whose history dated the rows.
     """
 
     product: Product
@@ -105,7 +105,7 @@ def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | N
         # The cycles are still read, so that all mistakes of the file are reported at once.
         list(read_cycles(file, {"support": "eol"}, problems))
         return None
-    all_rows, left_out = _read_rows(file, product, problems)
+    all_rows, skipped_cycles = _read_rows(file, product, problems)
     if problems:
         return None
     rows = tuple(row for row in all_rows if not row.is_undated)
@@ -117,7 +117,7 @@ def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | N
     if all(row.until is None for row in rows):
         problems.add("no release in this file has an end-of-support date", place, "import it when one is announced")
         return None
-    return LifeCycle(product, rows, left_out, file.published, vendor_page=_find_vendor_page(file.tree), undated=undated)
+    return LifeCycle(product, rows, skipped_cycles, file.published, vendor_page=_find_vendor_page(file.tree), undated=undated)
 
 
 def _find_vendor_page(product: Node) -> str:
@@ -153,7 +153,7 @@ def _read_rows(file: ProductFile, product: Product, problems: Problems) -> tuple
     """Return a row for each cycle that can be used, and the cycles that cannot."""
     entries = [cells_of(item) for item in as_list(file.releases) if isinstance(item, Table)]
     rows: list[ReleaseRow] = []
-    left_out = []
+    skipped_cycles = []
     for cycle in read_cycles(file, choose_columns(product, entries), problems, product):
         name, place = cycle.name.text, cycle.name.place
         identifiers, reason = identify_release(product, name, cycle.label)
@@ -161,16 +161,16 @@ def _read_rows(file: ProductFile, product: Product, problems: Problems) -> tuple
         if identifiers is None and "support" in cycle.ends and _find_release_date(cycle):
             identifiers = _identify_newer_release(product, cycle)
         if identifiers is None:
-            left_out.append(SkippedCycle(place, name, reason))
+            skipped_cycles.append(SkippedCycle(place, name, reason))
         elif any((row.release, row.service_pack) == identifiers for row in rows):
             problems.add(f"`{name}` duplicates an earlier release", place, "keep one of them")
         elif cycle.has_ended_without_day:
             rows.append(ReleaseRow(name, *identifiers, until=None, is_undated=True))
         elif "support" not in cycle.ends:
-            left_out.append(SkippedCycle(place, name, NO_END_GIVEN))
+            skipped_cycles.append(SkippedCycle(place, name, NO_END_GIVEN))
         else:
             rows.append(_make_dated_row(product, cycle, *identifiers))
-    return _number_original_releases(rows), tuple(left_out)
+    return _number_original_releases(rows), tuple(skipped_cycles)
 
 
 def _make_dated_row(product: Product, cycle: Cycle, release: str, service_pack: int | None) -> ReleaseRow:
@@ -192,12 +192,12 @@ def _make_dated_row(product: Product, cycle: Cycle, release: str, service_pack: 
 def _identify_newer_release(product: Product, cycle: Cycle) -> tuple[str, int | None] | None:
     """Return the release and service pack of a cycle, if it is newer than all releases that the packs know."""
     identifiers = product.translate(cycle.name.text, cycle.label)
-    known = FIELDS["workload.release" if product.workload else "nodes.os.release"].family(product.family)
+    known_releases = FIELDS["workload.release" if product.workload else "nodes.os.release"].family(product.family)
     if identifiers is None:
         return None
     release, _ = identifiers
     # The newest release need not have the highest number: openSUSE 15 followed 42.
-    is_newer = is_later_release(release, known) or is_later_release(release, known[-1:])
+    is_newer = is_later_release(release, known_releases) or is_later_release(release, known_releases[-1:])
     return identifiers if is_newer else None
 
 
@@ -251,11 +251,11 @@ def joined(life_cycles: Sequence[LifeCycle]) -> list[LifeCycle]:
         if life_cycle.origin != OPENEOX:
             others.append(life_cycle)
             continue
-        so_far = by_product.get(life_cycle.product.name, life_cycle._replace(rows=(), left_out=()))
+        merged = by_product.get(life_cycle.product.name, life_cycle._replace(rows=(), left_out=()))
         by_product[life_cycle.product.name] = life_cycle._replace(
-            rows=so_far.rows + life_cycle.rows,
-            left_out=so_far.left_out + life_cycle.left_out,
-            published=max(so_far.published or "", life_cycle.published or ""),
+            rows=merged.rows + life_cycle.rows,
+            left_out=merged.left_out + life_cycle.left_out,
+            published=max(merged.published or "", life_cycle.published or ""),
         )
     return others + [life_cycle._replace(rows=_number_original_releases(life_cycle.rows)) for life_cycle in by_product.values()]
 

@@ -74,15 +74,15 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
         return None
     # If no end of security fixes is announced, use the end of life. Take the minimum, because time zones can reverse the order of two
     # dates.
-    first = end_of_life if security == NO_DATE else min(end_of_life, security)
-    until = None if first == NO_DATE else first
-    added_until = end_of_life if until is not None and end_of_life > until else None
+    end_of_support_day = end_of_life if security == NO_DATE else min(end_of_life, security)
+    until = None if end_of_support_day == NO_DATE else end_of_support_day
+    extended_until = end_of_life if until is not None and end_of_life > until else None
 
     life_cycle = LifeCycle(product, rows=(), left_out=(), published=updated, origin=OPENEOX)
     identifiers, reason = identify_release(product, cycle, cycle)
     if identifiers is None:
         return life_cycle._replace(left_out=(SkippedCycle(tree.place, cycle, reason),))
-    return life_cycle._replace(rows=(ReleaseRow(cycle, *identifiers, until, added_until),))
+    return life_cycle._replace(rows=(ReleaseRow(cycle, *identifiers, until, extended_until),))
 
 
 def _check_order(tree: Table, problems: Problems) -> bool:
@@ -97,18 +97,22 @@ def _check_order(tree: Table, problems: Problems) -> bool:
         required_order += [(key, "end_of_life") for key in moments]
     if "general_availability" in moments:
         required_order += [("general_availability", key) for key in moments if key != "end_of_life"]
-    wrong = [(first, last) for first, last in required_order if moments[first] > moments[last]]
-    for first, last in wrong:
-        problems.add(f"`{first}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher")
-    return not wrong
+    out_of_order = [
+        (end_of_support_day, last) for end_of_support_day, last in required_order if moments[end_of_support_day] > moments[last]
+    ]
+    for end_of_support_day, last in out_of_order:
+        problems.add(
+            f"`{end_of_support_day}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher"
+        )
+    return not out_of_order
 
 
 def _parse_moment(node: Node | None) -> datetime | None:
     """Parse a timestamp, so that different time zones can be compared."""
-    found = _MOMENT.fullmatch(node.text) if isinstance(node, Scalar) else None
-    if found is None or not is_date(found[1]):
+    timestamp = _MOMENT.fullmatch(node.text) if isinstance(node, Scalar) else None
+    if timestamp is None or not is_date(timestamp[1]):
         return None
-    day, time, fraction, zone = found.groups(default=".0")
+    day, time, fraction, zone = timestamp.groups(default=".0")
     microseconds = fraction[1:7].ljust(6, "0")
     return datetime.fromisoformat(f"{day}T{time}.{microseconds}{zone.replace('Z', '+00:00')}")
 
@@ -120,11 +124,11 @@ def _read_day(tree: Table, key: str, problems: Problems) -> str | None:
         return None
     if node.text == "tba" and key != "last_updated":
         return NO_DATE
-    found = _MOMENT.fullmatch(node.text)
-    if found is None or not is_date(found[1]):
+    timestamp = _MOMENT.fullmatch(node.text)
+    if timestamp is None or not is_date(timestamp[1]):
         problems.add(f"`{key}` is not a timestamp: `{node.text}`", node.place, "write for example 2024-06-30T23:59:59Z, or `tba`")
         return None
-    return found[1]
+    return timestamp[1]
 
 
 def _write_moment(day: str | None) -> str:

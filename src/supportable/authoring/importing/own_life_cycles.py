@@ -28,7 +28,7 @@ from supportable.program_dates.names import parse_name
 from supportable.program_dates.records import ENDED, OWN_VENDOR, Cycle, OwnDates, OwnFile, Product
 from supportable.program_dates.table import shipped_table
 
-_SYSTEMS = "os"
+_OS_CATEGORY = "os"
 """The category of operating systems at endoflife.date."""
 _SHORTEST_NAME = 3
 _PACKAGE = re.compile(r"pkg:(?:deb|rpm)/(?:debian|ubuntu|redhat|centos|fedora|amzn|opensuse)/([a-z][a-z0-9.+_-]*)")
@@ -46,33 +46,33 @@ def read_product(product_file: ProductFile, file: str, problems: Problems) -> tu
     """Return the names and cycles of a product, and the cycles that cannot be used. The file's mistakes are added to `problems`."""
     source = OwnFile(on_one_line(file), product_file.published or "")
     cycles: dict[str, Cycle] = {}
-    left_out = []
-    for written in read_cycles(product_file, {"support": "eol", "extended": "eoes"}, problems):
-        name = on_one_line(written.name.text)
+    skipped_cycles = []
+    for file_cycle in read_cycles(product_file, {"support": "eol", "extended": "eoes"}, problems):
+        name = on_one_line(file_cycle.name.text)
         if name in cycles:
-            problems.add(f"`{name}` duplicates an earlier release", written.name.place, "keep one of them")
-        elif "support" in written.ends or written.has_ended_without_day:
-            cycles[name] = _read_cycle(name, written)._replace(own_file=source)
+            problems.add(f"`{name}` duplicates an earlier release", file_cycle.name.place, "keep one of them")
+        elif "support" in file_cycle.ends or file_cycle.has_ended_without_day:
+            cycles[name] = _read_cycle(name, file_cycle)._replace(own_file=source)
         else:
-            left_out.append(SkippedCycle(written.name.place, name, NO_END_GIVEN))
+            skipped_cycles.append(SkippedCycle(file_cycle.name.place, name, NO_END_GIVEN))
     title = _name_product(product_file)
     if not cycles and not problems:
         problems.add(NO_END_GIVEN, product_file.place, "write `eol` for each release")
     elif not parse_name(title).words:
         problems.add(f"`{title}` cannot be the name of a product", product_file.place, "write its name under `title`")
-    return OwnDates(_describe_product(product_file, title), tuple(cycles.values())), left_out
+    return OwnDates(_describe_product(product_file, title), tuple(cycles.values())), skipped_cycles
 
 
-def _read_cycle(name: str, written: WrittenCycle) -> Cycle:
-    end = ENDED if written.has_ended_without_day else written.ends["support"]
+def _read_cycle(name: str, file_cycle: WrittenCycle) -> Cycle:
+    end = ENDED if file_cycle.has_ended_without_day else file_cycle.ends["support"]
     if end == NO_DATE:
         end = None
     # A label with `__RELEASE_CYCLE__` in it is a template.
-    labels = (on_one_line(label) for label in (text_or_empty(written.entry, "codename"), written.label) if "__" not in label)
+    labels = (on_one_line(label) for label in (text_or_empty(file_cycle.entry, "codename"), file_cycle.label) if "__" not in label)
     code_names = [label for label in labels if label not in ("", "null", name)]
     return make_cycle(name, end or "")._replace(
-        extended=find_extension(written.ends.get("extended"), end) or "",
-        is_long_term=is_long_term(cells_of(written.entry)),
+        extended=find_extension(file_cycle.ends.get("extended"), end) or "",
+        is_long_term=is_long_term(cells_of(file_cycle.entry)),
         code_names=tuple(dict.fromkeys(code_names)),
     )
 
@@ -85,22 +85,22 @@ def _name_product(product_file: ProductFile) -> str:
 def _describe_product(product_file: ProductFile, title: str) -> Product:
     """Return the names of a product. One that we know keeps its id, title and packages, and gains only the names that it lacks."""
     names = _list_names(product_file, title)
-    ordinary = tuple(name for name in names if name.casefold() in _list_ordinary_names())
-    plain = tuple(name for name in names if name not in ordinary and name != title)
-    if ours := shipped_table().map_addresses().get(product_file.name) or shipped_table().find_product(title):
-        return Product(ours.id, ours.title, OWN_VENDOR, plain)
+    ordinary_names = tuple(name for name in names if name.casefold() in _list_ordinary_names())
+    unambiguous_names = tuple(name for name in names if name not in ordinary_names and name != title)
+    if shipped_product := shipped_table().map_addresses().get(product_file.name) or shipped_table().find_product(title):
+        return Product(shipped_product.id, shipped_product.title, OWN_VENDOR, unambiguous_names)
     identifiers = list(_list_identifiers(product_file))
-    vendors = [found[1] for found in map(_VENDOR.fullmatch, identifiers) if found]
-    packages = [_NUMBER.sub("#", found[1]) for found in map(_PACKAGE.fullmatch, identifiers) if found]
+    vendors = [match[1] for match in map(_VENDOR.fullmatch, identifiers) if match]
+    packages = [_NUMBER.sub("#", match[1]) for match in map(_PACKAGE.fullmatch, identifiers) if match]
     return Product(
         identifier_of(product_file.name),
         title,
         OWN_VENDOR,
-        names=plain,
-        ordinary_names=ordinary,
+        names=unambiguous_names,
+        ordinary_names=ordinary_names,
         vendor_words=tuple(dict.fromkeys((*_list_words(product_file, "tags"), *vendors))),
         packages=tuple(dict.fromkeys(packages)),
-        is_appliance=product_file.category == _SYSTEMS,
+        is_appliance=product_file.category == _OS_CATEGORY,
     )
 
 

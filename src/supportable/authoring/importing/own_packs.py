@@ -44,16 +44,16 @@ def own_pack_files(
     """Return the files of the pack `name`, with the `products` of the user's `lists`, and the `programs` of endoflife.date."""
     files = {}
     documents = []
-    for listed in lists:
-        stem = identifier_of(listed.file)
+    for date_list in lists:
+        stem = identifier_of(date_list.file)
         document = f"{identifier_of(name)}-{stem}".replace(".", "-")
-        products_of_list = [product for product in products if product.file == listed.file]
-        issuer = _ISSUER_NAME if listed is lists[0] else ""
+        products_of_list = [product for product in products if product.file == date_list.file]
+        issuer = _ISSUER_NAME if date_list is lists[0] else ""
         files[f"vocabulary/{stem}.yaml"] = issuer + _write_vocabulary(document, products_of_list)
         files[f"matrices/{stem}.yaml"] = _write_table(document)
         files[f"clauses/{stem}.yaml"] = _write_clause(document, products_of_list, dating.retrieved)
-        documents.append(_write_document(document, listed.file, dating))
-    sources = [listed.file for listed in lists]
+        documents.append(_write_document(document, date_list.file, dating))
+    sources = [date_list.file for date_list in lists]
     if programs:
         entries = "".join(_write_program(program, dating) for program in programs)
         files[f"vocabulary/{_SITE}.yaml"] = f"{LICENCE}\n{'' if lists else _ISSUER_NAME}programs:\n{entries}"
@@ -115,14 +115,14 @@ def _write_program(program: OwnDates, dating: Dating) -> str:
 
 def _write_cycle(cycle: Cycle) -> str:
     end = {"": "open", ENDED: "ended"}.get(cycle.end, quoted(cycle.end))
-    more = []
+    extra_keys = []
     if cycle.extended:
-        more.append(f"extended: {quoted(cycle.extended)}")
+        extra_keys.append(f"extended: {quoted(cycle.extended)}")
     if cycle.is_long_term:
-        more.append("lts: true")
+        extra_keys.append("lts: true")
     if cycle.code_names:
-        more.append(f"code_names: {_write_list(cycle.code_names)}")
-    return f"{{end: {end}, {', '.join(more)}}}" if more else end
+        extra_keys.append(f"code_names: {_write_list(cycle.code_names)}")
+    return f"{{end: {end}, {', '.join(extra_keys)}}}" if extra_keys else end
 
 
 def _write_vocabulary(document: str, products: Sequence[OwnProduct]) -> str:
@@ -226,14 +226,14 @@ def _write_examples(document: str, products: Sequence[OwnProduct], retrieved: st
         examples["fails"].append(_write_example(day_after, product.id, release.id))
         examples["unknown"] += [_write_example(last_day, product.id), _write_example(day_after, product.id)]
     lines = []
-    for outcome, of_outcome in examples.items():
-        lines += [f"      {outcome}:", *(f"        - {example}" for example in of_outcome)]
+    for outcome, outcome_examples in examples.items():
+        lines += [f"      {outcome}:", *(f"        - {example}" for example in outcome_examples)]
     return "\n".join(lines)
 
 
 def _write_example(day: str, product: str, release: str = "") -> str:
-    of_release = f", release: {quoted(release)}" if release else ""
-    return f'{{as_of: "{day}", workload: {{product: {quoted(product)}{of_release}}}}}'
+    release_key = f", release: {quoted(release)}" if release else ""
+    return f'{{as_of: "{day}", workload: {{product: {quoted(product)}{release_key}}}}}'
 
 
 def _write_condition(products: Sequence[OwnProduct]) -> str:

@@ -73,16 +73,16 @@ class OwnProduct(NamedTuple):
     file: str
 
 
-def skip_built_in(listed: DateList) -> DateList:
+def skip_built_in(date_list: DateList) -> DateList:
     """Return a list without the products of the built-in packs. A list of everything that a company runs has some."""
-    names = {row.product for row in listed.rows}
+    names = {row.product for row in date_list.rows}
     built_in = set(filter(is_built_in, names))
     skipped = []
-    for row in listed.rows:
+    for row in date_list.rows:
         if row.product in built_in:
             skipped.append(SkippedCycle(row.place, f"{row.product} {row.release}", "the product is built in, so this date is not used"))
-    rows = tuple(row for row in listed.rows if row.product not in built_in)
-    return listed._replace(rows=rows, left_out=(*listed.left_out, *skipped))
+    rows = tuple(row for row in date_list.rows if row.product not in built_in)
+    return date_list._replace(rows=rows, left_out=(*date_list.left_out, *skipped))
 
 
 def is_built_in(name: str) -> bool:
@@ -103,20 +103,20 @@ def is_built_in(name: str) -> bool:
 def gather_products(lists: Sequence[DateList], problems: Problems) -> list[OwnProduct]:
     """Return the products of these lists. Names that differ only in case, spaces or punctuation are one product."""
     products = []
-    for listed in lists:
+    for date_list in lists:
         rows_by_product: dict[str, list[ListedRelease]] = {}
-        for row in listed.rows:
+        for row in date_list.rows:
             rows_by_product.setdefault(_comparison_key(row.product), []).append(row)
-        products += [_make_product(rows, listed, problems) for rows in rows_by_product.values()]
+        products += [_make_product(rows, date_list, problems) for rows in rows_by_product.values()]
     _check_names_differ(products, problems)
     return products
 
 
-def _make_product(rows: Sequence[ListedRelease], listed: DateList, problems: Problems) -> OwnProduct:
+def _make_product(rows: Sequence[ListedRelease], date_list: DateList, problems: Problems) -> OwnProduct:
     name = rows[0].product
     _check_is_one_product(rows, problems)
     aliases = _list_aliases(name, rows, problems)
-    product = OwnProduct(identifier_of(name), name, aliases, (), listed.file)
+    product = OwnProduct(identifier_of(name), name, aliases, (), date_list.file)
     releases: dict[str, OwnRelease] = {}
     for row in rows:
         number = _bare_release(row.release, name)
@@ -144,17 +144,17 @@ def _check_is_one_product(rows: Sequence[ListedRelease], problems: Problems) -> 
 def _list_aliases(name: str, rows: Sequence[ListedRelease], problems: Problems) -> tuple[str, ...]:
     """Return the other ways to write a product, and report the names that cannot be used."""
     places = {name: rows[0].place} | {alias: row.place for row in rows for alias in row.other_names}
-    for written, place in places.items():
-        _check_reserved_characters(written, place, problems)
-        if is_built_in(written):
-            problems.add(f"`{written}` is the name of a built-in product", place, "remove that name")
-        elif is_too_general(written):
-            problems.add(f"`{written}` is too general for the name of a product", place, "add a word, such as its vendor's name")
+    for spelling, place in places.items():
+        _check_reserved_characters(spelling, place, problems)
+        if is_built_in(spelling):
+            problems.add(f"`{spelling}` is the name of a built-in product", place, "remove that name")
+        elif is_too_general(spelling):
+            problems.add(f"`{spelling}` is too general for the name of a product", place, "add a word, such as its vendor's name")
     names = [*places, *_find_known_variants(name)]
     # Names are looked up by their letters and numbers, so `Node.js` needs `node js`.
-    names += [spell_plainly(written) for written in names if re.search(r"[^\w /()&,'\"+-]", written)]
+    names += [spell_plainly(spelling) for spelling in names if re.search(r"[^\w /()&,'\"+-]", spelling)]
     # Letter case makes no difference.
-    distinct = {written.lower(): written for written in names}
+    distinct = {spelling.lower(): spelling for spelling in names}
     _product_name, *aliases = distinct.values()
     return tuple(aliases)
 
@@ -182,10 +182,10 @@ def _find_known_variants(name: str) -> list[str]:
     >>> _find_known_variants("Apache Tomcat"), _find_known_variants("tomcat"), _find_known_variants("Contoso Tomcat")
     (['Tomcat'], ['Apache Tomcat'], [])
     """
-    known = {_comparison_key(other): other for other in _list_undated_names()}
+    names_by_key = {_comparison_key(other): other for other in _list_undated_names()}
     variants = []
-    for long_name in known.values():
-        short_name = known.get(_comparison_key(long_name.partition(" ")[2]))
+    for long_name in names_by_key.values():
+        short_name = names_by_key.get(_comparison_key(long_name.partition(" ")[2]))
         if short_name and _comparison_key(name) == _comparison_key(long_name):
             variants.append(short_name)
         elif short_name and _comparison_key(name) == _comparison_key(short_name):
@@ -204,13 +204,13 @@ def _check_reserved_characters(text: str, place: Place, problems: Problems) -> N
             problems.add(f"`{text}` contains `{character}`, which no name may have", place, "leave it out; names match without punctuation")
 
 
-def _bare_release(written: str, product: str) -> str:
+def _bare_release(release_text: str, product: str) -> str:
     """Return a release without what people add to it.
 
     >>> [_bare_release(written, "Quillbook") for written in ("Quillbook 7", "v7", "7.x", "7,5", "R2024")]
     ['7', '7', '7', '7.5', 'R2024']
     """
-    release = re.sub(rf"(?i)^{re.escape(product)} (?=\S)", "", written)
+    release = re.sub(rf"(?i)^{re.escape(product)} (?=\S)", "", release_text)
     release = _ANY_UPDATE.sub("", _BEFORE_NUMBER.sub("", release))
     return _DECIMAL_COMMA.sub(r"\1.\2", release)
 

@@ -97,11 +97,11 @@ def _read_header(record: Record, delimiter: str) -> _Header:
     letters = [_letters_of(title) for title in titles]
     positions = {}
     for column, spellings in _TITLES.items():
-        present = [spelling for spelling in spellings if spelling in letters]
-        if present:
-            positions[column] = letters.index(present[0])
-    stated = _DATE_FORMAT.search(titles[positions[_END]]) if _END in positions else None
-    order = "".join(stated.groups()).lower() if stated else None
+        present_titles = [spelling for spelling in spellings if spelling in letters]
+        if present_titles:
+            positions[column] = letters.index(present_titles[0])
+    date_format = _DATE_FORMAT.search(titles[positions[_END]]) if _END in positions else None
+    order = "".join(date_format.groups()).lower() if date_format else None
     return _Header(record.line, delimiter, titles, positions, order if order in ("dmy", "mdy") else None)
 
 
@@ -143,24 +143,24 @@ def _read_row(record: Record, header: _Header, file: str, problems: Problems) ->
         return None
     # A row may leave out its last cells.
     cells += [""] * len(header.titles)
-    written = {column: cells[number] for column, number in header.positions.items()}
+    values = {column: cells[number] for column, number in header.positions.items()}
     for column in _REQUIRED:
-        if not written[column]:
+        if not values[column]:
             remark = "write a date, or `none` if no end is announced" if column == _END else "fill it in, or remove the row"
             problems.add(f"the row has no `{column}`", place, remark)
             return None
-    until = _read_end(written[_END], header.order, place, problems)
-    other_names = [name.strip() for name in re.split("[,;]", written.get(_OTHER_NAMES, ""))]
-    return ListedRelease(written[_PRODUCT], written[_RELEASE], until, place, tuple(filter(None, other_names)))
+    until = _read_end(values[_END], header.order, place, problems)
+    other_names = [name.strip() for name in re.split("[,;]", values.get(_OTHER_NAMES, ""))]
+    return ListedRelease(values[_PRODUCT], values[_RELEASE], until, place, tuple(filter(None, other_names)))
 
 
-def _read_end(written: str, order: str | None, place: Place, problems: Problems) -> str | None:
-    if written.lower() in _NOT_ANNOUNCED:
+def _read_end(end_text: str, order: str | None, place: Place, problems: Problems) -> str | None:
+    if end_text.lower() in _NOT_ANNOUNCED:
         return None
     try:
-        day = iso_date(written, order)
+        day = iso_date(end_text, order)
     except ValueError as error:
-        if is_ambiguous(written):
+        if is_ambiguous(end_text):
             hint = f"or call the column `{_END} (DD/MM/YYYY)` or `{_END} (MM/DD/YYYY)`"
         else:
             hint = "write the last day of support, such as 2027-03-31, or `none` if no end is announced"

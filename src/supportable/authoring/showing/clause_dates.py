@@ -13,19 +13,19 @@ from supportable.policy.engine.clauses import Clause, Pack, calendar_of
 
 def clause_status(clause: Clause, pack: Pack, as_of: str, known: str) -> str:
     """Describe whether a clause is in force on these dates, and if not, why."""
-    when = f"on {as_of}, with the policies known on {known}"
+    dates_text = f"on {as_of}, with the policies known on {known}"
     document = clause.citation.document
     # By id, why each document or clause that is not in force was set aside.
     reasons = dict(calendar_of(pack).in_force((), as_of, known)[1])
     if document in reasons:
-        return f"{when}: not in force (document {document}: {reasons[document]})"
+        return f"{dates_text}: not in force (document {document}: {reasons[document]})"
     if clause.id in reasons:
-        return f"{when}: not in force ({reasons[clause.id]})"
+        return f"{dates_text}: not in force ({reasons[clause.id]})"
     in_force = {other.id for other in pack.clauses if reasons.keys().isdisjoint((other.id, other.citation.document))}
     prevailing = [other.clause for other in clause.yields_to if other.clause in in_force]
     if prevailing:
-        return f"{when}: in force; where {' or '.join(prevailing)} applies, it takes precedence"
-    return f"{when}: in force"
+        return f"{dates_text}: in force; where {' or '.join(prevailing)} applies, it takes precedence"
+    return f"{dates_text}: in force"
 
 
 def row_dates(row: Row) -> str:

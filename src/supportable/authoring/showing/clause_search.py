@@ -33,7 +33,7 @@ class Found(NamedTuple):
 def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
     """Return the clauses that match all keywords, best first."""
     patterns = [re.compile(rf"(?i)(?<![a-z]){re.escape(word)}") for text in words for word in text.split()]
-    found = []
+    matches = []
     for pack in packs:
         for clause in pack.clauses:
             text = f"{clause.says} {clause.failed or ''}"
@@ -42,16 +42,16 @@ def clauses_about(packs: Iterable[Pack], words: Sequence[str]) -> list[Found]:
                 f"{text} {clause.id} {clause.citation.section} {clause.citation.words} {clause.fix or ''} {document.id} {document.title}"
             )
             if patterns and all(pattern.search(text_and_context) for pattern in patterns):
-                found.append(Found(clause, pack, all(pattern.search(text) for pattern in patterns)))
-    return sorted(found, key=lambda match: (not match.in_text, match.clause.kind != "requirement"))
+                matches.append(Found(clause, pack, all(pattern.search(text) for pattern in patterns)))
+    return sorted(matches, key=lambda match: (not match.in_text, match.clause.kind != "requirement"))
 
 
-def render(found: Sequence[Found], width: int) -> str:
+def render(matches: Sequence[Found], width: int) -> str:
     """List the clauses with their text, and how to show one in full."""
     lines = []
-    for match in found[:SHOWN_MAX]:
+    for match in matches[:SHOWN_MAX]:
         lines += [*wrap_lines(f"{match.clause.id} ({issuer_name(match.pack.issuer)})", width), *wrap_lines(match.sentence, width, 4, 4)]
-    more = len(found) - SHOWN_MAX
-    if more > 0:
-        lines += ["", *wrap_lines(f"{more} more; add a word to narrow the search", width)]
-    return "\n".join([*lines, "", *wrap_lines(f"Show one in full: supportable explain {found[0].clause.id}", width)]) + "\n"
+    hidden_count = len(matches) - SHOWN_MAX
+    if hidden_count > 0:
+        lines += ["", *wrap_lines(f"{hidden_count} more; add a word to narrow the search", width)]
+    return "\n".join([*lines, "", *wrap_lines(f"Show one in full: supportable explain {matches[0].clause.id}", width)]) + "\n"

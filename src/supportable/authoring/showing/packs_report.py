@@ -1,8 +1,8 @@
 """Writes what packs (folders of vendors' rules) contain, as text for the terminal.
 
-- `explain`: one clause (a rule) in full, under headings such as "Source", "Applies when" and "Requires".
-- `listing` and `show`: all packs with their documents, and one pack with its clauses.
-- `coverage`: which sentences of a vendor's document have become clauses.
+- `explain_clause`: one clause (a rule) in full, under headings such as "Source", "Applies when" and "Requires".
+- `render_listing` and `render_pack`: all packs with their documents, and one pack with its clauses.
+- `render_coverage`: which sentences of a vendor's document have become clauses.
 
 `dates` are the day on which a clause must be in force, and the day by which it must have been published. A tier is the vendor's grade
 of support. The two numbers after the width in `wrap_lines` indent the first line and the following ones.
@@ -70,9 +70,9 @@ def _section(heading: str, paragraphs: Iterable[str], width: int) -> list[str]:
 def _source_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
     document = pack.document(clause.citation.document)
     quote, place = cited(clause, pack)
-    copy = f" at {document.pinned}" if document.pinned else ""
+    pinned_copy = f" at {document.pinned}" if document.pinned else ""
     age = source_age_in_words(document.last_current, document.final)
-    paragraphs = [place, f"{document.title}; {document.address}", f"{age}; read on {document.retrieved}{copy}"]
+    paragraphs = [place, f"{document.title}; {document.address}", f"{age}; read on {document.retrieved}{pinned_copy}"]
     if quote:
         paragraphs.append(f'"{quote}"')
     if document.note:
@@ -96,8 +96,8 @@ def _duty_lines(clause: Clause, width: int) -> list[str]:
     """Describe a clause that says what the customer or the vendor must do in a support case."""
     duty = f"{clause.party}, {clause.modality}: {clause.act}".replace("-", " ")
     when = f"when: {', '.join(clause.when) or 'always'}" + (f"; until: {', '.join(clause.until)}" if clause.until else "")
-    reading = "Our reading: the document implies this duty, and does not state it." if clause.our_reading else ""
-    return _section("Duty", [duty, when, reading], width)
+    our_reading_note = "Our reading: the document implies this duty, and does not state it." if clause.our_reading else ""
+    return _section("Duty", [duty, when, our_reading_note], width)
 
 
 def _topic_lines(clause: Clause, pack: Pack, width: int) -> list[str]:
@@ -169,14 +169,14 @@ def coverage(document: str, rows: list[Covered], width: int) -> str:
     lines = []
     for row in rows:
         if row.encoded_by:
-            by = ", ".join(row.encoded_by)
+            encoding = ", ".join(row.encoded_by)
         elif row.no_rule is not None:
-            by = f"no rule: {row.no_rule}"
+            encoding = f"no rule: {row.no_rule}"
         else:
-            by = "NOT ENCODED"
-        start = row.sentence.text if len(row.sentence.text) < 70 else row.sentence.text[:67] + "..."
-        lines += wrap_lines(f"{row.sentence.line}: {start}", width, 0, 4)
-        lines += wrap(by, width, initial_indent="    -> ", subsequent_indent="       ")
+            encoding = "NOT ENCODED"
+        excerpt = row.sentence.text if len(row.sentence.text) < 70 else row.sentence.text[:67] + "..."
+        lines += wrap_lines(f"{row.sentence.line}: {excerpt}", width, 0, 4)
+        lines += wrap(encoding, width, initial_indent="    -> ", subsequent_indent="       ")
     covered, encoded = sum(row.is_covered for row in rows), sum(bool(row.encoded_by) for row in rows)
     share = 100 * covered / len(rows) if rows else 0.0
     parts = f"{encoded} encoded, {covered - encoded} without a rule, {len(rows) - covered} not encoded"

@@ -60,9 +60,9 @@ def _accept_names(part: Schema, name: str) -> None:
     `name` is the dotted path to `part`, such as `nodes.os`; empty at the top.
     """
     if name in FIELDS and FIELDS[name].kind == "name":
-        former = (written for entry in names_in(name).values() for written in entry.formerly)
-        names = dict.fromkeys((*(name_of(name, value) for value in FIELDS[name].values), *former))
-        part["enum"] += [written for written in names if written not in part["enum"]]
+        former_names = (spelling for entry in names_in(name).values() for spelling in entry.formerly)
+        names = dict.fromkeys((*(name_of(name, value) for value in FIELDS[name].values), *former_names))
+        part["enum"] += [spelling for spelling in names if spelling not in part["enum"]]
         return
     for alternative in part.get("anyOf", ()):
         _accept_names(alternative.get("items", alternative), name)
@@ -80,12 +80,12 @@ def pack_schema() -> Schema:
     vocabulary = mapping(BASE_KEYS).schema
     in_vocabulary = {"anyOf": [{"required": [key]} for key in vocabulary["properties"]]}
     # A chain of if, then and else that tells the kinds of file apart. It is built from the inside out, so later lines are tested first.
-    rest = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
+    other_files = {"if": in_vocabulary, "then": {"$ref": "#/$defs/vocabulary"}, "else": {"$ref": "#/$defs/clauses"}}
     # A vocabulary has `parts` too, and each of those has `say`.
     has_topic_rules = {"required": ["parts"], "properties": {"parts": {"items": {"not": {"type": "object", "required": ["say"]}}}}}
-    rest = {"if": has_topic_rules, "then": mapping(TOPIC_FILE).schema, "else": rest}
-    rest = {"if": {"required": ["rewritten"]}, "then": mapping(REWRITTEN_FILE).schema, "else": rest}
-    rest = {"if": {"required": ["asked"]}, "then": mapping(ASKED_FILE).schema, "else": rest}
+    other_files = {"if": has_topic_rules, "then": mapping(TOPIC_FILE).schema, "else": other_files}
+    other_files = {"if": {"required": ["rewritten"]}, "then": mapping(REWRITTEN_FILE).schema, "else": other_files}
+    other_files = {"if": {"required": ["asked"]}, "then": mapping(ASKED_FILE).schema, "else": other_files}
     return {
         "$schema": DIALECT,
         "$id": "urn:supportable:pack:1",
@@ -95,7 +95,7 @@ def pack_schema() -> Schema:
         # An editor picks the branch by the first key, so that it shows only that branch's errors.
         "if": {"required": ["pack"]},
         "then": {"$ref": "#/$defs/head"},
-        "else": {"if": {"required": ["matrix"]}, "then": {"$ref": "#/$defs/matrix"}, "else": rest},
+        "else": {"if": {"required": ["matrix"]}, "then": {"$ref": "#/$defs/matrix"}, "else": other_files},
         "$defs": {
             "head": mapping(HEAD).schema,
             "clauses": mapping(CLAUSE_FILE).schema,
@@ -113,8 +113,8 @@ def pack_schema() -> Schema:
 def _field_test_schema(field: Field) -> Schema:
     """Return the test of one field in a condition: a value, a list of values, or a mapping of operators."""
     value = {"$ref": f"#/$defs/value:{field.name}"}
-    many = {"type": "array", "items": value, "minItems": 1}
-    one_or_many = {"anyOf": [value, many]}
+    value_list = {"type": "array", "items": value, "minItems": 1}
+    one_or_many = {"anyOf": [value, value_list]}
     operators: Schema = {"is": one_or_many, "is_not": one_or_many, "one_of": one_or_many, "none_of": one_or_many}
     newest_update = {"type": "string", "pattern": "^@[^/]+/newest-update([+][0-9]+)?$"}
     bound = {"anyOf": [value, newest_update]} if field.kind == "integer" else value
@@ -124,7 +124,7 @@ def _field_test_schema(field: Field) -> Schema:
         families = {"enum": list(field.family_names)}
         operators["family"] = {"anyOf": [families, list_of(families)]}
     operators["present"] = {"enum": [True, False, "true", "false"]}
-    return {"anyOf": [value, many, closed_object(operators, minProperties=1)]}
+    return {"anyOf": [value, value_list, closed_object(operators, minProperties=1)]}
 
 
 def _condition_schema() -> Schema:
@@ -152,8 +152,8 @@ def _condition_schema() -> Schema:
 
 def _clause_schema() -> Schema:
     # The type check, not the parser, asks for the examples of a requirement.
-    needed = {**NEEDED_BY_KIND, "requirement": (*NEEDED_BY_KIND["requirement"], "examples")}
-    rules = [{"if": {"properties": {"kind": {"const": kind}}}, "then": {"required": list(keys)}} for kind, keys in needed.items()]
+    required_keys = {**NEEDED_BY_KIND, "requirement": (*NEEDED_BY_KIND["requirement"], "examples")}
+    rules = [{"if": {"properties": {"kind": {"const": kind}}}, "then": {"required": list(keys)}} for kind, keys in required_keys.items()]
     return mapping(CLAUSE, allOf=rules).schema
 
 

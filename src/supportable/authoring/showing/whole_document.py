@@ -21,34 +21,34 @@ from supportable.verdict.words import CONFIDENCE_WORDS, dated
 
 def find_clauses(packs: Iterable[Pack], name: str) -> list[tuple[Clause, Pack]]:
     """Return the clauses of the document with this id, in which letter case, spaces and a leading "KB" do not count."""
-    found = []
+    clauses = []
     for pack in packs:
         ids = {document.id for document in pack.documents if _normalise_id(document.id) == _normalise_id(name)}
         whole_clauses = [clause for clause in pack.clauses if not clause.part_of]
-        found += [(clause, pack) for clause in whole_clauses if clause.citation.document in ids]
-    return found
+        clauses += [(clause, pack) for clause in whole_clauses if clause.citation.document in ids]
+    return clauses
 
 
 def _normalise_id(name: str) -> str:
     return name.replace(" ", "").casefold().removeprefix("kb")
 
 
-def render(found: Sequence[tuple[Clause, Pack]], width: int, dates: tuple[str, str]) -> str:
+def render(clauses: Sequence[tuple[Clause, Pack]], width: int, dates: tuple[str, str]) -> str:
     """Return the clauses with their tables, by section and in the order of the pack."""
-    first, pack = found[0]
+    first, pack = clauses[0]
     document = pack.document(first.citation.document)
-    about = "; ".join(filter(None, (issuer_name(pack.issuer), dated(document), CONFIDENCE_WORDS[document.confidence])))
+    source_note = "; ".join(filter(None, (issuer_name(pack.issuer), dated(document), CONFIDENCE_WORDS[document.confidence])))
     lines = [*wrap_lines(f"{document.id}: {document.title}", width, 0, 2), document.address]
-    lines += wrap_lines(f"{about}. The rules are in our words.", width)
+    lines += wrap_lines(f"{source_note}. The rules are in our words.", width)
     sections: dict[str, list[str]] = {}
-    packs = {pack.id: pack for _, pack in found}.values()
+    packs = {pack.id: pack for _, pack in clauses}.values()
     in_effect = {clause.id for pack in packs for clause in select(pack, (), *dates).clauses}
     shown_tables: set[str] = set()
-    for clause, pack in found:
+    for clause, pack in clauses:
         section = sections.setdefault(clause.citation.section, [])
-        reading = "Our reading: " if clause.our_reading else ""
-        see = f" See {', '.join(clause.documents)}." if clause.documents else ""
-        section += wrap_lines(f"- {reading}{rule_sentence(clause, pack)}{see} ({clause.id})", width, 0, 2)
+        our_reading_note = "Our reading: " if clause.our_reading else ""
+        references = f" See {', '.join(clause.documents)}." if clause.documents else ""
+        section += wrap_lines(f"- {our_reading_note}{rule_sentence(clause, pack)}{references} ({clause.id})", width, 0, 2)
         if clause.id not in in_effect:
             section += wrap_lines(f"Note: {clause_status(clause, pack, *dates)}", width, 2, 4)
         pairs = describe_pairs(pairs_of(clause, pack))

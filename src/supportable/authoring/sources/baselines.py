@@ -77,7 +77,7 @@ class Quotation(NamedTuple):
 
 
 class PlacedParagraph(NamedTuple):
-    """A paragraph in its context. `section` is its heading; `lead` is the line that introduces its list, or the first row of its table."""
+    """A paragraph in its context. `section` is its heading; `introduction` is the line above its list, or the first row of its table."""
 
     paragraph: Paragraph
     role: Role
@@ -104,7 +104,7 @@ def place_paragraphs(text: Sequence[Paragraph], quotations: Sequence[Quotation])
     A paragraph speaks of support if a rule quotes it, or if it, its heading or the line that introduces its list has such words.
     So "NFS" does in a list below "These are not supported:".
     """
-    quoted = [f" {words_of(quotation.words)} " for quotation in quotations]
+    quoted_texts = [f" {words_of(quotation.words)} " for quotation in quotations]
     section = introduction = table_head = ""
     for paragraph in text:
         if paragraph.is_row:
@@ -118,7 +118,7 @@ def place_paragraphs(text: Sequence[Paragraph], quotations: Sequence[Quotation])
         lead = introduction if paragraph.form is Form.LIST_ITEM else ""
         sentences = [sentence for sentence in _SENTENCE_END.split(paragraph.text) if _TOKEN.search(sentence)]
         on_support = _ON_SUPPORT.search(f"{words_of(lead)} {paragraph.words}") or _HEADING_ON_SUPPORT.search(section.casefold())
-        is_quoted = any(words in f" {paragraph.words} " for words in quoted)
+        is_quoted = any(words in f" {paragraph.words} " for words in quoted_texts)
         role = Role.SUPPORT if on_support or is_quoted else Role.OTHER
         yield PlacedParagraph(paragraph, role, section, lead, sentences)
         if paragraph.form is Form.PROSE or (on_support and paragraph.text.endswith(":")):

@@ -1,7 +1,7 @@
 """Finds the changes in a vendor's document that a person must review, because they may change a rule that cites it.
 
-In go the document's baseline (the hashes of its text at the last review, see `baselines`), its current paragraphs, and the quotations
-that rules take from it. Out come the items to review:
+`items_to_review` takes the document's baseline (the hashes of its text at the last review), its current paragraphs, and the quotations
+that rules take from it:
 
 >>> from supportable.authoring.sources.baselines import baseline_of
 >>> from supportable.authoring.sources.paragraphs import paragraphs
@@ -70,8 +70,8 @@ class Item(NamedTuple):
 
 def missing_from(text: Sequence[Paragraph], quotations: Sequence[Quotation]) -> list[Quotation]:
     """Return the quotations that are not in a text."""
-    whole = " ".join(paragraph.words for paragraph in text if paragraph.words)
-    return [quotation for quotation in quotations if not quotation.is_in(whole)]
+    all_words = " ".join(paragraph.words for paragraph in text if paragraph.words)
+    return [quotation for quotation in quotations if not quotation.is_in(all_words)]
 
 
 def items_to_review(baseline: Baseline, text: Sequence[Paragraph], quotations: Sequence[Quotation]) -> list[Item]:
@@ -130,11 +130,11 @@ class _Difference:
     def _item_for_removal(self, rows: int, sentences: int, start: int) -> Item:
         """Only hashes remain of the removed text, so the item counts it, and shows the sentence before it."""
         kind = Kind.ROWS if rows else Kind.REMOVED
-        what = " and ".join(counted(number, noun) for number, noun in ((rows, "row"), (sentences, "sentence")) if number)
+        removed_text = " and ".join(counted(number, noun) for number, noun in ((rows, "row"), (sentences, "sentence")) if number)
         if start == 0:
-            return Item(kind, (), note=f"{what} removed at the beginning.")
+            return Item(kind, (), note=f"{removed_text} removed at the beginning.")
         index, sentence = self._sentences[start - 1]
-        return Item(kind, ((Sentence(sentence),),), self._placed[index].section, note=f"{what} removed after this:")
+        return Item(kind, ((Sentence(sentence),),), self._placed[index].section, note=f"{removed_text} removed after this:")
 
     def item_for_section(self, indexes: Sequence[int], quotations: Sequence[Quotation]) -> Item:
         """Return the item for the changed paragraphs of one section, each after the line that introduces its list or table."""

@@ -32,9 +32,9 @@ class Checkout:
 
     def check(self) -> None:
         """Raise `UsageError` if git cannot read the clone. Otherwise every file would appear to be deleted."""
-        done = self._run("rev-parse", "--verify", "HEAD")
-        if done.returncode:
-            reason = (done.stderr.decode("utf-8", "replace").splitlines() or ["no reason given"])[0].removeprefix("fatal: ")
+        process = self._run("rev-parse", "--verify", "HEAD")
+        if process.returncode:
+            reason = (process.stderr.decode("utf-8", "replace").splitlines() or ["no reason given"])[0].removeprefix("fatal: ")
             raise UsageError(f"git cannot read `{self.folder}`: {reason}", hint=f"check the output of `git -C {self.folder} log`")
 
     def has(self, commit: str) -> bool:
@@ -43,9 +43,9 @@ class Checkout:
 
     def newest(self, branch: str = "") -> str:
         """Return the newest local commit of a branch (by default HEAD), or an empty string."""
-        places = [f"refs/remotes/origin/{branch}", f"refs/heads/{branch}"] if branch else ["HEAD"]
-        found = (self._git("rev-parse", "--verify", "--quiet", f"{place}^{{commit}}") for place in places)
-        return next((output.decode().strip() for output in found if output), "")
+        refs = [f"refs/remotes/origin/{branch}", f"refs/heads/{branch}"] if branch else ["HEAD"]
+        outputs = (self._git("rev-parse", "--verify", "--quiet", f"{place}^{{commit}}") for place in refs)
+        return next((output.decode().strip() for output in outputs if output), "")
 
     def day(self, commit: str) -> str:
         """Return the date of a commit."""
@@ -57,20 +57,20 @@ class Checkout:
 
     def text(self, path: str, commit: str) -> str | None:
         """Return the text of a file at a commit, or of all files of a folder; `None` where there is none."""
-        place = f"{commit}:{path}"
-        kind = self._git("cat-file", "-t", place)
+        object_name = f"{commit}:{path}"
+        kind = self._git("cat-file", "-t", object_name)
         if kind == b"tree\n":
             listing = self._git("ls-tree", "-r", "--name-only", "-z", "--full-tree", commit, f"{path}/") or b""
             names = filter(None, listing.decode().split("\0"))
             return "\n\n".join(self.text(name, commit) or "" for name in names)
         if kind != b"blob\n":
             return None
-        data = self._git("cat-file", "blob", place)
+        data = self._git("cat-file", "blob", object_name)
         return decode(data) if data is not None else None
 
-    def moved_to(self, path: str, at: str) -> str:
+    def moved_to(self, path: str, commit: str) -> str:
         """Return the new path of a file that no longer exists at a commit, or an empty string if the history shows no rename."""
-        deleting_commit = self._git_text("log", "-1", "--format=%H", "--diff-filter=D", "--no-renames", at, "--", path).strip()
+        deleting_commit = self._git_text("log", "-1", "--format=%H", "--diff-filter=D", "--no-renames", commit, "--", path).strip()
         if not deleting_commit:
             return ""
         # Each rename has three parts: its status, the old path and the new path.
@@ -102,8 +102,8 @@ class Checkout:
 
     def _git(self, *arguments: str) -> bytes | None:
         """Return git's output, or `None` if it fails."""
-        done = self._run(*arguments)
-        return done.stdout if done.returncode == 0 else None
+        process = self._run(*arguments)
+        return process.stdout if process.returncode == 0 else None
 
     def _run(self, *arguments: str) -> subprocess.CompletedProcess[bytes]:
         environment = {**os.environ, "GIT_NO_LAZY_FETCH": "1", "GIT_TERMINAL_PROMPT": "0", "GIT_OPTIONAL_LOCKS": "0"}
@@ -124,25 +124,25 @@ class Checkout:
 
 def find_checkouts(folder: Path) -> dict[str, Checkout]:
     """Return the clones in a folder, keyed by their remote's name and by their folder name."""
-    found: dict[str, Checkout] = {}
+    checkouts: dict[str, Checkout] = {}
     try:
-        for place in _clones(folder, depth=2):
-            checkout = Checkout(place)
+        for clone_folder in _clones(folder, depth=2):
+            checkout = Checkout(clone_folder)
             checkout.check()
-            for name in filter(None, (checkout.name(), place.name.removesuffix(".git").casefold())):
-                found.setdefault(name, checkout)
+            for name in filter(None, (checkout.name(), clone_folder.name.removesuffix(".git").casefold())):
+                checkouts.setdefault(name, checkout)
     except OSError as error:
         raise UsageError(f"`{folder}` cannot be read: {reason_of(error)}", hint="specify the folder that contains the clones") from None
-    return found
+    return checkouts
 
 
 def checkout_around(path: Path) -> Checkout | None:
     """Return a file's folder as a checkout, if it is inside one and git is installed."""
-    place = path.resolve()
+    file = path.resolve()
     if not shutil.which("git"):
         return None
-    is_in_clone = any((parent / ".git").exists() for parent in place.parents)
-    return Checkout(place.parent) if is_in_clone else None
+    is_in_clone = any((parent / ".git").exists() for parent in file.parents)
+    return Checkout(file.parent) if is_in_clone else None
 
 
 def checkout_of(repository: str, checkouts: dict[str, Checkout]) -> Checkout | None:

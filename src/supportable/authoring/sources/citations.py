@@ -41,7 +41,7 @@ class Citations(NamedTuple):
         lost_quotations = [item for item in items if item.kind is Kind.LOST_QUOTATION]
         with_lost_quotation = {clause for item in lost_quotations for clause in item.clauses}
         in_changed_paragraph = {clause for item in items for clause in item.clauses}
-        quoting = {clause for quotation in self.quotations for clause in quotation.clauses}
+        with_quotation = {clause for quotation in self.quotations for clause in quotation.clauses}
         rows_differ = any(item.kind is Kind.ROWS for item in items)
         for clause in self.clauses:
             if clause.id in with_lost_quotation:
@@ -50,7 +50,7 @@ class Citations(NamedTuple):
                 yield AffectedClause(clause.id, "a table in the document has changed")
             elif clause.id in in_changed_paragraph:
                 yield AffectedClause(clause.id, "the paragraph that contains its quotation has changed")
-            elif items and clause.id not in quoting and not clause.part_of:
+            elif items and clause.id not in with_quotation and not clause.part_of:
                 yield AffectedClause(clause.id, "its quotation is not literally in the cited text")
 
 
@@ -58,21 +58,21 @@ def citations_of(pack: Pack, document: str) -> Citations:
     """Return what a pack takes from a document."""
     tables = {name for name, citation in pack.matrix_citations if citation.document == document}
     clauses, reading_tables = [], set()
-    quoting: dict[str, list[str]] = {}  # The ids of the clauses, by the words that they quote.
+    clause_ids_by_words: dict[str, list[str]] = {}  # The ids of the clauses, by the words that they quote.
     # A topic rule without a quotation of its own is reviewed with its clause.
     quoting_rules = tuple(rule for rule in pack.topic_rules if rule.words)
     for clause in (*pack.clauses, *all_topic_clauses(pack._replace(topic_rules=quoting_rules))):
-        cited = [clause.citation.words, clause.level_words] if clause.citation.document == document else []
+        quoted_texts = [clause.citation.words, clause.level_words] if clause.citation.document == document else []
         if clause.cannot_work is not None and clause.cannot_work.document == document:
-            cited.append(clause.cannot_work.words)
+            quoted_texts.append(clause.cannot_work.words)
         if tables and not tables.isdisjoint(matrices_read(clause)):
             reading_tables.add(clause.id)
-        if cited or clause.id in reading_tables:
+        if quoted_texts or clause.id in reading_tables:
             clauses.append(clause)
-        for words in dict.fromkeys(cited):
+        for words in dict.fromkeys(quoted_texts):
             is_literal = words_of(words) and not words.startswith("[")  # Square brackets mark a paraphrase.
-            repeats_its_clause = clause.part_of in quoting.get(words, ())
+            repeats_its_clause = clause.part_of in clause_ids_by_words.get(words, ())
             if is_literal and not repeats_its_clause:
-                quoting.setdefault(words, []).append(clause.id)
-    quotations = tuple(Quotation(words, tuple(ids)) for words, ids in quoting.items())
+                clause_ids_by_words.setdefault(words, []).append(clause.id)
+    quotations = tuple(Quotation(words, tuple(ids)) for words, ids in clause_ids_by_words.items())
     return Citations(tuple(clauses), quotations, frozenset(reading_tables))

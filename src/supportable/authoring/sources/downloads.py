@@ -1,6 +1,6 @@
 """Downloads vendors' documents, so that they can be compared with the rules that cite them.
 
-`Downloader.get` returns a page's bytes as a `Reply`, or raises `UnavailableError` with a reason for the user, such as "it redirects too
+`Downloader.get` returns a page's bytes as a `Download`, or raises `UnavailableError` with a reason for the user, such as "it redirects too
 often". It is polite: one request at a time, with pauses, within limits of size and time, and as far as robots.txt allows.
 """
 

@@ -25,8 +25,7 @@ UNCHANGED, CHANGED, GONE, NOT_COMPARED = "unchanged", "changed", "gone", "not co
 class DocumentComparison(NamedTuple):
     """The comparison result for one cited document.
 
-    `touched` are the clauses to review. `lines` are the paragraphs removed (`-`) and added (`+`) since the cited revision, if that is
-    available.
+    `lines` are the paragraphs removed (`-`) and added (`+`) since the cited revision, if that is available.
     """
 
     pack: str
@@ -61,7 +60,7 @@ class Clone(NamedTuple):
 
 
 class Freshness(NamedTuple):
-    """The results for all documents of some packs: those `followed` in a repository, and the others. `sources` is the clones' folder."""
+    """The results for all documents of some packs: those `compared` in a repository, and the others. `sources` is the clones' folder."""
 
     followed: Sequence[DocumentComparison]
     unwatched: Sequence[ManualDocument]
@@ -73,29 +72,31 @@ _ONLY_QUOTATIONS_COMPARED = "only the quoted words were compared, because the cl
 _DATES_NOT_COMPARED = "life-cycle dates: the clone of {} lacks the cited commit, or the pack cites none"
 
 
-def compare_document(pack: Pack, source: DocumentSource, then: str | None, now: str | None, note: str = "") -> DocumentComparison:
+def compare_document(
+    pack: Pack, source: DocumentSource, cited_text: str | None, current_text: str | None, note: str = ""
+) -> DocumentComparison:
     """Compare a document's cited text with its current one.
 
-    `then` is `None` if the clone lacks the cited commit. `now` is `None` if the document is gone; only then is `note` used.
+    `cited_text` is `None` if the clone lacks the cited commit. `current_text` is `None` if the document is gone; only then is `note` used.
     """
     citations = citations_of(pack, source.document)
-    if now is None:
-        touched = tuple(AffectedClause(clause.id, "its document no longer exists") for clause in citations.clauses)
-        return DocumentComparison(pack.id, source, GONE, touched, note=note)
-    new = paragraphs(now, source.path)
-    old = new if then is None or then == now else paragraphs(then, source.path)
+    if current_text is None:
+        affected = tuple(AffectedClause(clause.id, "its document no longer exists") for clause in citations.clauses)
+        return DocumentComparison(pack.id, source, GONE, affected, note=note)
+    new = paragraphs(current_text, source.path)
+    old = new if cited_text is None or cited_text == current_text else paragraphs(cited_text, source.path)
     absent = missing_from(old, citations.quotations)
-    misquoted = _misquoting_clauses(absent, then or now)
-    number = sum(len(quotation.clauses) for quotation in citations.quotations)
-    result = DocumentComparison(pack.id, source, UNCHANGED, quotations=number, misquoted=misquoted)
-    if then is None:
-        return _by_quotations(result, new)
+    misquoted = _misquoting_clauses(absent, cited_text or current_text)
+    quotation_count = sum(len(quotation.clauses) for quotation in citations.quotations)
+    result = DocumentComparison(pack.id, source, UNCHANGED, quotations=quotation_count, misquoted=misquoted)
+    if cited_text is None:
+        return _compare_by_quotations(result, new)
     # Only a quotation that was in the cited text can have been lost since.
     present = tuple(quotation for quotation in citations.quotations if quotation not in absent)
     items = tuple(items_to_review(baseline_of(old, present), new, present))
-    touched = tuple(citations._replace(quotations=present).affected_by(items))
+    affected = tuple(citations._replace(quotations=present).affected_by(items))
     state = CHANGED if items else UNCHANGED
-    return result._replace(state=state, touched=touched, lines=tuple(_difference(old, new)), items=items)
+    return result._replace(state=state, touched=affected, lines=tuple(_difference(old, new)), items=items)
 
 
 def _misquoting_clauses(absent: Sequence[Quotation], text: str) -> tuple[AffectedClause, ...]:
@@ -109,12 +110,12 @@ def _misquoting_clauses(absent: Sequence[Quotation], text: str) -> tuple[Affecte
     return tuple(clauses)
 
 
-def _by_quotations(result: DocumentComparison, text: Sequence[Paragraph]) -> DocumentComparison:
+def _compare_by_quotations(result: DocumentComparison, text: Sequence[Paragraph]) -> DocumentComparison:
     """Without the cited text, only look for the quotations in the current `text`. That says nothing about a list of releases' dates."""
-    touched = tuple(dict.fromkeys(AffectedClause(wrong.clause, "its quotation is not in the text") for wrong in result.misquoted))
-    if not touched and any(paragraph.form is Form.RELEASE for paragraph in text):
+    affected = tuple(dict.fromkeys(AffectedClause(misquoted.clause, "its quotation is not in the text") for misquoted in result.misquoted))
+    if not affected and any(paragraph.form is Form.RELEASE for paragraph in text):
         return result._replace(state=NOT_COMPARED, note=_DATES_NOT_COMPARED.format(result.source.repository))
-    return result._replace(state=CHANGED if touched else UNCHANGED, touched=touched, note=_ONLY_QUOTATIONS_COMPARED)
+    return result._replace(state=CHANGED if affected else UNCHANGED, touched=affected, note=_ONLY_QUOTATIONS_COMPARED)
 
 
 def _difference(old: Sequence[Paragraph], new: Sequence[Paragraph]) -> Iterator[str]:

@@ -32,7 +32,7 @@ def render(report: Freshness, width: int) -> str:
     for document in documents:
         if document.state in (CHANGED, GONE):
             sections.append(list(_changed_document_lines(document, width)))
-    misquoted = [f'{wrong.clause}: "{wrong.why}"' for document in documents for wrong in document.misquoted]
+    misquoted = [f'{misquotation.clause}: "{misquotation.why}"' for document in documents for misquotation in document.misquoted]
     # Only a repository that was cloned has a `day`.
     oldest_first = sorted((clone for clone in report.clones if clone.day), key=lambda clone: clone.day)
     clone_ages = [f"{clone.day} {clone.repository} ({counted(clone.documents, 'document')})" for clone in oldest_first]
@@ -96,33 +96,33 @@ def _clone_commands(report: Freshness) -> list[str]:
     return [f"Create these clones, then run again with `--sources {report.sources}`:", *commands] if commands else []
 
 
-def _changed_document_lines(followed: DocumentComparison, width: int) -> Iterator[str]:
-    yield from wrap_lines(f"{followed.state}: {followed.source.document} ({followed.pack})", width, 0, 2)
-    note = f"; {followed.note}" if followed.note else ""
-    yield from wrap_lines(f"{followed.source.repository}, {followed.source.path}{note}", width, 2, 4)
-    for touched in followed.touched:
-        yield from wrap_lines(f"{touched.clause}: {touched.why}", width, 2, 4)
-    for item in followed.items:
+def _changed_document_lines(document: DocumentComparison, width: int) -> Iterator[str]:
+    yield from wrap_lines(f"{document.state}: {document.source.document} ({document.pack})", width, 0, 2)
+    note = f"; {document.note}" if document.note else ""
+    yield from wrap_lines(f"{document.source.repository}, {document.source.path}{note}", width, 2, 4)
+    for affected in document.touched:
+        yield from wrap_lines(f"{affected.clause}: {affected.why}", width, 2, 4)
+    for item in document.items:
         yield from item_lines(item, width)
-    if followed.lines:
-        yield from wrap_lines(f"The whole difference: {_diff_command(followed)}", width, 2, 4)
+    if document.lines:
+        yield from wrap_lines(f"The whole difference: {_diff_command(document)}", width, 2, 4)
 
 
-def _diff_command(followed: DocumentComparison) -> str:
+def _diff_command(document: DocumentComparison) -> str:
     """Return the command that shows the whole difference, to be run in the clone."""
-    newest = f"origin/{followed.source.branch}" if followed.source.branch else "HEAD"
-    return f"`git diff {followed.source.commit[:12]} {newest} -- {followed.source.path}`"
+    newest = f"origin/{document.source.branch}" if document.source.branch else "HEAD"
+    return f"`git diff {document.source.commit[:12]} {newest} -- {document.source.path}`"
 
 
 def render_json(report: Freshness) -> str:
     documents = [_document_json(document) for document in report.followed]
     clones = [_clone_json(clone, report.sources) for clone in report.clones]
-    unwatched = [
+    manual_documents = [
         {"read_on": manual.read_on, "pack": manual.pack, "document": manual.document, "title": manual.title, "address": manual.address}
         for manual in report.unwatched
     ]
-    whole = {"schema": SCHEMA, "documents": documents, "clones": clones, "unwatched": unwatched}
-    return json.dumps(whole, indent=2, ensure_ascii=False) + "\n"
+    output = {"schema": SCHEMA, "documents": documents, "clones": clones, "unwatched": manual_documents}
+    return json.dumps(output, indent=2, ensure_ascii=False) + "\n"
 
 
 def _document_json(document: DocumentComparison) -> dict[str, object]:
@@ -133,12 +133,12 @@ def _document_json(document: DocumentComparison) -> dict[str, object]:
         "path": document.source.path,
         "commit": document.source.commit or None,
         "state": document.state,
-        "clauses": [{"clause": touched.clause, "why": touched.why} for touched in document.touched],
+        "clauses": [{"clause": affected.clause, "why": affected.why} for affected in document.touched],
         "difference": list(document.lines),
         "items": [item_json(item) for item in document.items],
         "note": document.note or None,
         "quotations": document.quotations,
-        "misquoted": [{"clause": wrong.clause, "words": wrong.why} for wrong in document.misquoted],
+        "misquoted": [{"clause": misquotation.clause, "words": misquotation.why} for misquotation in document.misquoted],
     }
 
 

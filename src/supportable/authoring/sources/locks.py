@@ -1,8 +1,8 @@
 """Reads and writes `sources.lock`, the JSON file in which a pack (a folder of rules) remembers the vendors' documents that it cites.
 
 For each document, the file has up to two snapshots: the text that a person last `accepted`, and a `pending` one that awaits review.
-A snapshot holds hashes, never the vendor's words. Its `text` has one word for each sentence or table row: a letter for its `Role`, such
-as "r" for a row, followed by its hash.
+A snapshot holds hashes, never the vendor's words. Its `text` has one word for each sentence or table row: a letter for its role, such as
+"r" for a row, followed by its hash.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ _SCHEMA = "supportable/sources-lock/1"
 
 
 class Snapshot(NamedTuple):
-    """A document's text on one day. `found` and `missing` are the hashes of the quotations that were searched in it.
+    """A document's text on one day. The quotations that were searched in it are kept as hashes.
 
     `etag` and `modified` are for conditional requests; the `etag` of a saved file is its hash.
     """
@@ -49,7 +49,7 @@ def parse_lock(data: bytes, name: str) -> dict[str, Entry]:
             raise ValueError(lock["schema"])
         entries = {}
         for document, entry in lock["documents"].items():
-            snapshots = {key: _parse_snapshot(written) for key, written in entry.items()}
+            snapshots = {key: _parse_snapshot(stored) for key, stored in entry.items()}
             entries[document] = Entry(accepted=snapshots.pop("accepted", None), pending=snapshots.pop("pending", None))
             if snapshots:
                 raise ValueError(snapshots)
@@ -59,18 +59,18 @@ def parse_lock(data: bytes, name: str) -> dict[str, Entry]:
     return entries
 
 
-def _parse_snapshot(written: Mapping[str, Any]) -> Snapshot:
-    has_only_strings = all(isinstance(written[key], str) for key in ("address", "day", "etag", "modified", "found", "missing", "text"))
-    if not has_only_strings or not is_date(written["day"]) or not written["text"].strip():
-        raise ValueError(written)
+def _parse_snapshot(stored: Mapping[str, Any]) -> Snapshot:
+    has_only_strings = all(isinstance(stored[key], str) for key in ("address", "day", "etag", "modified", "found", "missing", "text"))
+    if not has_only_strings or not is_date(stored["day"]) or not stored["text"].strip():
+        raise ValueError(stored)
     return Snapshot(
-        address=written["address"],
-        day=written["day"],
-        etag=written["etag"],
-        modified=written["modified"],
-        found=frozenset(written["found"].split()),
-        missing=frozenset(written["missing"].split()),
-        text=tuple(Mark(Role(mark[0]), mark[1:]) for mark in written["text"].split()),
+        address=stored["address"],
+        day=stored["day"],
+        etag=stored["etag"],
+        modified=stored["modified"],
+        found=frozenset(stored["found"].split()),
+        missing=frozenset(stored["missing"].split()),
+        text=tuple(Mark(Role(mark[0]), mark[1:]) for mark in stored["text"].split()),
     )
 
 

@@ -28,24 +28,24 @@ def next_revision(revision: str, today: str) -> str:
     """
     if not _DATED.match(revision):
         # An author's own numbering must stay later than this.
-        own, _, day = revision.partition("+")
-        return f"{own}+{next_revision(day, today)}" if _DATED.match(day) else f"{revision}+{today}"
+        own_number, _, day = revision.partition("+")
+        return f"{own_number}+{next_revision(day, today)}" if _DATED.match(day) else f"{revision}+{today}"
     if revision < today:
         return today
     with_counter = _WITH_COUNTER.fullmatch(revision)
     return f"{with_counter[1]}{int(with_counter[2]) + 1}" if with_counter else f"{revision}.1"
 
 
-def with_next_revision(head: str, today: str) -> str:
+def with_next_revision(pack_yaml: str, today: str) -> str:
     """Return the text with a later revision."""
-    _, revision = _nodes_by_key(yaml.compose(head, yaml.BaseLoader))["revision"]
-    return _replace_value(head, revision, next_revision(revision.value, today))
+    _, revision = _nodes_by_key(yaml.compose(pack_yaml, yaml.BaseLoader))["revision"]
+    return _replace_value(pack_yaml, revision, next_revision(revision.value, today))
 
 
-def with_current_dates(head: str, days: Mapping[str, str]) -> str:
+def with_current_dates(pack_yaml: str, days: Mapping[str, str]) -> str:
     """Return the text with `current_on` set for the documents whose ids are in `days`. A new key goes before `retrieved`."""
-    _, documents = _nodes_by_key(yaml.compose(head, yaml.BaseLoader))["documents"]
-    line_end = "\r\n" if "\r\n" in head else "\n"
+    _, documents = _nodes_by_key(yaml.compose(pack_yaml, yaml.BaseLoader))["documents"]
+    line_end = "\r\n" if "\r\n" in pack_yaml else "\n"
     # From the end, so that the earlier offsets stay valid.
     for document in reversed(documents.value):
         nodes = _nodes_by_key(document)
@@ -55,13 +55,13 @@ def with_current_dates(head: str, days: Mapping[str, str]) -> str:
             continue
         if "current_on" in nodes:
             _, old_day = nodes["current_on"]
-            head = _replace_value(head, old_day, day)
+            pack_yaml = _replace_value(pack_yaml, old_day, day)
         else:
             retrieved_key, _ = nodes["retrieved"]
-            place = retrieved_key.start_mark
-            separator = ", " if document.flow_style else line_end + " " * place.column
-            head = f'{head[: place.index]}current_on: "{day}"{separator}{head[place.index :]}'
-    return head
+            key_start = retrieved_key.start_mark
+            separator = ", " if document.flow_style else line_end + " " * key_start.column
+            pack_yaml = f'{pack_yaml[: key_start.index]}current_on: "{day}"{separator}{pack_yaml[key_start.index :]}'
+    return pack_yaml
 
 
 def _nodes_by_key(mapping: yaml.Node | None) -> dict[str, tuple[yaml.Node, yaml.Node]]:
@@ -70,5 +70,5 @@ def _nodes_by_key(mapping: yaml.Node | None) -> dict[str, tuple[yaml.Node, yaml.
     return {key.value: (key, value) for key, value in mapping.value}
 
 
-def _replace_value(head: str, node: yaml.Node, value: str) -> str:
-    return head[: node.start_mark.index] + json.dumps(value, ensure_ascii=False) + head[node.end_mark.index :]
+def _replace_value(pack_yaml: str, node: yaml.Node, value: str) -> str:
+    return pack_yaml[: node.start_mark.index] + json.dumps(value, ensure_ascii=False) + pack_yaml[node.end_mark.index :]

@@ -84,7 +84,7 @@ def _web_page(text: str, quotations: Sequence[Quotation]) -> PageText:
     has_barrier = has_password or _BARRIER_TITLE.search(title) or _BARRIER.search(words_of(" ".join(tree.itertext())))
     _expose_content(tree)
     main = _main_text(html.tostring(tree, encoding="unicode"))
-    return PageText([*main, *_overlooked(tree, main, quotations)], bool(has_barrier))
+    return PageText([*main, *_find_overlooked_paragraphs(tree, main, quotations)], bool(has_barrier))
 
 
 def _expose_content(tree: Any) -> None:
@@ -124,7 +124,7 @@ def _paragraphs_in(element: Any) -> list[Paragraph]:
     return paragraphs(" ".join(etree.tostring(element, encoding="unicode", with_tail=False).split()))
 
 
-def _overlooked(tree: Any, main: Sequence[Paragraph], quotations: Sequence[Quotation]) -> Iterator[Paragraph]:
+def _find_overlooked_paragraphs(tree: Any, main: Sequence[Paragraph], quotations: Sequence[Quotation]) -> Iterator[Paragraph]:
     """Yield the paragraphs outside the main text that forbid something, or that hold a quotation which the main text lacks."""
     missing = missing_from(main, quotations)
     seen_letters = "".join(paragraph.words for paragraph in main).replace(" ", "")

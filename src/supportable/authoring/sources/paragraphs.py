@@ -109,14 +109,14 @@ def paragraphs(text: str, name: str = "") -> list[Paragraph]:
     else:
         # In a listing, a prompt is no heading, and the output of a command is no table of the vendor's.
         listing = _ASCIIDOC_LISTING if name.endswith(".adoc") else _LISTING
-        body = listing.sub(lambda found: f"\n{_LISTING_MARK.sub('', found[1])}\n", FRONT.sub("", text))
+        body = listing.sub(lambda all_paragraphs: f"\n{_LISTING_MARK.sub('', all_paragraphs[1])}\n", FRONT.sub("", text))
         blocks = list(_blocks(_without_tags(body)))
-    found = _releases(text)
+    all_paragraphs = _release_rows(text)
     for form, lines in blocks:
-        plain = " ".join(_EMPHASIS.sub("", _LINK.sub("]", " ".join(lines))).split())
-        if any(character.isalnum() for character in plain):
-            found.append(Paragraph(plain, words_of(" ".join(lines)), form))
-    return found
+        plain_text = " ".join(_EMPHASIS.sub("", _LINK.sub("]", " ".join(lines))).split())
+        if any(character.isalnum() for character in plain_text):
+            all_paragraphs.append(Paragraph(plain_text, words_of(" ".join(lines)), form))
+    return all_paragraphs
 
 
 def _without_tags(text: str) -> str:
@@ -194,11 +194,11 @@ def _with_entities(text: str) -> str:
     for _ in range(3 if declared else 0):
         growth = sum(len(declared.get(name, "")) for name in _ENTITY.findall(text))
         if growth < _EXPANDED_MAX:
-            text = _ENTITY.sub(lambda found: declared.get(found[1], found[0]), text)
+            text = _ENTITY.sub(lambda entity: declared.get(entity[1], entity[0]), text)
     return text
 
 
-def _releases(text: str) -> list[Paragraph]:
+def _release_rows(text: str) -> list[Paragraph]:
     """Return the releases of a product file of endoflife.date as rows, in an order that does not depend on the file's."""
     rows = []
     for entry in entries(text):

@@ -1,6 +1,6 @@
 """The results of `policy freshness --fetch`, which compares the vendors' documents that rules cite with their live text.
 
-A `Review` has one `Result` for each document. If a document has changed, its result has items: the places that a person must read,
+A `Review` has one `DocumentReview` for each document. If a document has changed, its result has items: the places that a person must read,
 such as a table with a new row. `watching` makes the results, and `review_report` shows them.
 """
 
@@ -17,11 +17,7 @@ from supportable.policy.engine.documents import Document
 
 
 class State(StrEnum):
-    """What the comparison of a document gave.
-
-    With `NO_BASELINE`, its text was read, but there is no earlier one to compare with. With `NOT_COMPARED`, its text could not be had.
-    One that is `SKIPPED` has no live text to watch.
-    """
+    """What the comparison of a document gave: `NO_BASELINE` if there is no earlier text, `SKIPPED` if there is no live text to watch."""
 
     UNCHANGED = "unchanged"
     CHANGED = "changed"

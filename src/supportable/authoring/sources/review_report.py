@@ -17,8 +17,8 @@ from supportable.pages.parts import FILTERS
 from supportable.pages.words import counted, printable, wrap_lines
 
 SCHEMA = "supportable/review/1"
-_SAVING = "To compare such a page, save it from a browser as FOLDER/ID.html, and add `--saved FOLDER`."
-_FIRST_READING = "There is no earlier text to compare with. Read the page against its rules once; until you accept it, its date stays."
+_SAVING_HINT = "To compare such a page, save it from a browser as FOLDER/ID.html, and add `--saved FOLDER`."
+_FIRST_READING_HINT = "There is no earlier text to compare with. Read the page against its rules once; until you accept it, its date stays."
 
 
 def headline(review: Review) -> str:
@@ -26,14 +26,14 @@ def headline(review: Review) -> str:
     parts = []
     if review.items:
         parts.append(f"{counted(len(review.items), 'item')} to review ({counted(review.words, 'word')})")
-    if unread := review.with_state(State.NO_BASELINE):
-        parts.append(f"{counted(len(unread), 'document')} to read for the first time")
+    if first_readings := review.with_state(State.NO_BASELINE):
+        parts.append(f"{counted(len(first_readings), 'document')} to read for the first time")
     if failed := review.with_state(State.NOT_COMPARED):
         parts.append(f"{counted(len(failed), 'document')} not compared")
     return ", ".join(parts) or ("Nothing to review" if review.with_state(State.UNCHANGED) else "No document was compared")
 
 
-def _counts(review: Review) -> str:
+def _describe_counts(review: Review) -> str:
     words = {State.NO_BASELINE: "without a baseline"}
     counts = []
     for state in State:
@@ -52,20 +52,20 @@ def _by_reason(results: Sequence[Result]) -> dict[str, list[Result]]:
 
 def render(review: Review, width: int, page_name: str = "") -> str:
     """Return the review as text; only its summary if the rest is on a page."""
-    lines = [*wrap_lines(f"{headline(review)}.", width), *wrap_lines(_counts(review), width)]
-    lines += [f"Wrote the review page {page_name}."] if page_name else _details(review, width)
+    lines = [*wrap_lines(f"{headline(review)}.", width), *wrap_lines(_describe_counts(review), width)]
+    lines += [f"Wrote the review page {page_name}."] if page_name else _detail_lines(review, width)
     if review.with_state(State.CHANGED, State.NO_BASELINE):
         lines += ["", "Correct the rules where needed, then record your review:", f"  {review.accept_command}"]
     return "\n".join(lines) + "\n"
 
 
-def _details(review: Review, width: int) -> Iterator[str]:
+def _detail_lines(review: Review, width: int) -> Iterator[str]:
     for result in review.with_state(State.CHANGED, State.NO_BASELINE):
         yield from ("", printable(f"{result.state}: {result.document.id} ({result.pack})"), printable(f"  {result.link}"))
         if result.note:
             yield from wrap_lines(printable(sentence(result.note)), width, 2, 2)
         if result.state is State.NO_BASELINE:
-            yield from wrap_lines(_FIRST_READING, width, 2, 2)
+            yield from wrap_lines(_FIRST_READING_HINT, width, 2, 2)
         for item in result.items:
             yield from item_lines(item, width)
         rules = ", ".join(clause.id for clause in result.citations.rules) or "none"
@@ -75,7 +75,7 @@ def _details(review: Review, width: int) -> Iterator[str]:
         yield from ("", *wrap_lines(printable(f"not compared: {reason}"), width, 0, 4))
         yield from (printable(f"  {result.document.id} {result.link}") for result in results)
     if failed:
-        yield from wrap_lines(_SAVING, width)
+        yield from wrap_lines(_SAVING_HINT, width)
     for reason, results in _by_reason(review.with_state(State.SKIPPED)).items():
         names = ", ".join(result.document.id for result in results)
         yield from ("", *wrap_lines(printable(f"skipped, because {reason}: {names}"), width, 0, 2))
@@ -100,13 +100,13 @@ def render_page(review: Review) -> str:
         reports=(),
         review=review,
         headline=headline(review),
-        counts=_counts(review),
+        counts=_describe_counts(review),
         changed=review.with_state(State.CHANGED),
         unread=review.with_state(State.NO_BASELINE),
         failed=_by_reason(review.with_state(State.NOT_COMPARED)),
         skipped=_by_reason(review.with_state(State.SKIPPED)),
-        saving=_SAVING,
-        first_reading=_FIRST_READING,
+        saving=_SAVING_HINT,
+        first_reading=_FIRST_READING_HINT,
         styles=["authoring/sources/review.css.jinja"],
     )
 
@@ -117,8 +117,8 @@ def item_json(item: Item) -> dict[str, object]:
 
 def render_json(review: Review) -> str:
     documents = [_result_json(result) for result in review.results]
-    whole = {"schema": SCHEMA, "day": review.day, "items": len(review.items), "words": review.words, "documents": documents}
-    return json.dumps(whole, indent=2, ensure_ascii=False) + "\n"
+    output = {"schema": SCHEMA, "day": review.day, "items": len(review.items), "words": review.words, "documents": documents}
+    return json.dumps(output, indent=2, ensure_ascii=False) + "\n"
 
 
 def _result_json(result: Result) -> dict[str, object]:

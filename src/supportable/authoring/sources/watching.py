@@ -57,7 +57,7 @@ class Watched:
             if replies[0].not_modified and self._accepted:
                 return self._not_compared._replace(state=State.UNCHANGED, snapshot=self._accepted._replace(day=today))
             final_address = replies[0].address
-            is_moved = _last_name(final_address) != _last_name(self._addresses[0])
+            is_moved = _last_path_segment(final_address) != _last_path_segment(self._addresses[0])
             moved_to = _without_query(final_address) if is_moved else ""
             return self._compare(replies, today, moved_to)
         except UnavailableError as error:
@@ -105,16 +105,16 @@ class Watched:
 
     def _compare(self, replies: Sequence[Reply], day: str, moved_to: str = "") -> Result:
         page = read_text(replies, self._quotations)
-        missing = frozenset(quotation.digest for quotation in missing_from(page.paragraphs, self._quotations))
-        found = frozenset(quotation.digest for quotation in self._quotations) - missing
+        missing_digests = frozenset(quotation.digest for quotation in missing_from(page.paragraphs, self._quotations))
+        found_digests = frozenset(quotation.digest for quotation in self._quotations) - missing_digests
         first = replies[0]
         text = baseline_of(page.paragraphs, self._quotations)
-        snapshot = Snapshot(_without_query(first.address), day, first.etag, first.modified, found, missing, text)
+        snapshot = Snapshot(_without_query(first.address), day, first.etag, first.modified, found_digests, missing_digests, text)
         baseline = self._accepted.text if self._accepted else self._pinned_baseline()
         _check_identity(page, snapshot, baseline, moved_to)
         # A quotation that was already missing from the accepted text is not reported again.
-        excused = missing & self._accepted.missing if self._accepted else frozenset()
-        expected = [quotation for quotation in self._quotations if quotation.digest not in excused]
+        already_missing = missing_digests & self._accepted.missing if self._accepted else frozenset()
+        expected = [quotation for quotation in self._quotations if quotation.digest not in already_missing]
         items = tuple(items_to_review(baseline, page.paragraphs, expected))
         if not baseline:
             state = State.NO_BASELINE
@@ -163,6 +163,6 @@ def _without_query(address: str) -> str:
     return address.partition("?")[0]
 
 
-def _last_name(address: str) -> str:
+def _last_path_segment(address: str) -> str:
     """Return the end of an address's path, which a redirect to a language or to HTTPS keeps."""
     return unquote(urlsplit(address).path).rstrip("/").rpartition("/")[2].casefold()

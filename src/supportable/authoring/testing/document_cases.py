@@ -49,45 +49,45 @@ def parse_document_cases(tree: Node, problems: Problems, *, document: str, pack:
         problems.add("a file of cases must be a mapping", tree.place, "write `cases:` and one `- {section, facts, status}` per case")
         return ()
     known_keys(tree, ("read", "day", "given", "cases"), problems)
-    day = _day(tree, pack.document(document).retrieved, problems)
-    given = mapping_of(tree, "given", problems)
-    return tuple(_case(entry, document, given, day, problems) for entry in tables_of(tree, "cases", problems))
+    day = _parse_day(tree, pack.document(document).retrieved, problems)
+    shared_facts = mapping_of(tree, "given", problems)
+    return tuple(_parse_case(entry, document, shared_facts, day, problems) for entry in tables_of(tree, "cases", problems))
 
 
-def _case(entry: Table, document: str, given: Table | None, day: str, problems: Problems) -> DocumentCase:
+def _parse_case(entry: Table, document: str, shared_facts: Table | None, day: str, problems: Problems) -> DocumentCase:
     known_keys(entry, ("section", "facts", "status", "day", "missed"), problems)
     facts = mapping_of(entry, "facts", problems) or Table([], entry.place)
     return DocumentCase(
         document=document,
         section=text_of(entry, "section", problems),
-        deployment=_deployment(given, facts, problems),
-        day=_day(entry, day, problems),
-        statuses=_statuses(entry, problems),
+        deployment=_parse_deployment(shared_facts, facts, problems),
+        day=_parse_day(entry, day, problems),
+        statuses=_parse_statuses(entry, problems),
         missed=flag_of(entry, "missed", problems),
         place=entry.place,
     )
 
 
-def _day(table: Table, otherwise: str, problems: Problems) -> str:
-    written = table.get("day")
-    if written is None:
-        return otherwise
-    return date_of(written, "`day` is not a date", "write YYYY-MM-DD, for example 2026-01-31", problems)
+def _parse_day(table: Table, default_day: str, problems: Problems) -> str:
+    day_node = table.get("day")
+    if day_node is None:
+        return default_day
+    return date_of(day_node, "`day` is not a date", "write YYYY-MM-DD, for example 2026-01-31", problems)
 
 
-def _statuses(entry: Table, problems: Problems) -> tuple[Status, ...]:
-    written = texts_of(entry, "status", problems)
-    if not any(written):
+def _parse_statuses(entry: Table, problems: Problems) -> tuple[Status, ...]:
+    status_texts = texts_of(entry, "status", problems)
+    if not any(status_texts):
         problems.add("`status` is missing or empty", place_of(entry, "status"), f"write one or a list of {', '.join(_STATUSES)}")
-    return tuple(Status(text) for text in written if one_of(text, _STATUSES, entry, "status", problems))
+    return tuple(Status(text) for text in status_texts if one_of(text, _STATUSES, entry, "status", problems))
 
 
-def _deployment(given: Table | None, facts: Table, problems: Problems) -> Deployment:
-    """Read a case's facts as a deployment file. Each of its keys replaces the same key of `given`."""
-    given_pairs = given.pairs if given else []
-    kept = [(key, value) for key, value in given_pairs if facts.get(key.text) is None]
+def _parse_deployment(shared_facts: Table | None, facts: Table, problems: Problems) -> Deployment:
+    """Read a case's facts as a deployment file. Each of its keys replaces the same key of `shared_facts`."""
+    given_pairs = shared_facts.pairs if shared_facts else []
+    inherited_pairs = [(key, value) for key, value in given_pairs if facts.get(key.text) is None]
     mistakes: list[ErrorDetail] = []
-    found = list(open_reader("deployment_file").observe(Table([*kept, *facts.pairs], facts.place), mistakes))
-    # A mistake in `given` would otherwise be reported for each case.
+    observations = list(open_reader("deployment_file").observe(Table([*inherited_pairs, *facts.pairs], facts.place), mistakes))
+    # A mistake in the shared facts would otherwise be reported for each case.
     problems.extend(mistake for mistake in mistakes if mistake not in problems)
-    return assemble("case", [] if mistakes else found)
+    return assemble("case", [] if mistakes else observations)

@@ -16,7 +16,7 @@ def example_deployment(example: Example) -> Deployment:
     tree = example.deployment
     if not isinstance(tree, Table):
         raise DeploymentFileError([ErrorDetail("an example is a deployment", example.place, "write `{workload: {...}, cluster: {...}}`")])
-    found = list(open_reader("deployment_file").observe(tree, problems, in_pack=True))
+    observations = list(open_reader("deployment_file").observe(tree, problems, in_pack=True))
     if problems:
         raise DeploymentFileError(problems)
-    return assemble("example", found)
+    return assemble("example", observations)

@@ -23,7 +23,7 @@ STALE_EXAMPLE = "fix the example or the clause"
 
 _KINDS = ("fails", "unknown", "holds", "not-applicable", "unknown")
 """The kind of example for each code that `outcome_of` returns. The last code is `UNKNOWN_BUT_HARMLESS`."""
-_WORDS = {"fails": "false", "unknown": "unknown", "holds": "true", "not-applicable": "not applicable"}
+_TRUTH_OF_KIND = {"fails": "false", "unknown": "unknown", "holds": "true", "not-applicable": "not applicable"}
 
 
 class ReadyExample:
@@ -44,8 +44,8 @@ class ReadyExample:
 
     def _may_match(self, row: Row) -> bool:
         """Whether a row could match the deployment. If one of its cells is false for every item, the row has no effect."""
-        tested, may_match = self._tested_rows.get(row.id, (None, False))
-        if tested is not row:
+        tested_row, may_match = self._tested_rows.get(row.id, (None, False))
+        if tested_row is not row:
             may_match = all(self._may_hold(cell) for cell in row.cells if cell is not None)
             self._tested_rows[row.id] = row, may_match
         return may_match
@@ -77,24 +77,24 @@ class ExampleRun:
         self.survivors: tuple[Survivor, ...] = ()
 
     def check(
-        self, clause: Clause, examples: Iterable[Example], matrices: tuple[Matrix, ...], read: Callable[[Example], Deployment]
+        self, clause: Clause, examples: Iterable[Example], matrices: tuple[Matrix, ...], parse_example: Callable[[Example], Deployment]
     ) -> Ready:
         """Evaluate a clause's examples, and record those that are invalid or have another outcome. Return the valid ones."""
-        ready: Ready = []
+        parsed_examples: Ready = []
         for example in examples:
             self.examples += 1
             try:
-                ready.append(ReadyExample(example, read(example)))
+                parsed_examples.append(ReadyExample(example, parse_example(example)))
             except DeploymentFileError as error:
                 self.problems.extend(error.problems)
         tables = tables_read(clause, matrices)
-        for ready_example in ready:
+        for ready_example in parsed_examples:
             example = ready_example.example
             kind = ready_example.kind(clause, tables)
             if kind != example.kind:
-                message = f"example `{example.kind}` of `{clause.id}` evaluates to {_WORDS[kind]}"
+                message = f"example `{example.kind}` of `{clause.id}` evaluates to {_TRUTH_OF_KIND[kind]}"
                 self.problems.append(ErrorDetail(message, example.place, STALE_EXAMPLE))
-        return ready
+        return parsed_examples
 
     def count(self, clause: str, change: str, hint: str, *, noticed: bool) -> None:
         """Count one mutant of a clause."""
@@ -116,15 +116,15 @@ class MutantDetector:
     Mutants and examples both follow the order of a table's rows, so the search starts near the example that detected the last mutant.
     """
 
-    def __init__(self, ready: Ready) -> None:
-        self._ready = ready
+    def __init__(self, parsed_examples: Ready) -> None:
+        self._examples = parsed_examples
         self._last_detector = 0
 
     def notices(self, mutant: Clause, matrices: tuple[Matrix, ...]) -> bool:
         """Return whether any example detects this mutant."""
         tables = tables_read(mutant, matrices)
-        for number in sorted(range(len(self._ready)), key=lambda number: abs(number - self._last_detector)):
-            if self._ready[number].kind(mutant, tables) != self._ready[number].example.kind:
+        for number in sorted(range(len(self._examples)), key=lambda number: abs(number - self._last_detector)):
+            if self._examples[number].kind(mutant, tables) != self._examples[number].example.kind:
                 self._last_detector = number
                 return True
         return False

@@ -117,8 +117,8 @@ def _changed_comparisons(condition: Is | Order | Count) -> Iterator[tuple[Condit
             for other in _WRONG_OPERATORS[operator]:
                 yield Order(field, other, bound), f"{field} {other} {bound}"
             yield Is(field, (bound,)), f"{field} exactly {bound}"
-            for near in _neighbours(field, bound):
-                yield Order(field, operator, near), f"{field} {operator} {near}"
+            for neighbour in _neighbours(field, bound):
+                yield Order(field, operator, neighbour), f"{field} {operator} {neighbour}"
         case Count(operator="even" | "odd"):
             yield Not(condition), "negated"
         case Count(listing, operator, bound):
@@ -128,16 +128,16 @@ def _changed_comparisons(condition: Is | Order | Count) -> Iterator[tuple[Condit
 
 
 def _changed_parts(condition: All | Any) -> Iterator[tuple[Condition, str]]:
-    make = type(condition)
-    without_parts = Always(TRUE if make is All else FALSE)
+    combine = type(condition)
+    without_parts = Always(TRUE if combine is All else FALSE)
     for number, part in enumerate(condition.parts):
         if is_for_later_releases(part):
             continue
         before, after = condition.parts[:number], condition.parts[number + 1 :]
-        rest = make(before + after) if before or after else without_parts
+        rest = combine(before + after) if before or after else without_parts
         yield rest, f"part {number + 1} dropped"
         for changed, change in changed_conditions(part):
-            yield make((*before, changed, *after)), change
+            yield combine((*before, changed, *after)), change
 
 
 def _neighbours(field: str, bound: object) -> list[str | int]:
@@ -149,8 +149,8 @@ def _neighbours(field: str, bound: object) -> list[str | int]:
         if kind == "name" and bound in family:
             # Vendors draw their lines between long-term releases.
             releases = family if bound in short_term_releases(field) else long_term_only(field, family)
-            place = releases.index(str(bound))
-            return [releases[near] for near in (place - 1, place + 1) if 0 <= near < len(releases)]
+            index = releases.index(str(bound))
+            return [releases[neighbour] for neighbour in (index - 1, index + 1) if 0 <= neighbour < len(releases)]
     return []
 
 
@@ -201,7 +201,7 @@ def _rules_out(other: Row, row: Row) -> bool:
     """Whether another row rules out everything that `row` matches, and has begun by the last day of `row`."""
     if other.listed:
         return False
-    is_as_wide = all(theirs is None or theirs == ours for theirs, ours in zip(other.cells, row.cells, strict=True))
+    is_as_wide = all(other_cell is None or other_cell == cell for other_cell, cell in zip(other.cells, row.cells, strict=True))
     has_begun = (other.dates.since or "") <= (row.dates.until or "")
     return is_as_wide and has_begun
 
@@ -211,8 +211,8 @@ def _row_mutants(row: Row, matrix: Matrix) -> Iterator[tuple[Row, str, str]]:
     for name, field, day in zip(("since", "until", "published", "withdrawn"), row.dates._fields, row.dates, strict=True):
         if day is not None:
             hint = _date_hint(name, day)
-            for days, words in ((-1, "a day earlier"), (1, "a day later")):
-                yield row._replace(dates=row.dates._replace(**{field: add_days(day, days)})), f"`{name}` {words}", hint
+            for days, direction in ((-1, "a day earlier"), (1, "a day later")):
+                yield row._replace(dates=row.dates._replace(**{field: add_days(day, days)})), f"`{name}` {direction}", hint
     for number, cell in enumerate(row.cells):
         if cell is None:
             continue

@@ -30,10 +30,10 @@ def run_topic_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
     """Run the examples of a pack's topic rules, and add the results to `run`."""
     _run_group_examples(pack, run, mutate=mutate)
     for rule, clause in zip(pack.topic_rules, all_topic_clauses(pack), strict=True):
-        ready = run.check(clause, examples_of_rule(rule), pack.matrices, partial(rule_deployment, rule, clause, pack))
+        parsed_examples = run.check(clause, examples_of_rule(rule), pack.matrices, partial(rule_deployment, rule, clause, pack))
         # Examples that are made from a matrix would change with its cells, so they cannot detect a wrong one.
         if mutate and not rule.matrix:
-            _count_mutants(clause, rule_mutants(rule, clause), ready, pack, run)
+            _count_mutants(clause, rule_mutants(rule, clause), parsed_examples, pack, run)
     # A mistake in the example of a group shows in each of its rules, but is reported once.
     run.problems[:] = dict.fromkeys(run.problems)
 
@@ -46,18 +46,18 @@ def _run_group_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
     for parent_id, group in groups.values():
         scope = scope_of(parents[parent_id])
         examples = [group.example, *group.examples] if group.example else list(group.examples)
-        _, ready = pools.setdefault(scope.applies, (scope, []))
-        ready.extend(run.check(scope, examples, pack.matrices, example_deployment))
+        _, parsed_examples = pools.setdefault(scope.applies, (scope, []))
+        parsed_examples.extend(run.check(scope, examples, pack.matrices, example_deployment))
     if mutate:
         tested_elsewhere = tested_scopes(pack)
-        for scope, ready in pools.values():
+        for scope, parsed_examples in pools.values():
             if scope.applies not in tested_elsewhere:
-                _count_mutants(scope, scope_mutants(scope), ready, pack, run)
+                _count_mutants(scope, scope_mutants(scope), parsed_examples, pack, run)
 
 
-def _count_mutants(clause: Clause, mutants: Iterable[TopicMutant], ready: Ready, pack: Pack, run: ExampleRun) -> None:
+def _count_mutants(clause: Clause, mutants: Iterable[TopicMutant], parsed_examples: Ready, pack: Pack, run: ExampleRun) -> None:
     """Count mutants, skipping those for which no distinguishing deployment is found: no example could detect them."""
-    examples = MutantDetector(ready)
+    examples = MutantDetector(parsed_examples)
     for mutant in mutants:
         noticed = examples.notices(mutant.clause, pack.matrices)
         if noticed or any(True for _ in distinguishing_witnesses(clause, mutant, pack.matrices)):
@@ -79,40 +79,40 @@ def examples_of_rule(rule: TopicRule) -> list[Example]:
     base = rule.group and rule.group.example
     if base is None:
         return list(rule.examples)
-    automatic = []
+    generated = []
     if own_conditions(rule) == (None, None):
-        automatic.append(base._replace(kind="fails" if rule.caps else "holds", place=rule.place))
-    return [*automatic, *(over(base, example) for example in rule.examples)]
+        generated.append(base._replace(kind="fails" if rule.caps else "holds", place=rule.place))
+    return [*generated, *(over(base, example) for example in rule.examples)]
 
 
 def over(base: Example, example: Example) -> Example:
     """Return an example, with missing facts and dates taken from `base`."""
     if not isinstance(base.deployment, Table) or not isinstance(example.deployment, Table):
         return example
-    facts = _merged(base.deployment, example.deployment)
+    facts = _merge_yaml(base.deployment, example.deployment)
     return example._replace(deployment=facts, as_of=example.as_of or base.as_of, known=example.known or base.known)
 
 
-def _merged(base: Node | None, own: Node, key: str = "") -> Node:
+def _merge_yaml(base: Node | None, overrides: Node, key: str = "") -> Node:
     """Merge mappings key by key, and listings such as `nodes` item by item. The last item of `base` is reused for any further ones."""
-    if isinstance(base, Table) and isinstance(own, Table):
-        inherited = [(name, node) for name, node in base.pairs if own.get(name.text) is None]
-        overridden = [(name, _merged(base.get(name.text), node, name.text)) for name, node in own.pairs]
-        return own._replace(pairs=[*inherited, *overridden])
+    if isinstance(base, Table) and isinstance(overrides, Table):
+        inherited = [(name, node) for name, node in base.pairs if overrides.get(name.text) is None]
+        overridden = [(name, _merge_yaml(base.get(name.text), node, name.text)) for name, node in overrides.pairs]
+        return overrides._replace(pairs=[*inherited, *overridden])
     if key not in LISTINGS:
-        return own
-    if isinstance(base, Items) and isinstance(own, Items) and base.items:
+        return overrides
+    if isinstance(base, Items) and isinstance(overrides, Items) and base.items:
         last = len(base.items) - 1
-        return own._replace(items=[_merged(base.items[min(number, last)], item) for number, item in enumerate(own.items)])
-    return own
+        return overrides._replace(items=[_merge_yaml(base.items[min(number, last)], item) for number, item in enumerate(overrides.items)])
+    return overrides
 
 
 def rule_deployment(rule: TopicRule, clause: Clause, pack: Pack, example: Example) -> Deployment:
     """Return the deployment of a whole example, with the rule's topics stated."""
-    written = example_deployment(example)
+    example_facts = example_deployment(example)
     topic_facts = {}
     for topic in rule.uses:
         first_value = next(iter(FIELDS[topic].values), "1")
         topic_facts[topic] = Known(_SAMPLES.get(FIELDS[topic].kind, first_value))
-    deployment = written.with_own_facts({**topic_facts, **written.facts})
+    deployment = example_facts.with_own_facts({**topic_facts, **example_facts.facts})
     return with_unused(deployment, topics_in(fields_read(clause, pack.matrices)))

@@ -25,7 +25,7 @@ TRIES_MAX = 400
 
 
 class TopicMutant(NamedTuple):
-    """A changed clause and what was changed. It differs from the original where all of `within` holds, and `old` or `new` but not both."""
+    """A changed clause and what was changed. It differs from the original where `shared_conditions` hold, and either `old` or `new`."""
 
     clause: Clause
     change: str
@@ -54,18 +54,27 @@ def rule_mutants(rule: TopicRule, clause: Clause) -> Iterator[TopicMutant]:
     if applies is not None and isinstance(clause.applies, All) and isinstance(rule.applies, All):
         # The clause applies in its parent's scope, where the rule applies, and unless certain other topics are used.
         scope, _, *unless = clause.applies.parts
-        within = (scope, *rule.applies.parts[:-1], *unless)
-        for new, change in changed_conditions(applies):
-            yield TopicMutant(clause._replace(applies=All((*within, new))), f"applies: {change}", within, applies, new, SCOPE_HINT)
+        shared_conditions = (scope, *rule.applies.parts[:-1], *unless)
+        for mutated, change in changed_conditions(applies):
+            yield TopicMutant(
+                clause._replace(applies=All((*shared_conditions, mutated))),
+                f"applies: {change}",
+                shared_conditions,
+                applies,
+                mutated,
+                SCOPE_HINT,
+            )
     if requires is not None:
-        for new, change in changed_conditions(requires):
-            yield TopicMutant(clause._replace(requires=new), f"requires: {change}", (clause.applies,), requires, new, REQUIREMENT_HINT)
+        for mutated, change in changed_conditions(requires):
+            yield TopicMutant(
+                clause._replace(requires=mutated), f"requires: {change}", (clause.applies,), requires, mutated, REQUIREMENT_HINT
+            )
 
 
 def scope_mutants(scope: Clause) -> Iterator[TopicMutant]:
     """Yield the mutants of where a clause applies."""
-    for new, change in changed_conditions(scope.applies):
-        yield TopicMutant(scope._replace(applies=new), f"applies: {change}", (), scope.applies, new, SCOPE_HINT)
+    for mutated, change in changed_conditions(scope.applies):
+        yield TopicMutant(scope._replace(applies=mutated), f"applies: {change}", (), scope.applies, mutated, SCOPE_HINT)
 
 
 def distinguishing_witnesses(

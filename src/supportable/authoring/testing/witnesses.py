@@ -31,7 +31,7 @@ ITEMS_MAX = 200
 """The most items in a witness's listing, whatever number a condition names."""
 
 Witness = tuple[tuple[FactRef, Value | Absence], ...]
-"""The facts of a deployment, as pairs of a slot and its value. A slot is a field and an item:
+"""The facts of a deployment, as pairs of a `FactRef` and its value. A `FactRef` is a field and an item:
 
 - `("cluster.service", None)`: a field of the whole deployment;
 - `("nodes", None)`: the number of nodes;
@@ -40,10 +40,7 @@ Witness = tuple[tuple[FactRef, Value | Absence], ...]
 
 
 class Search(NamedTuple):
-    """A search result: the witness or `None`, and whether the search was exhaustive (`whole`).
-
-    `against` are the indexes of the conditions that excluded some combination.
-    """
+    """The witness or `None`, whether the search was exhaustive, and the indexes of the conditions that excluded some combination."""
 
     witness: Witness | None
     whole: bool
@@ -56,7 +53,7 @@ class Search(NamedTuple):
         return self.witness is None and self.whole
 
 
-class _Exhausted(Exception):
+class _LimitReached(Exception):
     """A search has reached its limit of tries."""
 
 
@@ -79,12 +76,12 @@ def deployment_from(witness: Iterable[tuple[FactRef, Value | Absence]], name: st
         first_facts = {field: fact for field, fact in items["1"].items() if field.startswith(prefix)}
         further_facts = {field: fact for field, fact in items["2"].items() if field.startswith(prefix)}
         members = tuple(item_of(f"{noun} {number}", first_facts if number == 1 else further_facts) for number in range(1, size + 1))
-        listings[listing] = Listing(members, True, "")
+        listings[listing] = Listing(members, complete=True, reason="")
     return deployment_of(name, facts, listings)
 
 
-def _slot(field: str, item: str | None) -> FactRef:
-    """Return the slot for a field of an item that `deployment_from` has named, such as "node 1"."""
+def _fact_ref_of(field: str, item: str | None) -> FactRef:
+    """Return the `FactRef` for a field of an item that `deployment_from` has named, such as "node 1"."""
     if item is None:
         return field, None
     return field, "1" if item.endswith(" 1") else "2"
@@ -130,31 +127,31 @@ class WitnessQuery:
         self._domain = domains([(clause, tables) for clause in clauses], Deployment("witness"))
         self._sizes = _sizes_of(self.conditions)
         self._table_results: dict[tuple[object, ...], Evaluation] = {}
-        # The state of the running search, which `ask` resets.
+        # The state of the running search, which `search` resets.
         self._tries = 0
         self._limit = 0
-        self._against: set[int] = set()
+        self._blocking_indexes: set[int] = set()
 
-    def values(self, slot: FactRef) -> tuple[Value | Absence, ...]:
-        """Return the values to try for a slot: one per class or, for a listing, the relevant sizes."""
-        field, _ = slot
-        return self._sizes.get(field, (1, 2, 0)) if field in LISTINGS else self._domain(slot)
+    def values(self, fact_ref: FactRef) -> tuple[Value | Absence, ...]:
+        """Return the values to try for a fact: one for each case that the conditions tell apart or, for a listing, the relevant sizes."""
+        field, _ = fact_ref
+        return self._sizes.get(field, (1, 2, 0)) if field in LISTINGS else self._domain(fact_ref)
 
     def ask(self, start: Mapping[FactRef, Value | Absence] | None = None, limit: int = TRIES_MAX, smallest: bool = True) -> Search:
         """Search for a witness that includes the facts of `start`. With `smallest`, it has no other unneeded fact."""
-        given = dict(start or {})
-        self._tries, self._limit, self._against = 0, limit, set()
+        starting_facts = dict(start or {})
+        self._tries, self._limit, self._blocking_indexes = 0, limit, set()
         try:
-            found = self._extend(given)
-        except _Exhausted:
-            return Search(witness=None, whole=False, tries=self._tries, against=tuple(sorted(self._against)))
-        if found is None:
-            return Search(witness=None, whole=True, tries=self._tries, against=tuple(sorted(self._against)))
+            assignment = self._extend(starting_facts)
+        except _LimitReached:
+            return Search(witness=None, whole=False, tries=self._tries, against=tuple(sorted(self._blocking_indexes)))
+        if assignment is None:
+            return Search(witness=None, whole=True, tries=self._tries, against=tuple(sorted(self._blocking_indexes)))
         if smallest:
-            found = self._drop_unneeded(found, given)
-        return Search(witness=tuple(found.items()), whole=True, tries=self._tries)
+            assignment = self._drop_unneeded(assignment, starting_facts)
+        return Search(witness=tuple(assignment.items()), whole=True, tries=self._tries)
 
-    def _codes(self, assignment: Assignment) -> Sequence[int]:
+    def _evaluate_compiled(self, assignment: Assignment) -> Sequence[int]:
         """Return whether each condition is true, false or unknown with these facts, as the codes of the compiled evaluator."""
         deployment = deployment_from(assignment.items())
         listings = {name: (tuple(item.values for item in listing.items), listing.complete) for name, listing in deployment.listings.items()}
@@ -164,11 +161,11 @@ class WitnessQuery:
         """Add facts until every condition holds, or return `None` if no further facts can achieve that."""
         self._tries += 1
         if self._tries > self._limit:
-            raise _Exhausted
-        codes = self._codes(assignment)
+            raise _LimitReached
+        codes = self._evaluate_compiled(assignment)
         false_indexes = [index for index, code in enumerate(codes) if code not in (CODE_TRUE, CODE_UNKNOWN)]
         if false_indexes:
-            self._against.update(false_indexes)
+            self._blocking_indexes.update(false_indexes)
             return None
         undecided_index = next((index for index, code in enumerate(codes) if code == CODE_UNKNOWN), None)
         if undecided_index is None:
@@ -177,13 +174,13 @@ class WitnessQuery:
         missing = self._evaluate(deployment_from(assignment.items()), self.conditions[undecided_index], None).missing
         if not missing:
             # No fact can settle it: the document leaves this combination open.
-            self._against.add(undecided_index)
+            self._blocking_indexes.add(undecided_index)
             return None
-        slot = _slot(missing[0].field, missing[0].item)
-        for value in self.values(slot):
-            found = self._extend({**assignment, slot: value})
-            if found is not None:
-                return found
+        fact_ref = _fact_ref_of(missing[0].field, missing[0].item)
+        for value in self.values(fact_ref):
+            completed = self._extend({**assignment, fact_ref: value})
+            if completed is not None:
+                return completed
         return None
 
     def _evaluate(self, deployment: Deployment, condition: Condition, item: Item | None) -> Evaluation:
@@ -200,28 +197,28 @@ class WitnessQuery:
             self._table_results[key] = evaluate(condition, deployment, self.matrices, item)
         return self._table_results[key]
 
-    def _drop_unneeded(self, found: Assignment, given: Assignment) -> Assignment:
-        for slot in reversed(list(found)):
-            if slot in given:
+    def _drop_unneeded(self, assignment: Assignment, starting_facts: Assignment) -> Assignment:
+        for fact_ref in reversed(list(assignment)):
+            if fact_ref in starting_facts:
                 continue
-            field, _ = slot
+            field, _ = fact_ref
             # The number of nodes stays as long as a fact about a node does.
-            if field in LISTINGS and any(name.startswith(f"{field}.") for name, _ in found):
+            if field in LISTINGS and any(name.startswith(f"{field}.") for name, _ in assignment):
                 continue
-            without = {other: value for other, value in found.items() if other != slot}
-            if all(code == CODE_TRUE for code in self._codes(without)):
-                found = without
-        return found
+            fewer_facts = {other: value for other, value in assignment.items() if other != fact_ref}
+            if all(code == CODE_TRUE for code in self._evaluate_compiled(fewer_facts)):
+                assignment = fewer_facts
+        return assignment
 
 
 def _sizes_of(conditions: Iterable[Condition]) -> dict[str, tuple[Value | Absence, ...]]:
     """Return the sizes to try for each listing that is counted: 1 and 2, those around each bound, and finally 0."""
     sizes: dict[str, list[int]] = {}
-    for condition in (part for whole in conditions for part in walk(whole)):
+    for condition in (part for top_condition in conditions for part in walk(top_condition)):
         if isinstance(condition, Count):
-            near = (3, 4) if condition.operator in PARITIES else (condition.bound - 1, condition.bound, condition.bound + 1)
-            sizes.setdefault(condition.listing, [1, 2]).extend(number for number in near if 0 <= number <= ITEMS_MAX)
-    return {listing: tuple(dict.fromkeys([*found, 0])) for listing, found in sizes.items()}
+            sizes_near_bound = (3, 4) if condition.operator in PARITIES else (condition.bound - 1, condition.bound, condition.bound + 1)
+            sizes.setdefault(condition.listing, [1, 2]).extend(number for number in sizes_near_bound if 0 <= number <= ITEMS_MAX)
+    return {listing: tuple(dict.fromkeys([*listing_sizes, 0])) for listing, listing_sizes in sizes.items()}
 
 
 def find(conditions: Sequence[Condition], matrices: Iterable[Matrix], limit: int = TRIES_MAX) -> Search:
