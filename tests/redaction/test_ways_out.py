@@ -80,7 +80,7 @@ def test_a_deployment_file_repeats_no_secret(key, run, tmp_path):
     (tmp_path / "d.yaml").write_text(json.dumps({**FACTS, key: value}, indent=1))
     output = run("check", "d.yaml", "--format", "json", "--as-of", DAY) + run("facts", "d.yaml")
 
-    assert "secret" in output and not leaks(output)
+    assert "[not shown: line" in output and not leaks(output)
 
 
 def test_redaction_changes_no_status(advisor):
@@ -137,7 +137,7 @@ def test_the_page_repeats_no_secret():
 
 
 def test_an_inventory_repeats_no_secret(run, tmp_path):
-    """The report quotes unrecognised cells without their secrets."""
+    """The report names the line of an unrecognised cell that may hold a secret."""
     with (tmp_path / "a.csv").open("w", newline="") as file:
         writer = csv.writer(file)
         writer.writerow(["Host", "OS", "Application", "Model"])
@@ -145,7 +145,7 @@ def test_an_inventory_repeats_no_secret(run, tmp_path):
         writer.writerows([f"h{number}", f"RHEL 9.6 {text}", text, text] for number, text in enumerate(TYPED))
     output = run("fleet", "check", "a.csv", "--format", "json", "--as-of", DAY)
 
-    assert "secret" in output and not leaks(output)
+    assert "[not shown: line" in output and not leaks(output)
 
 
 def open_case(run, folder, system=SYSTEM):
