@@ -1,7 +1,6 @@
 """Converts an answer to the `answer` object of the JSON output (`report/schema.json`).
 
-"Plain" values are those that `json.dumps` takes. Many records are copied whole, so a new field of theirs appears in the output
-unless it is named here as internal.
+"Plain" values are those that `json.dumps` takes. All keys are written out, so renaming a field does not change the output.
 """
 
 from __future__ import annotations
@@ -11,22 +10,24 @@ from typing import Any
 
 from supportable.answer.answer import Answer
 from supportable.answer.locations import Location
-from supportable.answer.next_step import NextStep, Target
-from supportable.answer.parts import Assumption, EvidenceNotes, Passage, Rule, Understood
+from supportable.answer.next_step import Extension, NextStep, Target
+from supportable.answer.parts import (
+    Assumption,
+    ComponentNote,
+    EvidenceNotes,
+    Passage,
+    PassedCheck,
+    Precedence,
+    Rule,
+    Understood,
+    Update,
+    UpdateLevel,
+)
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import ONE_SYSTEM
 from supportable.facts.fact import ABSENT
 from supportable.policy.engine.fixes import NOT_STATED
-
-_INTERNAL_OF_A_ROW = (
-    "issuer", "loaded", "ended", "lacks_version", "is_left_out", "needs_updates", "earlier_end", "program", "has_ended", "next_end",
-    "dates_page",
-)  # fmt: skip
-_INTERNAL_OF_A_PROBLEM = (
-    "part_of", "last_day", "source_note", "without_nodes", "general_fix", "move", "fields", "remedy", "application", "links_to_release",
-    "cause", "node_count", "guide_for", "second_route", "is_end_of_hosts", "is_on_every_system", "waits_for",
-)  # fmt: skip
 
 
 def plain_of(answer: Answer) -> dict[str, Any]:
@@ -40,13 +41,13 @@ def plain_of(answer: Answer) -> dict[str, Any]:
         "apart_from_end": {"status": str(apart.status), "headline": apart.headline} if apart else None,
         "involved": list(answer.involved),
         "findings": [plain_problem(finding) for finding in answer.findings],
-        "fine": [_without(check._asdict(), "in_stack", "plain_text", "condition", "source") for check in answer.fine],
+        "fine": [_passed_check(check) for check in answer.fine],
         "stack": plain_stack(answer),
         "not_judged": list(answer.not_judged),
         "understood": [_understood(part) for part in answer.understood],
         "not_understood": list(answer.not_understood),
         "ask_without": answer.ask_without or None,
-        "not_checked": [item._asdict() for item in answer.not_checked],
+        "not_checked": [{"words": item.words, "accepted": item.accepted} for item in answer.not_checked],
         "questions": [{"text": question.text, "fields": list(question.fields), "how": question.how} for question in answer.questions],
         "assumed": [_assumed(assumption) for assumption in answer.assumed],
         "not_covered": list(answer.not_covered),
@@ -58,7 +59,6 @@ def plain_of(answer: Answer) -> dict[str, Any]:
 
 def _optional_keys(answer: Answer) -> dict[str, Any]:
     """Return the keys of an answer that are present only if they have a value."""
-    level = answer.update_level
     optional = {
         "details": list(answer.details),
         "conditions": list(answer.conditions),
@@ -67,13 +67,13 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
         "more_rules": [plain_rule(rule) for rule in answer.more_rules],
         "asked_about": answer.asked_about,
         "only_rule": answer.only_rule,
-        "silent": [_passage(passage) for passage in answer.silent],
-        "advice": [_passage(advice) for advice in answer.advice],
+        "silent": [_quotation(passage) for passage in answer.silent],
+        "advice": [_quotation(advice) for advice in answer.advice],
         "next_steps": [_next_step(step) for step in answer.next_steps],
-        "update_level": {**level._asdict(), "installed": level.installed._asdict(), "newest": level.newest._asdict()} if level else None,
+        "update_level": _update_level(answer.update_level) if answer.update_level else None,
         "dates_as_of": answer.dates_as_of,
         "minor_dates_as_of": answer.minor_dates_as_of,
-        "end_pages": [page._asdict() for page in answer.end_pages],
+        "end_pages": [{"product": page.product, "until": page.until, "address": page.address} for page in answer.end_pages],
         "unchecked_programs": list(answer.installed.unchecked),
         "found": answer.found,
         "forbidden_elsewhere": [plain_problem(problem) for alike in answer.forbidden_elsewhere for problem in alike],
@@ -82,19 +82,51 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
         "unsigned": list(answer.unsigned),
         "looked_for": list(answer.looked_for),
         "about": str(answer.about) if answer.about != ONE_SYSTEM else None,
-        "contradictions": [contradiction._asdict() for contradiction in answer.contradictions],
-        "third_party": [{**_without(note._asdict(), "template"), "component": note.component.plain()} for note in answer.third_party],
+        "contradictions": [_contradiction(contradiction) for contradiction in answer.contradictions],
+        "third_party": [{"component": note.component.plain(), **_quotation(note)} for note in answer.third_party],
     }
     return {key: value for key, value in optional.items() if value}
 
 
+def _passed_check(check: PassedCheck) -> dict[str, Any]:
+    return {"issuer": check.issuer, "clause": check.clause, "text": check.text, "by_waiver": check.by_waiver}
+
+
 def _understood(part: Understood) -> dict[str, Any]:
-    return {**part._asdict(), "fields": {name: _value(value) for name, value in part.fields.items()}}
+    fields = {name: _value(value) for name, value in part.fields.items()}
+    return {"words": part.words, "text": part.text, "fields": fields, "implied": part.implied}
+
+
+def _update_level(level: UpdateLevel) -> dict[str, Any]:
+    installed, newest = _update(level.installed), _update(level.newest)
+    return {"installed": installed, "newest": newest, "branch": level.branch, "as_of": level.as_of, "text": level.text}
+
+
+def _update(update: Update) -> dict[str, Any]:
+    return {"name": update.name, "build": update.build, "released": update.released}
+
+
+def _contradiction(pair: Precedence) -> dict[str, Any]:
+    return {"issuer": pair.issuer, "prevailing": pair.prevailing, "yielding": pair.yielding, "rule": pair.rule, "text": pair.text}
 
 
 def plain_rule(rule: Rule) -> dict[str, Any]:
     """Return a rule that search found as plain values."""
-    return {**rule._asdict(), "notes": list(rule.notes), "rows": list(rule.rows)}
+    return {
+        **_quotation(rule),
+        "stance": rule.stance,
+        "applies": rule.applies,
+        "words": rule.words,
+        "published": rule.published,
+        "applies_to": rule.applies_to,
+        "notes": list(rule.notes),
+        "rows": list(rule.rows),
+        "party": rule.party,
+        "modality": rule.modality,
+        "conditions": rule.conditions,
+        "source_date": rule.source_date,
+        "author": rule.author,
+    }
 
 
 def plain_stack(answer: Answer) -> list[dict[str, Any]]:
@@ -104,10 +136,14 @@ def plain_stack(answer: Answer) -> list[dict[str, Any]]:
 
 def _row(row: StackRow) -> dict[str, Any]:
     plain: dict[str, Any] = {
-        **_without(row._asdict(), *_INTERNAL_OF_A_ROW),
         "layer": str(row.layer),
+        "product": row.product,
+        "vendor": row.vendor,
+        "by": row.by,
+        "kind": row.kind,
         "nodes": None if row.nodes is None else list(row.nodes),
         "status": str(row.status),
+        "until": row.until,
         "clauses": list(row.clauses),
         "where": _where(row.where),
     }
@@ -127,9 +163,13 @@ def _next_step(step: NextStep) -> dict[str, Any]:
         "ended": step.ended,
         "targets": [_target(target) for target in step.targets],
         "recommended": _target(step.recommended) if step.recommended else None,
-        "extension": step.extension._asdict() if step.extension else None,
+        "extension": _extension(step.extension) if step.extension else None,
         "extend_first": step.is_time_short and step.extension is not None,
     }
+
+
+def _extension(extension: Extension) -> dict[str, Any]:
+    return {"name": extension.name, "until": extension.until, "field": extension.field, "value": extension.value}
 
 
 def _target(target: Target) -> dict[str, Any]:
@@ -161,28 +201,38 @@ def _evidence(notes: EvidenceNotes) -> dict[str, object]:
     return lists if any(lists.values()) else {}
 
 
-def _passage(passage: Passage) -> dict[str, Any]:
-    return _without(passage._asdict(), "is_recommendation", "in_short")
+def _quotation(cited: Passage | Rule | ComponentNote) -> dict[str, Any]:
+    return {"issuer": cited.issuer, "clause": cited.clause, "text": cited.text, "document": cited.document, "address": cited.address}
 
 
 def plain_problem(problem: Problem) -> dict[str, Any]:
     """Return a problem as plain values."""
-    plain = _without(problem._asdict(), *_INTERNAL_OF_A_PROBLEM)
-    plain["source_date"] = problem.source_date or None
     effects = problem.remedy.effects if problem.remedy else NOT_STATED
-    plain["impact"] = effects.impact.value if effects.impact else None
-    plain["first"] = effects.first or None
-    plain["sets"] = {field: [_value(value) for value in values] for field, values in effects.sets}
-    note = {"source_note": problem.source_note} if problem.source_note else {}
-    return {**plain, "status": str(problem.status), "where": _where(problem.where), "basis": str(problem.basis), **note}
+    plain = {
+        "issuer": problem.issuer,
+        "clause": problem.clause,
+        "status": str(problem.status),
+        "text": problem.text,
+        "fix": problem.fix,
+        "unless": problem.unless,
+        "words": problem.words,
+        "document": problem.document,
+        "address": problem.address,
+        "where": _where(problem.where),
+        "basis": str(problem.basis),
+        "tested": problem.tested,
+        "source_date": problem.source_date or None,
+        "source_is_final": problem.source_is_final,
+        "author": problem.author,
+        "impact": effects.impact.value if effects.impact else None,
+        "first": effects.first or None,
+        "sets": {field: [_value(value) for value in values] for field, values in effects.sets},
+    }
+    return {**plain, "source_note": problem.source_note} if problem.source_note else plain
 
 
 def _where(places: Iterable[Location]) -> list[dict[str, Any]]:
     return [{"file": place.file, "line": place.line} if place.words is None else {"file": None, "words": place.words} for place in places]
-
-
-def _without(plain: dict[str, Any], *keys: str) -> dict[str, Any]:
-    return {key: value for key, value in plain.items() if key not in keys}
 
 
 def _assumed(assumption: Assumption) -> dict[str, Any]:
