@@ -7,7 +7,8 @@ import pytest
 
 from shipped import shipped_packs
 from supportable import Advisor
-from supportable.answer.decision import Decision, TypedWords
+from supportable.answer.answer import TypedWords
+from supportable.answer.decision import Decision
 from supportable.answer.parts import NotChecked
 from supportable.answer.status import SUPPORTED
 from supportable.answer.steps.put_into_words import put_into_words
@@ -80,7 +81,7 @@ def test_a_second_reply_repeats_the_first():
 def test_what_a_verdict_rests_on_cannot_be_accepted(key):
     facts = {"os": "RHEL 9", "cluster": "Pacemaker", "nodes": 2, key: "Zork", "accept_unchecked": ["Zork", key]}
     answer = ADVISOR.check(facts, as_of=DAY).answer
-    assert answer.status != "supported" and not answer.not_checked and not answer.acceptable
+    assert answer.status != "supported" and not answer.typed_words.not_checked and not answer.typed_words.acceptable
 
 
 def test_the_reply_lists_the_values_of_what_cannot_be_accepted():
@@ -103,7 +104,7 @@ def test_accepting_lifts_no_failure_and_no_doubt(lines, status):
 def test_a_stored_deployment_keeps_what_is_unread_and_what_is_accepted():
     deployment = read(f"{LINUX}|zork: 1|quux: 2|accept_unchecked: [zork]").deployment
     answer = ADVISOR.check(snapshot.deployment_from(snapshot.plain_of(deployment)), as_of=DAY).answer
-    assert (answer.not_understood, answer.not_checked) == (("quux",), (NotChecked("zork", accepted=True),))
+    assert (answer.not_understood, answer.typed_words.not_checked) == (("quux",), (NotChecked("zork", accepted=True),))
 
 
 def test_a_file_beside_another_can_accept():
@@ -152,7 +153,7 @@ def test_zones_are_availability_zones(line, value):
 def test_each_item_of_software_has_its_row():
     answer = check("nodes: 3|software: [PostgreSQL 17, Patroni, Ubuntu 24.04, Acme Watch]").answer
     assert [row.layer for row in answer.stack] == ["application", "application", "cluster", "operating-system"]
-    assert (answer.group, answer.undated_software) == ("unknown", ("Acme Watch",))
+    assert (answer.group, answer.typed_words.undated_software) == ("unknown", ("Acme Watch",))
     assert check("os: RHEL 9|nodes: 2|software: Acme Watch").answer.stack[0].layer == "application"
 
 

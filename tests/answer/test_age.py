@@ -48,7 +48,7 @@ def test_the_warning_begins_six_months_after_the_date_of_the_life_cycles():
     first = stale_from(WINDOWS_DATE)
     before, after = (ADVISOR.check(MACHINE, as_of=day, known=DAY).answer for day in (add_days(first, -1), first))
 
-    assert before.dates_as_of == WINDOWS_DATE
+    assert before.policy_data.dates_as_of == WINDOWS_DATE
     assert "six months" not in before.headline
     assert f"{WARNING}, last updated {day_in_words(WINDOWS_DATE)}" in after.headline
     assert "`supportable policy update --dates`" in closing(after) and "policy update" not in closing(before)
@@ -60,7 +60,7 @@ def test_new_dates_of_one_product_do_not_renew_those_of_another(monkeypatch):
     facts = {"os": "SLES for SAP 15 SP7", "workload": "SAP HANA 2.0 SPS08", "nodes": ["a"]}
     answer = ADVISOR.check(facts, as_of=LATE, known=DAY).answer
 
-    assert answer.dates_as_of == DOCUMENTS["hana-2-maintenance"].current_on
+    assert answer.policy_data.dates_as_of == DOCUMENTS["hana-2-maintenance"].current_on
     assert "six months" not in answer.headline
     assert "Over six months old: some end dates and the rules" in closing(answer) and "--dates" not in closing(answer)
 
@@ -81,7 +81,7 @@ def test_older_dates_by_hand_do_not_hide_the_warning_that_can_be_cleared(monkeyp
     monkeypatch.setitem(source_dates(), ("nodes.os.release", "sles-15"), renewed)
     answer = ADVISOR.check({"os": "SLES for SAP 15 SP7", "workload": "SAP HANA 2.0 SPS08", "nodes": ["a"]}, as_of=LATE, known=DAY).answer
 
-    assert answer.dates_as_of < renewed
+    assert answer.policy_data.dates_as_of < renewed
     assert f"{WARNING}, last updated {day_in_words(renewed)}" in answer.headline
 
 
@@ -93,7 +93,8 @@ def test_the_dates_of_minor_releases_have_their_own_age():
 
     assert f"(minor releases: {day_in_words(DOCUMENTS['rhel-roadmap'].current_on)})." in closing(minor._replace(**renewed))
     assert "minor releases" not in closing(major._replace(**renewed))
-    assert "minor releases" not in closing(minor._replace(dates_as_of=minor.minor_dates_as_of))
+    same_age = minor.policy_data._replace(dates_as_of=minor.policy_data.minor_dates_as_of)
+    assert "minor releases" not in closing(minor._replace(policy_data=same_age))
 
 
 def test_an_import_of_dates_makes_no_reading_of_a_text_old():

@@ -5,9 +5,10 @@ from itertools import combinations
 import pytest
 
 from plain_records import DAY, ENDED, EXTENDABLE, FAULT, FENCING, SOURCE, end_on, table
+from supportable.answer.answer import TypedWords
 from supportable.answer.caveats import Caveats
 from supportable.answer.combining import all_of, keep_shared, one_of
-from supportable.answer.decision import Comparison, Decision, TypedWords
+from supportable.answer.decision import Comparison, Decision
 from supportable.answer.groups import Group
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.points import Worst

@@ -75,7 +75,7 @@ def test_a_coming_end_is_the_deadline_and_has_a_step():
 
     assert (answer.group, answer.until) == (Group.ENDS_SOON, "2027-03-31")
     assert [(step.day, step.fix) for step in answer.next_steps] == [("2027-03-31", "Move to Apache Tomcat 11.0.")]
-    assert [page.address for page in answer.end_pages if "Tomcat" in page.product] == ["https://endoflife.date/tomcat"]
+    assert [page.address for page in answer.outlook.end_pages if "Tomcat" in page.product] == ["https://endoflife.date/tomcat"]
 
 
 @pytest.mark.parametrize(

@@ -105,6 +105,6 @@ def test_of_one_unknown_system_only_what_all_share_is_said():
     """Neither instance's row or end is certain, but that of the operating system is."""
     answer = put_into_words(one_of(decide_instances(2017, 2022)))
 
-    assert (answer.status, answer.ending_release) == ("supported", "Windows Server 2019")
+    assert (answer.status, answer.outlook.ending_release) == ("supported", "Windows Server 2019")
     assert "application" not in [row.layer for row in answer.stack]
     assert "2017" not in answer.headline

@@ -92,7 +92,7 @@ def test_its_extended_support_can_be_stated():
     before, after = check(dag), check(f"{dag}workload.extended_support: Extended Security Updates\n")
 
     assert before.depends_on_purchase and [step.extension.field for step in before.next_steps] == ["workload.extended_support"]
-    assert (after.group, after.bought, after.unchecked_items) == (Group.FINE, ("Extended Security Updates",), ())
+    assert (after.group, after.outlook.bought_offers, after.unchecked_items) == (Group.FINE, ("Extended Security Updates",), ())
 
 
 def test_its_end_limits_the_yes():

@@ -32,7 +32,9 @@ def leads_to_vendor(address, issuer):
 def documents_elsewhere(answer):
     """Return the documents of the problems that do not link to their vendor."""
     addresses = {problem.address for problem in answer.findings if not leads_to_vendor(problem.address, problem.issuer)}
-    addresses |= {page.address for page in answer.end_pages if not any(leads_to_vendor(page.address, issuer) for issuer in answer.involved)}
+    addresses |= {
+        page.address for page in answer.outlook.end_pages if not any(leads_to_vendor(page.address, issuer) for issuer in answer.involved)
+    }
     return {document.id for pack in shipped_packs() for document in pack.documents if document.address in addresses}
 
 
@@ -87,7 +89,7 @@ def test_each_node_gets_the_page_of_its_own_release():
         assert year in ended[f"{MICROSOFT}windows-server-{year}"]
     for year in ("2016", "2022"):
         assert (f"Windows Server {year}", f"{MICROSOFT}windows-server-{year}") in [
-            (page.product, page.address) for page in answer.end_pages
+            (page.product, page.address) for page in answer.outlook.end_pages
         ]
 
 

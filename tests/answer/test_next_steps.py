@@ -121,7 +121,7 @@ def test_the_line_to_write_states_the_purchase(system):
     extension = judged(cluster(system, "Pacemaker")).answer.next_steps[0].extension
     bought = judged(cluster(system, "Pacemaker", **{extension.field.removeprefix("nodes."): extension.value})).answer
 
-    assert bought.bought and not bought.findings and not any(step.extension for step in bought.next_steps)
+    assert bought.outlook.bought_offers and not bought.findings and not any(step.extension for step in bought.next_steps)
 
 
 def test_what_must_change_with_a_release_is_named():

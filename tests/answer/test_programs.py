@@ -92,7 +92,7 @@ def test_software_without_dates_is_unknown_until_it_is_accepted(lines):
     answer, accepted = check(text), check(f"{text}accept_unchecked: [Acme 3]")
 
     assert (answer.group, answer.headline) == (Group.UNKNOWN, "More information needed: no dates for Acme 3")
-    assert answer.acceptable == ("Acme 3",) and answer.is_unknown_only_for_software
+    assert answer.typed_words.acceptable == ("Acme 3",) and answer.certainty.is_unknown_only_for_software
     assert accepted.group is Group.FINE and [row.product for row in accepted.stack if row.program] == ["Acme 3"]
 
 

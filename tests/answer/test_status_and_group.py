@@ -5,9 +5,10 @@ import pytest
 import judgements
 from plain_records import DAY, EXTENDABLE, FAULT, FENCING, SOURCE, end_on, rule, table
 from supportable import Advisor
+from supportable.answer.answer import TypedWords
 from supportable.answer.caveats import Caveats, Machine
 from supportable.answer.coverage.products import Product
-from supportable.answer.decision import Decision, TypedWords
+from supportable.answer.decision import Decision
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.questions import IDENTITY
 from supportable.answer.groups import Group
@@ -113,10 +114,6 @@ GROUPS = {
 @table("status, parts, group", GROUPS)
 def test_a_system_is_in_the_first_group_that_fits(status, parts, group):
     assert Decision(status, DAY, **parts).group is group
-
-
-def test_a_system_that_needs_action_has_no_next_end():
-    assert Decision(LIMITED, DAY, ends=(ending_in(5),)).next_end is None
 
 
 ADVISOR = Advisor()

@@ -111,7 +111,7 @@ def test_software_that_mirrors_local_disks_is_no_problem(advisor):
     system = INSTANCE | {"storage": "local disks", "third_party": ["StarWind Virtual SAN"]}
     answer = advisor.check(system, as_of=DAY).answer
     assert answer.findings == ()
-    assert advisor.check(system | {"accept_unchecked": list(answer.acceptable)}, as_of=DAY).answer.status == "supported"
+    assert advisor.check(system | {"accept_unchecked": list(answer.typed_words.acceptable)}, as_of=DAY).answer.status == "supported"
 
 
 def test_parts_are_named_as_not_judged(advisor):

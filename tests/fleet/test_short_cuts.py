@@ -77,7 +77,7 @@ def test_machines_that_differ_only_in_programs_run_the_rules_once(monkeypatch):
     answers = RowAnswerer(compiled_packs(QUESTION), DAY).answers(rows)
 
     assert len(runs) == 2  # For SQL Server, and for PostgreSQL.
-    assert [answer.undated_software for answer in answers] == [(f"Acme {number}",) for number in range(9)]
+    assert [answer.typed_words.undated_software for answer in answers] == [(f"Acme {number}",) for number in range(9)]
 
 
 def test_machines_that_differ_only_in_programs_share_the_main_plan():

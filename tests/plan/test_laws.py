@@ -177,7 +177,8 @@ def without_next_steps(answer):
     """Return an answer without the targets of `check`, in place of which a plan has its steps."""
     findings = tuple(with_general_fix(problem) if problem.general_fix else problem for problem in answer.findings)
     notes = tuple(note for note in answer.notes if not note.startswith("Apart from"))
-    return answer._replace(findings=findings, next_steps=(), apart_from_end=None, apart_from_limits=None, side_notes=(), notes=notes)
+    remarks = answer.remarks._replace(side_notes=())
+    return answer._replace(findings=findings, next_steps=(), apart_from_end=None, apart_from_limits=None, remarks=remarks, notes=notes)
 
 
 def test_a_plan_begins_with_the_answer_of_check(cases):

@@ -46,7 +46,10 @@ def denied_problems(answer: Answer) -> Iterator[str]:
     apart = answer.apart_from_end
     if apart is None or apart.status != "supported" or len({problem.text for problem in answer.shown_findings}) < 2:
         return
-    if any(note.startswith(apart.headline) and note not in answer.side_notes for note in answer.notes) and "no problem" in apart.headline:
+    if (
+        any(note.startswith(apart.headline) and note not in answer.remarks.side_notes for note in answer.notes)
+        and "no problem" in apart.headline
+    ):
         yield "no other problem is said to be found, above a second one"
 
 

@@ -115,7 +115,7 @@ def find_violations(case: Case) -> Iterator[str]:
     accepted = case.check(extended.with_accepted([*UNKNOWN, *faults]))
     if (accepted.status, accepted.group, list_shown(accepted)) != (before.status, before.group, list_shown(before)):
         yield f"with `{part}`, accepting gives `{accepted.headline}` in place of `{before.headline}`"
-    if not set(UNKNOWN) <= {item.words for item in accepted.not_checked}:
+    if not set(UNKNOWN) <= {item.words for item in accepted.typed_words.not_checked}:
         yield "accepted words vanish"
 
 

@@ -365,7 +365,7 @@ def test_an_ended_release_in_other_words_is_named_and_never_fine(sweep, wording)
         text = wording.format_map(named._asdict())
         advice = ADVISOR.ask(text, as_of=DAY)
         kept = advice.deployment_file()
-        accepted = f"{kept}accept_unchecked: {json.dumps(list(check_file(kept).acceptable))}\n"
+        accepted = f"{kept}accept_unchecked: {json.dumps(list(check_file(kept).typed_words.acceptable))}\n"
         if named.second not in advice.render(width=1000):
             faults.append(f"{text}: is not named")
         if Group.FINE in (advice.answer.group, check_file(accepted).group):

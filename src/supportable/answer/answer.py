@@ -44,146 +44,209 @@ def end_of_support(release: str) -> str:
     return f"{release} reaches end of support"
 
 
+class TypedWords(NamedTuple):
+    """How the words and values that the user typed were read."""
+
+    understood: tuple[Understood, ...] = ()
+    not_understood: tuple[str, ...] = ()
+    ambiguous: tuple[str, ...] = ()
+    """Those of `not_understood` that could stand for several things."""
+    warnings: tuple[str, ...] = ()
+    """Why a stated fact may not be that of the running system."""
+    not_checked: tuple[NotChecked, ...] = ()
+    acceptable: tuple[str, ...] = ()
+    """The names to add to `accept_unchecked` for an answer without the unread statements and uncovered features."""
+    is_partly_read: bool = False
+    """Whether one of the `quoted` clauses also gave a fact."""
+    undated_software: tuple[str, ...] = ()
+    """Those of `not_understood` that are applications which no pack knows, such as `Tomcat 9`."""
+
+    @property
+    def other_unread(self) -> tuple[str, ...]:
+        """What was not understood, apart from the software without dates."""
+        return tuple(words for words in self.not_understood if words not in self.undated_software)
+
+    @property
+    def quoted(self) -> tuple[str, ...]:
+        """The clauses that were neither checked nor accepted."""
+        return tuple(item.words for item in self.not_checked if not item.accepted)
+
+
+class PolicyDataAge(NamedTuple):
+    """The age and origin of the rules and dates behind an answer."""
+
+    read_on: str = ""
+    """The last day on which any of the vendors' rules was read. They are at least that old."""
+    dates_as_of: str = ""
+    """The last day on which the life cycles of all the system's releases were known to be current."""
+    unsigned: tuple[str, ...] = ()
+    """The packs that were installed by an unsigned update."""
+    installed_dates: tuple[str, ...] = ()
+    """The `unsigned` packs in which only the dates were replaced."""
+    minor_dates_as_of: str = ""
+    """When the dates of minor releases, which `policy update --dates` does not renew, were last current."""
+    renewable_as_of: str = ""
+    """Like `dates_as_of`, but only of the life cycles that `policy update --dates` renews."""
+
+    @property
+    def has_unsigned_rules(self) -> bool:
+        """Whether an unsigned update replaced more than dates."""
+        return self.unsigned != self.installed_dates
+
+
+class Outlook(NamedTuple):
+    """The ends of support that lie ahead, and what puts them off."""
+
+    ending_release: str = ""
+    """The release whose support ends on `Answer.until`; empty if something else ends then."""
+    deadlines: tuple[End, ...] = ()
+    """The ends, the earliest first. A system that needs action has only that of `Answer.until`."""
+    end_pages: tuple[EndPage, ...] = ()
+    end_clauses: tuple[str, ...] = ()
+    """The ids of the rules that give the ends."""
+    bought_offers: tuple[str, ...] = ()
+    """The purchased offers that extend support."""
+    release_to_keep_updated: str = ""
+    """The release of a machine that lasts until its end only with further minor releases."""
+
+
+class Remarks(NamedTuple):
+    """Texts that qualify the headline, by their subject. `Answer.notes` has most of them in the order in which they are shown."""
+
+    more_conditions: tuple[str, ...] = ()
+    """The conditions that the headline does not name."""
+    caveats: tuple[str, ...] = ()
+    """Qualifications of a "supported" answer that no further fact can remove."""
+    remedies: tuple[str, ...] = ()
+    """Sentences that say what to do about a caveat; they are the last of the notes."""
+    possible_ends: tuple[str, ...] = ()
+    """Those of the `remedies` that say when a release that was left open may end."""
+    fault_warning: str = ""
+    """The note on a lost quorum or a failed fence device, with which a system is never fine."""
+    newer_releases: tuple[str, ...] = ()
+    """For each release that is newer than the packs, the sentences that say so and name the command."""
+    side_notes: tuple[str, ...] = ()
+    """The notes that the short answer leaves out."""
+    command_notes: tuple[str, ...] = ()
+    """The notes that say what to type next. The console has links for that."""
+    machine_life_cycle: str = ""
+    """The end-of-support dates of a machine that is not known to be in a cluster. The headline starts with this text."""
+
+
+class ListRemarks(NamedTuple):
+    """What a list of systems says in this system's row."""
+
+    warnings: tuple[str, ...] = ()
+    """What must be said even of a system that is fine."""
+    os_dispute: str = ""
+    """The different operating systems that sources give for the same machine."""
+    life_cycle_gap: str = ""
+    """What a machine's end-of-support dates leave open about its products; empty if they account for all of them."""
+
+
+class Certainty(NamedTuple):
+    """What keeps an answer from the group Fine, apart from problems and near ends."""
+
+    has_doubt: bool = False
+    """Whether it would not be Fine even if no end were near."""
+    may_lack_fixes: bool = False
+    """Whether an update gets no more fixes, or a minor release only with an uncommon offer that nobody stated."""
+    is_unknown_only_for_software: bool = False
+    """Whether it is Unknown, and would be Fine if the user accepted the software without dates."""
+    blind_spots: tuple[str, ...] = ()
+    """The other words and releases behind which an end of support could hide. They are for comparing answers, and not shown."""
+    overdue_reason: str = ""
+    """In the console: why it is Unknown although its last facts are fine."""
+
+
 class Answer(NamedTuple):
     """One status for the whole deployment, with the reasons for it."""
 
     status: Status
     headline: str
+    as_of: str = ""
+    about: Subject = ONE_SYSTEM
+    decided_group: Group | None = None
+    certainty: Certainty = Certainty()
     involved: tuple[str, ...] = ()
+    supporting: tuple[str, ...] = ()
+    """Of a supported system, the issuers whose rules make a row supported; a component's vendor is not among them."""
+    stack: tuple[StackRow, ...] = ()
+    """Who supports what: a row for each product, from the application down."""
+
+    # The lines below the headline.
+    in_headline: InHeadline = InHeadline()
+    notes: tuple[str, ...] = ()
+    """Sentences that qualify the headline."""
+    remarks: Remarks = Remarks()
+    list_remarks: ListRemarks = ListRemarks()
+    apart_from_end: ApartFromEnd | None = None
+    apart_from_limits: "Answer | None" = None
+    """Where a check found limited support, the answer without the findings that limit it."""
+    no_cluster_found: bool = False
+    """Whether this is one machine whose whole package list has no cluster software."""
+
+    # What the rules found.
     findings: tuple[Problem, ...] = ()
     fine: tuple[PassedCheck, ...] = ()
-    understood: tuple[Understood, ...] = ()
-    not_understood: tuple[str, ...] = ()
-    questions: tuple[OpenQuestion, ...] = ()
-    assumed: tuple[Assumption, ...] = ()
-    not_covered: tuple[str, ...] = ()
+    forbidden_elsewhere: tuple[tuple[Problem, ...], ...] = ()
+    """For each setting that only other systems' vendors have a rule on, and all forbid: what each of them would find."""
+    third_party: tuple[ComponentNote, ...] = ()
+    advice: tuple[Passage, ...] = ()
+    """Recommendations that the deployment is known not to follow."""
+    contradictions: tuple[Precedence, ...] = ()
+
+    # What lies ahead.
     until: str | None = None
     ends: str | None = None
-    read_on: str = ""
-    """The last day on which any of its vendors' rules was read. They are at least that old."""
-    passages: tuple[Rule, ...] = ()
-    """The rules closest to a question in words, best first."""
+    outlook: Outlook = Outlook()
+    next_steps: tuple[NextStep, ...] = ()
+    half_upgraded: HalfUpgraded | None = None
+    update_level: UpdateLevel | None = None
+
+    # What is not known.
+    questions: tuple[OpenQuestion, ...] = ()
+    assumed: tuple[Assumption, ...] = ()
+    traps: tuple[str, ...] = ()
+    """Of a supported system, what was assumed about the things that most often end support."""
+    trap_faults: tuple[Choice, ...] = ()
+    """The bad cases of the `traps`, which an interview offers."""
+    not_covered: tuple[str, ...] = ()
     silent: tuple[Passage, ...] = ()
     """Clauses about an uncovered point whose documents do not address this deployment."""
     looked_for: tuple[str, ...] = ()
     """Documents that would answer what is not covered, and could not be found or read."""
-    contradictions: tuple[Precedence, ...] = ()
-    bought: tuple[str, ...] = ()
-    """The purchased offers that extend support."""
-    caveats: tuple[str, ...] = ()
-    """Qualifications of a "supported" answer that no further fact can remove."""
+    found: str = ""
+    """The products found, if no policy covers the operating system."""
+    uncovered_products: tuple[str, ...] = ()
+    """The application, cluster software or operating systems that no rule covers."""
+    unchecked_items: tuple[str, ...] = ()
+    """The words, keys, components and features that were not read or not checked, except those that the headline quotes."""
+    not_judged: tuple[str, ...] = ()
+    """The stated fields and topics that no rule for this system reads."""
+    installed: InstalledPrograms = InstalledPrograms()
+
+    # What was read.
+    typed_words: TypedWords = TypedWords()
+    evidence: EvidenceNotes = EvidenceNotes()
+    policy_data: PolicyDataAge = PolicyDataAge()
+
+    # The reply to a question in words.
     kind: ReplyKind = VERDICT
+    passages: tuple[Rule, ...] = ()
+    """The rules closest to the question, best first."""
     more_rules: tuple[Rule, ...] = ()
     """The other rules of the procedure or of the document that was asked about, in the document's order."""
     asked_about: str | None = None
     """The clause of `passages` that a verdict shows first, because the question is about it."""
     only_rule: str | None = None
     """The clause that the status is about, where one rule alone was checked."""
-    about: Subject = ONE_SYSTEM
-    third_party: tuple[ComponentNote, ...] = ()
-    advice: tuple[Passage, ...] = ()
-    """Recommendations that the deployment is known not to follow."""
-    found: str = ""
-    """The products found, if no policy covers the operating system."""
-    life_cycle: str = ""
-    """The end-of-support dates of a machine that is not known to be in a cluster. The headline starts with this text."""
-    unsigned: tuple[str, ...] = ()
-    """The packs behind it that were installed by an unsigned update."""
-    more_conditions: tuple[str, ...] = ()
-    """The `conditions` that the headline does not name."""
-    notes: tuple[str, ...] = ()
-    """Sentences that qualify the headline."""
-    ending_release: str = ""
-    """The release whose support ends on `until`; empty if something else ends then."""
-    remedies: tuple[str, ...] = ()
-    """Sentences that say what to do about a caveat; they are the last of the `notes`."""
-    warnings: tuple[str, ...] = ()
-    """Why a stated fact may not be that of the running system."""
-    stack: tuple[StackRow, ...] = ()
-    """Who supports what: a row for each product, from the application down."""
-    supporting: tuple[str, ...] = ()
-    """Of a supported system, the issuers whose rules make a row supported; a component's vendor is not among them."""
-    unchecked: tuple[str, ...] = ()
-    """The application, cluster software or operating systems that no rule covers."""
-    not_judged: tuple[str, ...] = ()
-    """The stated fields and topics that no rule for this system reads."""
-    ambiguous: tuple[str, ...] = ()
-    """Those of `not_understood` that could stand for several things."""
     demand: AskedDemand | None = None
     """The demand of support that the question is about. The headline and the `notes` are then the advice on it."""
-    life_cycle_gap: str = ""
-    """What `life_cycle` leaves open about the products on the machine; empty if it accounts for all of them."""
-    forbidden_elsewhere: tuple[tuple[Problem, ...], ...] = ()
-    """For each setting that only other systems' vendors have a rule on, and all forbid: what each of them would find."""
-    no_cluster_found: bool = False
-    """Whether this is one machine whose whole package list has no cluster software."""
-    evidence: EvidenceNotes = EvidenceNotes()
-    newer: tuple[str, ...] = ()
-    """For each release that is newer than the packs, the sentences that say so and name the command."""
-    dates_as_of: str = ""
-    """The last day on which the life cycles of all its releases were known to be current."""
-    as_of: str = ""
-    next_end: str | None = None
-    """Unless action is needed already, the first end of support of any release, also where the answer has no `until`."""
-    dated_by: tuple[str, ...] = ()
-    """The rules that give the ends of support that lie ahead."""
-    next_steps: tuple[NextStep, ...] = ()
-    update_level: UpdateLevel | None = None
-    decided_group: Group | None = None
-    apart_from_end: ApartFromEnd | None = None
-    possible_ends: tuple[str, ...] = ()
-    """Those of the `remedies` that say when a release that was left open may end."""
-    traps: tuple[str, ...] = ()
-    """Of a supported system, what was assumed about the things that most often end support."""
-    installed_dates: tuple[str, ...] = ()
-    """The `unsigned` packs in which only the dates were replaced."""
-    minor_dates_as_of: str = ""
-    """When the dates of its minor releases, which `policy update --dates` does not renew, were last current."""
-    end_pages: tuple[EndPage, ...] = ()
-    fault_warning: str = ""
-    """The note on a lost quorum or a failed fence device, with which a system is never fine."""
-    in_headline: InHeadline = InHeadline()
-    not_checked: tuple[NotChecked, ...] = ()
-    acceptable: tuple[str, ...] = ()
-    """The names to add to `accept_unchecked` for an answer without the unread statements and uncovered features."""
-    deadlines: tuple[End, ...] = ()
-    """The ends that lie ahead, the earliest first. A system that needs action has only that of `until`."""
-    may_lack_fixes: bool = False
-    """Whether an update gets no more fixes, or a minor release only with an uncommon offer that nobody stated."""
     ask_without: str = ""
     """The question without the words that withhold its verdict, if the user may leave them out."""
-    renewable_as_of: str = ""
-    """Like `dates_as_of`, but only of the life cycles that `policy update --dates` renews."""
-    trap_faults: tuple[Choice, ...] = ()
-    """The bad cases of the `traps`, which an interview offers."""
-    unchecked_items: tuple[str, ...] = ()
-    """The words, keys, components and features that were not read or not checked, except those that the headline quotes."""
-    side_notes: tuple[str, ...] = ()
-    """Those of the `notes` that the short answer leaves out."""
-    has_doubt: bool = False
-    """Whether it would not be fine even if no end were near."""
-    row_warnings: tuple[str, ...] = ()
-    """What a list of systems must say even of one that is fine."""
-    to_keep_updated: str = ""
-    """The release of a machine that lasts until its end only with further minor releases."""
-    half_upgraded: HalfUpgraded | None = None
-    system_dispute: str = ""
-    """For a list of systems: the operating systems that sources give for the same machine."""
     is_only_described: bool = False
-    """Whether it is the reply to words that describe a system, and ask nothing."""
-    undated_software: tuple[str, ...] = ()
-    """Those of `not_understood` that are applications which no pack knows, such as `Tomcat 9`."""
-    installed: InstalledPrograms = InstalledPrograms()
-    is_unknown_only_for_software: bool = False
-    """Whether it is Unknown, and would be Fine if the user accepted the `undated_software`."""
-    blind_spots: tuple[str, ...] = ()
-    """The other words and releases behind which an end of support could hide. They are for comparing answers, and not shown."""
-    command_notes: tuple[str, ...] = ()
-    """Those of the `notes` that say what to type next. The console has links for that."""
-    apart_from_limits: "Answer | None" = None
-    """Where a check found limited support, the answer without the findings that limit it."""
-    overdue: str = ""
-    """In the console: why it is Unknown although its last facts are fine."""
+    """Whether the words describe a system, and ask nothing."""
 
     def __repr__(self) -> str:
         return f"<Answer {self.status}: {self.headline}>"
@@ -193,12 +256,23 @@ class Answer(NamedTuple):
         if not reason or self.group is not Group.FINE:
             return self
         notes = (f"{reason}, so this may be out of date.", *self.notes)
-        return self._replace(overdue=reason, decided_group=Group.UNKNOWN, has_doubt=True, notes=notes)
+        certainty = self.certainty._replace(has_doubt=True, overdue_reason=reason)
+        return self._replace(certainty=certainty, decided_group=Group.UNKNOWN, notes=notes)
+
+    @property
+    def understood(self) -> tuple[Understood, ...]:
+        """How typed words were interpreted."""
+        return self.typed_words.understood
+
+    @property
+    def not_understood(self) -> tuple[str, ...]:
+        """The typed words that were not recognised."""
+        return self.typed_words.not_understood
 
     @property
     def has_badge(self) -> bool:
         """Whether to show the group. "Unknown" would seem to contradict a yes, which gives its reason instead, or a date."""
-        if self.group is not Group.UNKNOWN or self.overdue:
+        if self.group is not Group.UNKNOWN or self.certainty.overdue_reason:
             return True
         return not (self.status == SUPPORTED or self.in_headline.upgrade or self.in_headline.asked_date)
 
@@ -271,8 +345,8 @@ class Answer(NamedTuple):
     def details(self) -> tuple[str, ...]:
         """The sentences to show directly below the headline: further conditions, notes, and what was not checked."""
         situations = self.situations
-        required = [text for text in self.more_conditions if text not in situations]
-        assumed = [text for text in self.more_conditions if text in situations]
+        required = [text for text in self.remarks.more_conditions if text not in situations]
+        assumed = [text for text in self.remarks.more_conditions if text in situations]
         sentences = []
         if required:
             label = "Conditions" if tuple(required) == self.requirements else "Further conditions"

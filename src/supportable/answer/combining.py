@@ -12,8 +12,9 @@ from collections.abc import Hashable, Iterable, Mapping, Sequence
 from itertools import chain
 from typing import TypeVar
 
+from supportable.answer.answer import TypedWords
 from supportable.answer.caveats import Caveats
-from supportable.answer.decision import Comparison, Decision, Details, TypedWords
+from supportable.answer.decision import Comparison, Decision, Details
 from supportable.answer.parts import Assumption
 from supportable.answer.points import Worst
 from supportable.answer.stack_row import Layer, RowStatus, StackRow

@@ -6,6 +6,7 @@ It has no headline and no note. Only the items of its lists, such as a problem o
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
+from supportable.answer.answer import PolicyDataAge, TypedWords
 from supportable.answer.caveats import Caveats, End, Machine
 from supportable.answer.groups import Group, group_for, is_soon
 from supportable.answer.next_step import NextStep
@@ -15,12 +16,10 @@ from supportable.answer.parts import (
     ComponentNote,
     EvidenceNotes,
     InstalledPrograms,
-    NotChecked,
     OpenQuestion,
     Passage,
     PassedCheck,
     Precedence,
-    Understood,
     UpdateLevel,
 )
 from supportable.answer.problem import Problem, depends_on_purchase, needs_action
@@ -33,46 +32,6 @@ from supportable.policy.tables.choices import Choice
 
 if TYPE_CHECKING:
     from supportable.answer.points import LifeCycle, NodeLimit, Pairings, Worst
-
-
-class TypedWords(NamedTuple):
-    """How written values were read. The fields are those of `Answer`."""
-
-    understood: tuple[Understood, ...] = ()
-    not_understood: tuple[str, ...] = ()
-    ambiguous: tuple[str, ...] = ()
-    warnings: tuple[str, ...] = ()
-    not_checked: tuple[NotChecked, ...] = ()
-    acceptable: tuple[str, ...] = ()
-    is_partly_read: bool = False
-    """Whether one of the `quoted` clauses also gave a fact."""
-    undated_software: tuple[str, ...] = ()
-
-    @property
-    def other_unread(self) -> tuple[str, ...]:
-        """What was not understood, apart from the software without dates."""
-        return tuple(words for words in self.not_understood if words not in self.undated_software)
-
-    @property
-    def quoted(self) -> tuple[str, ...]:
-        """The clauses that were neither checked nor accepted."""
-        return tuple(item.words for item in self.not_checked if not item.accepted)
-
-
-class Knowledge(NamedTuple):
-    """The age and origin of the policy data. The fields are those of `Answer`."""
-
-    read_on: str = ""
-    dates_as_of: str = ""
-    unsigned: tuple[str, ...] = ()
-    installed_dates: tuple[str, ...] = ()
-    minor_dates_as_of: str = ""
-    renewable_as_of: str = ""
-
-    @property
-    def has_unsigned_rules(self) -> bool:
-        """Whether an unsigned update replaced more than dates."""
-        return self.unsigned != self.installed_dates
 
 
 class Details(NamedTuple):
@@ -155,7 +114,7 @@ class Decision(NamedTuple):
     caveats: Caveats = Caveats()
     evidence: EvidenceNotes = EvidenceNotes()
     words: TypedWords = TypedWords()
-    knowledge: Knowledge = Knowledge()
+    knowledge: PolicyDataAge = PolicyDataAge()
     details: Details = Details()
 
     about: Subject = ONE_SYSTEM
@@ -198,13 +157,6 @@ class Decision(NamedTuple):
     def until(self) -> str | None:
         """The last day on which the status holds."""
         return self.expiry.day if self.expiry else None
-
-    @property
-    def next_end(self) -> str | None:
-        """Unless action is needed already, the first end of support of any release."""
-        if self.needs_action:
-            return None
-        return next((end.day for end in self.ends if end.ends_support), None)
 
     @property
     def group(self) -> Group:

@@ -40,7 +40,7 @@ def coming_ends(assessment: Assessment) -> tuple[Ending, ...]:
 
 def list_system_ends(answer: Answer) -> list[End]:
     """Return the ends that no release shows by itself: of update streams, and of other dated tables on any other day."""
-    ends = answer.deadlines
+    ends = answer.outlook.deadlines
     explained = {end.day for end in ends if end.ends_support}
     return [end for end in ends if end.kind is EndKind.STREAM or (end.kind is EndKind.RULE and end.day not in explained)]
 

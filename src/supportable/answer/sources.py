@@ -35,7 +35,7 @@ def rules_behind(answer: Answer) -> list[str]:
     rules = [problem.clause for problem in answer.findings]
     rules += [passage.clause for passage in (*answer.silent, *answer.advice)]
     rules += [check.clause for check in answer.fine]
-    rules += answer.dated_by
+    rules += answer.outlook.end_clauses
     rules += [note.clause for note in answer.third_party]
     for conflict in answer.contradictions:
         rules += [conflict.prevailing, conflict.yielding]

@@ -115,7 +115,7 @@ def _with_extended_support(system: Checked, checker: Checker) -> Checked | None:
         return None
     then = checker.on(add_days(today.until, 1)).check(deployment)
     is_lifted = then.answer.status == today.status and not not_among(then.answer.findings, today.findings)
-    return then if is_lifted and then.answer.bought else None
+    return then if is_lifted and then.answer.outlook.bought_offers else None
 
 
 def _unknown_ends(system: Checked, *, in_place_of: Checked) -> tuple[str, ...]:

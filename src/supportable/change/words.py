@@ -211,9 +211,9 @@ def end_of_support(comparison: Comparison) -> str:
     if after.until is None or after.status == NOT_SUPPORTED:
         return ""
     if extended := comparison.result.end.extended:
-        offer = f"After {day_in_words(after.until)}, support continues with {joined(extended.bought)}."
+        offer = f"After {day_in_words(after.until)}, support continues with {joined(extended.outlook.bought_offers)}."
         is_dated = extended.until and not comparison.result.end.unknown
-        caveats = [as_sentence(caveat) for caveat in extended.caveats if caveat not in after.caveats]
+        caveats = [as_sentence(caveat) for caveat in extended.remarks.caveats if caveat not in after.remarks.caveats]
         return " ".join(filter(None, (offer, *caveats, validity(extended) if is_dated else "")))
     if comparison.result.end.unknown:
         return f"Valid until {day_in_words(after.until)} at most: no end of support is known for {joined(comparison.result.end.unknown)}."

@@ -260,6 +260,6 @@ def _explain(options: argparse.Namespace) -> int:
     judgement = judging.explain_key(fleet_question(options), options.key, cache_folder(os.environ))
     report = render(judgement, options.format, width=width())
     if options.format == "text" and judgement.answer is not None:
-        report += render_advice(judgement.answer.undated_software, width())
+        report += render_advice(judgement.answer.typed_words.undated_software, width())
     print_report(report)
     return MET

@@ -254,7 +254,7 @@ def refined_status(answer: Answer) -> str:
         return answer.status
     if answer.depends_on_purchase:
         return ENDED
-    return IN_SUPPORT if answer.life_cycle else OPEN
+    return IN_SUPPORT if answer.remarks.machine_life_cycle else OPEN
 
 
 def ranked(counted: Mapping[str, int]) -> Groups:

@@ -156,14 +156,14 @@ def has_only_older_doubts(before: Answer, after: Answer) -> bool:
     The questions of the two answers cannot be compared, because one that needs action asks nothing. Callers check for lost facts.
     """
     # `has_doubt`: it would not have been Fine even without a near end. `blind_spots`: words and releases that could hide an end.
-    if not before.has_doubt or not set(after.blind_spots) <= set(before.blind_spots):
+    if not before.certainty.has_doubt or not set(after.certainty.blind_spots) <= set(before.certainty.blind_spots):
         return False
     vanished_problems = not_among(before.findings, after.findings)
     # If two cells name different ended releases, there is a problem but no fact. Emptying both loses no fact; only a question shows it.
     fields_in_doubt: set[str] = set()
     for question in after.questions:
         fields_in_doubt.update(field for field in question.fields if field in (SYSTEM, RELEASE))
-    if after.may_lack_fixes and not before.may_lack_fixes:
+    if after.certainty.may_lack_fixes and not before.certainty.may_lack_fixes:
         if not vanished_problems:
             return False  # The end of its updates was near, and has come.
         fields_in_doubt.add(MINOR)

@@ -148,7 +148,7 @@ class _StatusCounts:
         self.total[answer.status] += count
         self.urgency[answer.group] += count
         self.refined[refined_status(answer)] += count
-        if answer.is_unknown_only_for_software:
+        if answer.certainty.is_unknown_only_for_software:
             self.unknown_only_for_software += count
         for owner, owned in group.labels.items():
             self.urgency_by_owner.setdefault(owner, Counter())[answer.group] += owned
@@ -175,7 +175,7 @@ class _ReservationCounts:
 
     def add(self, answer: Answer, group: DeploymentGroup) -> None:
         count = group.labels.total()
-        self.possible_ends.update(dict.fromkeys(answer.possible_ends, count))
+        self.possible_ends.update(dict.fromkeys(answer.remarks.possible_ends, count))
         self.not_covered.update(dict.fromkeys(answer.not_covered, count))
         if answer.status == OPEN and answer.questions:
             self.questions[answer.questions[0].text] += count

@@ -268,7 +268,7 @@ def _with_answers(found: FleetDiff, before: AnswerCollector, after: AnswerCollec
 
 
 def _count_groups(side: Side, answers: Mapping[str, Answer]) -> Side:
-    undated = sum(answer.is_unknown_only_for_software for answer in answers.values())
+    undated = sum(answer.certainty.is_unknown_only_for_software for answer in answers.values())
     return side._replace(urgency=Counter(answer.group for answer in answers.values()), unknown_only_for_software=undated)
 
 

@@ -192,7 +192,7 @@ def _with_own_date(phase: Phase, advice: Advice) -> Phase:
 
 def is_end_of_hosts(day: str, answer: Answer) -> bool:
     """Return whether the hosts' release ends on a day, and nothing else."""
-    fields = {end.field for end in answer.deadlines if end.day == day}
+    fields = {end.field for end in answer.outlook.deadlines if end.day == day}
     return bool(fields) and fields <= host_fields()
 
 

@@ -59,7 +59,7 @@ class RowAnswerer:
         answer = answer_in_context(
             deployment, context_for, as_of=self._as_of, names_releases=self.names_releases, needs_rows=self._needs_rows, sharing=sharing
         )
-        return answer._replace(understood=())  # No report of a fleet shows that.
+        return answer._replace(typed_words=answer.typed_words._replace(understood=()))  # No report of a fleet shows that.
 
     def _packs_for(self, deployment: Deployment) -> list[Compiled]:
         """Return the packs, with a placeholder for each in which no clause can apply, as in `check`."""

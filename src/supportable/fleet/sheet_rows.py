@@ -47,7 +47,7 @@ def _describe_answer(answer: Answer) -> SheetRow:
 
 def list_fixes(answer: Answer) -> list[str]:
     """Return what `check` says to do, in its order."""
-    fixes = [describe_urgent_extensions(answer), *(_list_fixes_of_problems(answer) if answer.findings else answer.remedies)]
+    fixes = [describe_urgent_extensions(answer), *(_list_fixes_of_problems(answer) if answer.findings else answer.remarks.remedies)]
     if is_any_due_pressing(answer):
         fixes += describe_due(answer)
     else:
@@ -57,9 +57,9 @@ def list_fixes(answer: Answer) -> list[str]:
     if extensions := describe_extensions(answer):
         fixes.append(f"Or extend: {extensions}")
     if answer.group is Group.UNKNOWN:
-        if answer.status == OPEN and not answer.remedies and not answer.is_unknown_only_for_software:
+        if answer.status == OPEN and not answer.remarks.remedies and not answer.certainty.is_unknown_only_for_software:
             fixes.append("Add what is not known to the inventory, and check again.")
-        fixes += advise_on_software(answer.undated_software)
+        fixes += advise_on_software(answer.typed_words.undated_software)
     return list(filter(None, fixes))
 
 

@@ -128,7 +128,7 @@ def count_listed(systems: Sequence[ListedSystem]) -> Counter[Section]:
 def write_headline_of(systems: Sequence[ListedSystem], *, is_partial: bool = False) -> str:
     """Say in one sentence where these systems stand. With `is_partial`, a part of their inventory was left out."""
     accepted = sum(system.is_accepted for system in systems)
-    undated = sum(system.answer.is_unknown_only_for_software for system in systems)
+    undated = sum(system.answer.certainty.is_unknown_only_for_software for system in systems)
     return write_headline(Counter(system.answer.group for system in systems), accepted=accepted, is_partial=is_partial, undated=undated)
 
 

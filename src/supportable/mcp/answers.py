@@ -69,7 +69,7 @@ def answer_reply(advice: Advice, *, full: bool) -> Reply:
         "fine": [*map(_rule_and_text, answer.fine)],
         "third_party": [*map(_rule_and_text, answer.third_party)],
         "advice": [*map(_rule_and_text, answer.advice)],
-        "caveats": (*answer.caveats, *answer.bought),
+        "caveats": (*answer.remarks.caveats, *answer.outlook.bought_offers),
         "assumed": list(assumptions),
         "missing_documents": answer.looked_for,
     }

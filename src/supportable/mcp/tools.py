@@ -123,7 +123,7 @@ class Tools:
             notes.append(_NOT_JUDGED)
         if later_sources:
             notes.append(_LATER_SOURCES)
-        if answer.acceptable:
+        if answer.typed_words.acceptable:
             notes.append(_ACCEPTABLE)
         reply = {
             "problems": [*map(_problem_reply, unrecognised_in(facts or {}))],
@@ -132,14 +132,14 @@ class Tools:
             "details": answer.details,
             "as_of": advice.judgement.as_of,
             "until": answer.until,
-            "dates_as_of": answer.dates_as_of,
+            "dates_as_of": answer.policy_data.dates_as_of,
             "note": " ".join(notes),
             "later_sources": _first_few(later_sources, SOURCES, "more", full=full),
             "not_judged": answer.not_judged,
             "not_understood": answer.not_understood,
             "unread": _unread_files(reading),
-            "not_checked": [item.words for item in answer.not_checked],
-            "acceptable": answer.acceptable,
+            "not_checked": [item.words for item in answer.typed_words.not_checked],
+            "acceptable": answer.typed_words.acceptable,
         }
         reply |= focus_reply(advice) if advice.focus else answer_reply(advice, full=full)
         if evidence:

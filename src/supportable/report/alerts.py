@@ -121,7 +121,7 @@ def _alert_for_problem(problem: Problem, finding: Finding | None) -> Alert:
 
 def _alerts_for_open_points(answer: Answer) -> Iterator[Alert]:
     for text in answer.not_covered:
-        if text in answer.newer:
+        if text in answer.remarks.newer_releases:
             yield Alert(NOT_COVERED, text, (), about=text)
         else:
             yield Alert(NOT_COVERED, f"{NO_RULE}: {text}", ("Ask the vendor.",), about=text)

@@ -38,7 +38,7 @@ def render(judgement: Judgement) -> str:
     page = outline(judgement)
     if page.answer is not None and page.answer.in_headline.asked_date:
         # The rules for a whole system were not asked about.
-        addresses = [problem.address for problem in page.answer.findings] + [end.address for end in page.answer.end_pages]
+        addresses = [problem.address for problem in page.answer.findings] + [end.address for end in page.answer.outlook.end_pages]
         sources = [f"Source: {prose(address)}\n" for address in dict.fromkeys(addresses)]
         return "\n".join([*_write_answer(page.answer), *sources])
     lines = [*_write_opening(page)]
@@ -225,8 +225,8 @@ def _write_answer(answer: Answer) -> Iterator[str]:
     if expiry := describe_expiry(answer):
         yield f"- {prose(printable(expiry))}"
     yield from (f"- {prose(printable(sentence))}" for sentence in describe_evidence(answer))
-    if answer.dates_as_of:
-        yield f"- {life_cycles_note(answer.dates_as_of)}"
+    if answer.policy_data.dates_as_of:
+        yield f"- {life_cycles_note(answer.policy_data.dates_as_of)}"
     yield from (f"- {sentence}" for sentence in describe_other_ages(answer))
     yield ""
 

@@ -101,7 +101,7 @@ def _describe_reading(answer: Answer, page: Report) -> Iterator[str]:
     inferred = [f"{part.text} ({part.words})" for part in answer.understood if part.implied]
     if inferred:
         yield f"Inferred: {'; '.join(inferred)}."
-    unread = dict.fromkeys((*answer.not_understood, *(item.words for item in answer.not_checked)))
+    unread = dict.fromkeys((*answer.not_understood, *(item.words for item in answer.typed_words.not_checked)))
     searched = [f"`{words}`" for words in unread if f"`{words}`" not in answer.unchecked_items]
     if answer.kind != VERDICT and searched:
         yield f"Only searched for: {'; '.join(searched)}."
@@ -125,7 +125,7 @@ def _find_other_sources(answer: Answer, sources: Sequence[Cited]) -> list[NamedS
     for problem in answer.findings:
         if problem.links_to_release and problem.address in titles:
             titles[problem.address] = problem.text
-    titles |= {page.address: page.name for page in answer.end_pages if page.address not in listed}
+    titles |= {page.address: page.name for page in answer.outlook.end_pages if page.address not in listed}
     return [NamedSource(title, address) for address, title in titles.items()]
 
 

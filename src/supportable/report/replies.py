@@ -87,7 +87,7 @@ def _follow_question(judgement: Judgement, invocation: Invocation) -> FollowUp:
 
 def _advise_rewording(judgement: Judgement, _unknown: Sequence[str]) -> list[str]:
     answer = judgement.answer
-    if answer is None or set(answer.not_understood) <= set(answer.undated_software):
+    if answer is None or set(answer.not_understood) <= set(answer.typed_words.undated_software):
         return []
     if answer.ask_without:
         return [f"If the quoted words may affect support, reword them. If not, ask: `{answer.ask_without}`"]
@@ -98,7 +98,7 @@ def _advise_on_unread(judgement: Judgement, file: str, unknown: Sequence[str]) -
     # Imported lazily for fast startup: only an undecided answer needs it.
     from supportable.report.unread_replies import advise_on_values, offer_acceptance
 
-    acceptable = judgement.answer.acceptable if judgement.answer else ()
+    acceptable = judgement.answer.typed_words.acceptable if judgement.answer else ()
     return [*advise_on_values(unknown, judgement.deployment), *offer_acceptance(acceptable, judgement.deployment, file)]
 
 

@@ -55,24 +55,24 @@ class Causes(NamedTuple):
 
 def find_causes(answer: Answer) -> Causes:
     """Return the candidates in an answer."""
-    accepted = [f"`{item.words}`" for item in answer.not_checked if item.accepted]
+    accepted = [f"`{item.words}`" for item in answer.typed_words.not_checked if item.accepted]
     causes = Causes(
         ends=_list_ends(answer),
         accepted=f"accepted unchecked: {joined(accepted)}" if accepted else "",
-        has_only_dates=bool(answer.life_cycle),
+        has_only_dates=bool(answer.remarks.machine_life_cycle),
     )
-    alarm = warning_of(answer) or answer.fault_warning
-    alarms = tuple(filter(None, (alarm, answer.system_dispute)))
+    alarm = warning_of(answer) or answer.remarks.fault_warning
+    alarms = tuple(filter(None, (alarm, answer.list_remarks.os_dispute)))
     if problem := worst_finding(answer):
         more = len(answer.problems) - 1
         return causes._replace(problem=_describe_problem(problem), ended_on=problem.last_day, more_problems=more, warnings=alarms)
     doubt = ""
-    if answer.has_doubt:
-        doubt = answer.overdue or _describe_doubt(answer) or alarm or _describe_gap(answer)
+    if answer.certainty.has_doubt:
+        doubt = answer.certainty.overdue_reason or _describe_doubt(answer) or alarm or _describe_gap(answer)
     return causes._replace(
         doubt=doubt,
-        warnings=(*_remark_on_software(answer, doubt), *alarms, *answer.row_warnings),
-        condition=_describe_condition(answer) if causes.ends or answer.row_warnings else answer.headline,
+        warnings=(*_remark_on_software(answer, doubt), *alarms, *answer.list_remarks.warnings),
+        condition=_describe_condition(answer) if causes.ends or answer.list_remarks.warnings else answer.headline,
     )
 
 
@@ -90,17 +90,17 @@ def _describe_doubt(answer: Answer) -> str:
     if answer.half_upgraded and answer.in_headline.upgrade:
         # Without the names of nodes, many systems share this cause.
         return say_supported_meanwhile(answer.half_upgraded)
-    if answer.system_dispute and answer.in_headline.question:
+    if answer.list_remarks.os_dispute and answer.in_headline.question:
         # "Which operating system do the nodes run?" would sound as if none had been given. Other questions can wait for it.
-        return answer.system_dispute
-    if answer.life_cycle_gap:
-        return answer.life_cycle_gap
-    if answer.possible_ends:
-        return answer.possible_ends[0]
-    unchecked = [f"`{item.words}`" for item in answer.not_checked if not item.accepted]
-    if unchecked and (answer.status == SUPPORTED or answer.life_cycle):
+        return answer.list_remarks.os_dispute
+    if answer.list_remarks.life_cycle_gap:
+        return answer.list_remarks.life_cycle_gap
+    if answer.remarks.possible_ends:
+        return answer.remarks.possible_ends[0]
+    unchecked = [f"`{item.words}`" for item in answer.typed_words.not_checked if not item.accepted]
+    if unchecked and (answer.status == SUPPORTED or answer.remarks.machine_life_cycle):
         return f"not checked: {joined(unchecked)}"
-    if answer.status == SUPPORTED and answer.may_lack_fixes:
+    if answer.status == SUPPORTED and answer.certainty.may_lack_fixes:
         return "its minor release or update may get no more fixes"
     return ""
 
@@ -111,16 +111,16 @@ def _describe_gap(answer: Answer) -> str:
     Software without known end dates gets the same remark in every row ("no dates for Intranet"). So if the headline names such
     software, prefer whatever else is missing.
     """
-    software = answer.undated_software
-    if answer.is_unknown_only_for_software:
+    software = answer.typed_words.undated_software
+    if answer.certainty.is_unknown_only_for_software:
         return describe_undated(software)
     if not any(name in answer.headline for name in software):
         return answer.headline
-    unchecked = [name for name in answer.unchecked if name not in software]
+    unchecked = [name for name in answer.uncovered_products if name not in software]
     if unchecked:
         return f"No rule here covers {joined(unchecked, 'or')}"
     # Ambiguous words are left to the question below, which is about them.
-    unrecognised = [words for words in answer.not_understood if words not in (*software, *answer.ambiguous)]
+    unrecognised = [words for words in answer.not_understood if words not in (*software, *answer.typed_words.ambiguous)]
     if unrecognised:
         return f"not recognised: {joined(unrecognised)}"
     if answer.status == OPEN and answer.questions:
@@ -129,7 +129,7 @@ def _describe_gap(answer: Answer) -> str:
 
 
 def _remark_on_software(answer: Answer, doubt: str) -> tuple[str, ...]:
-    remark = describe_undated(answer.undated_software)
+    remark = describe_undated(answer.typed_words.undated_software)
     if not remark:
         return ()
     if doubt.endswith("?"):
@@ -138,7 +138,7 @@ def _remark_on_software(answer: Answer, doubt: str) -> tuple[str, ...]:
 
 
 def _describe_condition(answer: Answer) -> str:
-    in_headline = [text for text in answer.conditions if text not in answer.more_conditions]
+    in_headline = [text for text in answer.conditions if text not in answer.remarks.more_conditions]
     conditions = in_headline or answer.requirements[:1]
     return f"supported if {' and '.join(conditions)}" if conditions else ""
 
@@ -146,7 +146,7 @@ def _describe_condition(answer: Answer) -> str:
 def _list_ends(answer: Answer) -> tuple[ComingEnd, ...]:
     """Return the ends that can make a system "Ends soon", the earliest first. `answer.until` is the last day on which the answer holds."""
     ends = []
-    for deadline in answer.deadlines:
+    for deadline in answer.outlook.deadlines:
         if deadline.ends_support or deadline.day == answer.until:
             ends.append(deadline)
     if answer.until and all(answer.until < end.day for end in ends):
@@ -161,4 +161,4 @@ def _describe_end(end: End, answer: Answer) -> str:
         return f"On {day}, {end.text}"
     if answer.findings and not end.ends_support:
         return f"{end.text} on {day}"
-    return f"{end.product} ends on {day}" + (" if you keep updating" if end.product == answer.to_keep_updated else "")
+    return f"{end.product} ends on {day}" + (" if you keep updating" if end.product == answer.outlook.release_to_keep_updated else "")

@@ -41,7 +41,8 @@ def test_a_batch_answer_omits_only_passed_checks_and_document_notes(part):
         statuses.add(alone.status)
         among_many = answer_in_context(deployment, partial(context_among_many, packs=packs, memory=memory), as_of=DAY)
 
-        assert among_many._replace(fine=(), stack=(), dated_by=(), end_pages=(), unchecked_items=()) == alone._replace(
+        outlook = among_many.outlook._replace(end_clauses=(), end_pages=())
+        assert among_many._replace(fine=(), stack=(), outlook=outlook, unchecked_items=()) == alone._replace(
             fine=(),
             stack=(),
             not_judged=(),
@@ -50,8 +51,7 @@ def test_a_batch_answer_omits_only_passed_checks_and_document_notes(part):
             looked_for=(),
             contradictions=(),
             third_party=(),
-            dated_by=(),
-            end_pages=(),
+            outlook=alone.outlook._replace(end_clauses=(), end_pages=()),
             traps=(),
             trap_faults=(),
             update_level=None,

@@ -39,7 +39,7 @@ def test_a_check_and_a_question_have_one_problem_whose_fix_cures_it(system, stat
         assert (answer.status, answer.group) == (status, "act-now")
         assert [problem.text for problem in answer.findings] == [f"All updates for {system} ended on {day}."]
         assert f"Update to {target}." in answer.findings[0].fix
-    assert (checked(target).group, checked(target).caveats) == ("fine", ())
+    assert (checked(target).group, checked(target).remarks.caveats) == ("fine", ())
 
 
 @pytest.mark.system("needs a fleet")

@@ -38,7 +38,7 @@ def test_the_release_after_the_newest_has_one_wording(field, family):
     assert (found.status, found.not_covered, found.questions) == ("not-covered", (wording(name, newest),), ())
     assert f"{name} is newer" in found.headline
     assert f"{name} is newer" in ADVISOR.ask(f"Is {name} supported?", as_of=DAY, known=DAY).answer.headline
-    assert not answer({key: newest}).newer
+    assert not answer({key: newest}).remarks.newer_releases
 
 
 @pytest.mark.parametrize("name", ["SLES 16.9", "vSphere 14.0", "Proxmox VE 14"])
@@ -46,7 +46,7 @@ def test_minor_and_numbered_releases_can_be_newer(name):
     """Their rows affirm nothing."""
     found = answer({"os": name})
 
-    assert found.newer[0].startswith(f"{name} is newer") and {row.status for row in found.stack} == {"not-checked"}
+    assert found.remarks.newer_releases[0].startswith(f"{name} is newer") and {row.status for row in found.stack} == {"not-checked"}
 
 
 FURTHER_FORMS = [
@@ -83,13 +83,13 @@ def test_an_inventory_row_has_the_same_words(command, tmp_path):
 )
 def test_other_numbers_are_not_called_newer(name):
     """No update would bring them."""
-    assert not answer({"os": name}).newer
+    assert not answer({"os": name}).remarks.newer_releases
 
 
 def test_builds_years_and_counts_are_not_called_newer():
     names = ["MySQL 57", "MySQL 3306", "MySQL 36.50", "Exchange 2025", "Exchange 15.20.8000.1", "SQL Server 19.1.56.0", "SAP HANA 2.00.089"]
 
-    assert [name for name in names if answer({"application": name, "notes": "MySQL 36.10 by 2037"}).newer] == []
+    assert [name for name in names if answer({"application": name, "notes": "MySQL 36.10 by 2037"}).remarks.newer_releases] == []
 
 
 @pytest.mark.system("writes several full reports")
@@ -108,7 +108,7 @@ def test_a_newer_release_hides_no_failure():
     """The system below it has still ended."""
     found = answer({"os": "CentOS 7", "workload": "PostgreSQL 25"})
 
-    assert found.status == "not-supported" and found.newer
+    assert found.status == "not-supported" and found.remarks.newer_releases
 
 
 @pytest.mark.parametrize(
@@ -119,7 +119,7 @@ def test_a_set_that_has_ended_has_the_status_of_its_newest_release(written, newe
     found = answer({"os": written})
 
     assert found.findings and found.status == answer({"os": newest}).status
-    assert newest in found.warnings[0]
+    assert newest in found.typed_words.warnings[0]
 
 
 @pytest.mark.parametrize("written", ["RHEL 6/9", "CentOS 7 or later", "CentOS", "Windows Server 2012 or later"])

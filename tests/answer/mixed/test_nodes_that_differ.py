@@ -382,4 +382,4 @@ def test_an_unlisted_server_is_set_aside_only_once_each_member_has_shown_its_own
     complete = check(read_files(files | terminal("n3", "11.4.5")))
 
     assert check(read_files(files | only_system)).group == "unknown"
-    assert complete.group == "fine" and "support has ended for MariaDB 10.3 on other" in complete.row_warnings
+    assert complete.group == "fine" and "support has ended for MariaDB 10.3 on other" in complete.list_remarks.warnings

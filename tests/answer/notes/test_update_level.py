@@ -154,4 +154,4 @@ def test_exchange_se_is_not_fine_once_two_later_updates_are_out(answer, monkeypa
     given = answer({"application": f"Exchange SE {update}", "os": "Windows Server 2022", "cluster": "DAG", "nodes": 2}, day)
 
     assert (given.group == "fine") == is_fine
-    assert any("Install CU2" in remedy and "new-features/updates" in remedy for remedy in given.remedies) != is_fine
+    assert any("Install CU2" in remedy and "new-features/updates" in remedy for remedy in given.remarks.remedies) != is_fine

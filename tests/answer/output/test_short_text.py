@@ -65,7 +65,12 @@ def test_only_an_address_is_wider_than_the_screen(typical):
 def test_the_short_text_keeps_what_a_reader_needs(typical):
     """It has the group, every product and condition, the worst problem with its link and weak source, and the number of assumptions."""
     for answer in typical:
-        needed = [answer.headline, *set(answer.notes) - set(answer.side_notes), *answer.conditions, *(row.product for row in answer.stack)]
+        needed = [
+            answer.headline,
+            *set(answer.notes) - set(answer.remarks.side_notes),
+            *answer.conditions,
+            *(row.product for row in answer.stack),
+        ]
         is_doubtful_yes = (answer.status, answer.group) == ("supported", "unknown")
         assert (f"[{answer.group.label}]" in short(answer)) != is_doubtful_yes
         for problem in answer.findings[:1]:
@@ -86,12 +91,12 @@ def test_what_the_headline_says_is_said_once(typical):
     for answer in (*typical, *(ADVISOR.check({**facts, "nodes": 2}, as_of=DAY).answer for facts in incomplete)):
         said, shown = answer.in_headline, short(answer._replace(notes=()), 10_000)
         once = [question.text.partition("? ")[0] for question in answer.questions if question.fields == said.question]
-        once += answer.not_covered[len(answer.unchecked) : said.gaps]
+        once += answer.not_covered[len(answer.uncovered_products) : said.gaps]
         if answer.problems and list_problems(answer)[0][0].clause == said.problem:
             once.append(answer.findings[0].brief_text)
         assert [words for words in once if shown.count(words) != 1] == [], shown
         assert said.gaps < len(answer.not_covered) or "  Open  " not in shown
-        assert answer.status == "supported" or answer.life_cycle or any(said), shown
+        assert answer.status == "supported" or answer.remarks.machine_life_cycle or any(said), shown
 
 
 def test_inferred_cluster_software_is_marked_in_its_row():
@@ -135,7 +140,7 @@ def test_a_half_read_word_is_quoted_whole_and_its_part_still_accepts_it(name):
     unread = ADVISOR.check(read_files({"a.yaml": written}), as_of=DAY).answer
     accepted = ADVISOR.check(read_files({"a.yaml": f"{written}accept_unchecked: [{name}]"}), as_of=DAY).answer
 
-    assert "`DAG01`" in unread.headline and unread.acceptable == ("DAG01",)
+    assert "`DAG01`" in unread.headline and unread.typed_words.acceptable == ("DAG01",)
     assert accepted.status == "supported"
 
 

@@ -132,7 +132,7 @@ def test_the_faults_of_a_windows_cluster_are_named_until_newer_evidence_lacks_th
     repaired = read_files({"resources.txt": resources(cloud("Online"))})
     answer = ADVISOR.check(broken, as_of=DAY, known=DAY).answer
 
-    assert "elm is offline; the quorum witness (Cloud Witness) is not online" in answer.fault_warning
+    assert "elm is offline; the quorum witness (Cloud Witness) is not online" in answer.remarks.fault_warning
     assert not find_faults(with_newer(broken.deployment, repaired.deployment))
 
 

@@ -62,7 +62,7 @@ def test_other_words_stay_in_the_text(text):
 
 def test_a_program_without_dates_gets_the_answer_of_a_file():
     answer = Advisor().ask(f"{SQL} that also runs Frobnix 9", as_of=DAY).answer
-    assert (answer.kind, answer.group, answer.undated_software) == ("verdict", "unknown", ("Frobnix 9",))
+    assert (answer.kind, answer.group, answer.typed_words.undated_software) == ("verdict", "unknown", ("Frobnix 9",))
 
 
 def test_only_the_words_beside_a_program_are_quoted():

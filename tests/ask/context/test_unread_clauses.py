@@ -74,7 +74,7 @@ def test_the_shorter_question_keeps_negations_counts_products_and_safeguards(wor
     ["blorf01", "sorry we built it ourselves", "we just have the OS support", "we run it w/o the  sever blorf", "we don\u2019t blorf"],
 )
 def test_a_clause_is_quoted_as_typed(clause):
-    assert [item.words for item in ask(f"{HEALTHY}, {clause}").answer.not_checked] == [" ".join(clause.split())]
+    assert [item.words for item in ask(f"{HEALTHY}, {clause}").answer.typed_words.not_checked] == [" ".join(clause.split())]
 
 
 @pytest.mark.parametrize("form", ["Is {} supported or not?", "We can run {}, can't we?", "Sorry for being a pain. Is {} ok?"])

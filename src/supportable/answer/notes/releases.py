@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.answer.decision import Knowledge
+from supportable.answer.answer import PolicyDataAge
 from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.life_cycle.newer_releases import numbered_life_cycles
@@ -21,10 +21,10 @@ from supportable.policy.tables.release_dates import dated_releases, source_dates
 from supportable.upgrades.releases import releases_for
 
 
-def find_knowledge(context: Context, outcomes: Sequence[ClauseOutcome]) -> Knowledge:
+def find_knowledge(context: Context, outcomes: Sequence[ClauseOutcome]) -> PolicyDataAge:
     """Return how old the rules and dates for a system are, and which of them are not signed."""
     renewable, written = _date_life_cycles(context.known, outcomes)
-    knowledge = Knowledge(
+    knowledge = PolicyDataAge(
         read_on=context.read_on,
         dates_as_of=min(filter(None, renewable + written), default=""),
         renewable_as_of=min(renewable, default=""),
@@ -33,7 +33,7 @@ def find_knowledge(context: Context, outcomes: Sequence[ClauseOutcome]) -> Knowl
     return with_unsigned(knowledge, context.unsigned)
 
 
-def join_knowledge(one: Knowledge, other: Knowledge) -> Knowledge:
+def join_knowledge(one: PolicyDataAge, other: PolicyDataAge) -> PolicyDataAge:
     """Return the first record with the older life cycles, and with the unsigned packs of both."""
     return one._replace(
         dates_as_of=min(filter(None, (one.dates_as_of, other.dates_as_of)), default=""),
@@ -43,7 +43,7 @@ def join_knowledge(one: Knowledge, other: Knowledge) -> Knowledge:
     )
 
 
-def with_unsigned(knowledge: Knowledge, packs: Sequence[Pack]) -> Knowledge:
+def with_unsigned(knowledge: PolicyDataAge, packs: Sequence[Pack]) -> PolicyDataAge:
     """Return the record with the names of these unsigned packs."""
     by_id = {pack.id: pack for pack in packs}
     only_dates = tuple(pack.id for pack in by_id.values() if pack.only_dates_unsigned)

@@ -82,24 +82,24 @@ def deadline(answer: Answer) -> str:
     left = time_left(answer.until, answer.as_of)
     if not left:
         return ""
-    if answer.ending_release:
-        return f"Support for {answer.ending_release} ends {left}."
+    if answer.outlook.ending_release:
+        return f"Support for {answer.outlook.ending_release} ends {left}."
     return f"This answer expires {left}."
 
 
 def _find_stream_end(answer: Answer) -> End | None:
     """Return the end of an update stream, if that is what `until` means."""
-    if not answer.deadlines:
+    if not answer.outlook.deadlines:
         return None
-    first = answer.deadlines[0]
+    first = answer.outlook.deadlines[0]
     return first if first.kind is EndKind.STREAM and first.day == answer.until else None
 
 
 def validity(answer: Answer) -> str:
     """Return until when an answer is valid, and what ends then. One that confirms nothing has only the end."""
-    if answer.group is Group.UNKNOWN and answer.ending_release:
-        return f"Support for {answer.ending_release} ends on {day_in_words(answer.until or '')}."
-    reason = f"end of support for {answer.ending_release}" if answer.ending_release else answer.ends
+    if answer.group is Group.UNKNOWN and answer.outlook.ending_release:
+        return f"Support for {answer.outlook.ending_release} ends on {day_in_words(answer.until or '')}."
+    reason = f"end of support for {answer.outlook.ending_release}" if answer.outlook.ending_release else answer.ends
     return f"Valid until {day_in_words(answer.until or '')} ({reason})."
 
 
@@ -107,13 +107,13 @@ def describe_expiry(answer: Answer) -> str:
     """Return the `validity`, unless the headline or a row says the same."""
     if not answer.shows_validity or answer.in_headline.life_cycle:
         return ""
-    if answer.ending_release:
+    if answer.outlook.ending_release:
         is_day_shown = answer.in_headline.until or any(row.until == answer.until for row in answer.stack)
         if is_day_shown:
             return ""
     if not answer.in_headline.until:
         return validity(answer)
-    return "" if _find_stream_end(answer) or answer.bought else f"On that day {answer.ends}."
+    return "" if _find_stream_end(answer) or answer.outlook.bought_offers else f"On that day {answer.ends}."
 
 
 def has_several_problems(answer: Answer) -> bool:
@@ -138,7 +138,7 @@ def gap_entries(answer: Answer) -> Iterator[Entry]:
     """Yield what no rule covers, beyond the points in the headline."""
     if not answer.stack:
         yield Entry("Found", [answer.found], "open")
-    if not answer.not_covered or answer.newer:
+    if not answer.not_covered or answer.remarks.newer_releases:
         return
     further = answer.not_covered[answer.in_headline.gaps :]
     to_read = f", and look for {'; '.join(answer.looked_for)}" if answer.looked_for else ""
@@ -197,7 +197,7 @@ def _list_end_pages(answer: Answer, due: Collection[str]) -> list[str]:
     """Return the links for the coming ends of some releases, or that the question was about."""
     shown = {problem.address for problem in answer.findings}
     products_by_address: dict[str, list[str]] = {}
-    for page in answer.end_pages:
+    for page in answer.outlook.end_pages:
         if (page.product in due or answer.in_headline.life_cycle) and page.address not in shown:
             products_by_address.setdefault(page.address, []).append(page.product)
     is_one_end = len(products_by_address) == 1 and len(due) <= 1
@@ -270,7 +270,7 @@ def confirm_entry(answer: Answer) -> Entry:
             requirements[assumption.if_so] = requirements.get(assumption.if_so) or commands.get(assumption.fields, "")
     points = []
     for text, command in requirements.items():
-        is_in_headline = answer.status == SUPPORTED and text not in answer.more_conditions
+        is_in_headline = answer.status == SUPPORTED and text not in answer.remarks.more_conditions
         if command:
             points.append(f"that {text}. To find out: {command.rstrip('.')}.")
         elif not is_in_headline:
@@ -357,14 +357,14 @@ def merge_case_notes(notes: Sequence[ComponentNote]) -> Iterator[str]:
 def describe_dates(answer: Answer) -> list[str]:
     """Return the date and gaps of the evidence, the date of the life cycles, and any unsigned update."""
     sentences = list(describe_evidence(answer))
-    if dates := life_cycles_note(answer.dates_as_of, answer.minor_dates_as_of):
+    if dates := life_cycles_note(answer.policy_data.dates_as_of, answer.policy_data.minor_dates_as_of):
         sentences.append(dates)
-    if is_stale(answer.renewable_as_of, answer.as_of):
+    if is_stale(answer.policy_data.renewable_as_of, answer.as_of):
         sentences.append(UPDATE_DATES)
     sentences += describe_other_ages(answer)
-    if answer.installed_dates:
+    if answer.policy_data.installed_dates:
         sentences.append("Dates were installed from endoflife.date or a list of builds, and are unsigned.")
-    packs = [pack for pack in answer.unsigned if pack not in answer.installed_dates]
+    packs = [pack for pack in answer.policy_data.unsigned if pack not in answer.policy_data.installed_dates]
     if packs:
         sentences.append(f"From an unsigned update: {', '.join(packs)}; `supportable policy update --undo` removes all updates.")
     return sentences
@@ -373,11 +373,11 @@ def describe_dates(answer: Answer) -> list[str]:
 def describe_other_ages(answer: Answer) -> list[str]:
     """Return the sentence on old data that `policy update --dates` does not renew, if there is any."""
     old = []
-    if answer.dates_as_of != answer.renewable_as_of and is_stale(answer.dates_as_of, answer.as_of):
+    if answer.policy_data.dates_as_of != answer.policy_data.renewable_as_of and is_stale(answer.policy_data.dates_as_of, answer.as_of):
         old.append("some end dates")
-    rests_on_dates_alone = answer.life_cycle and answer.dates_as_of
-    if is_stale(answer.read_on, answer.as_of) and not rests_on_dates_alone:
-        old.append(f"the rules, last read on {day_in_words(answer.read_on)}")
+    rests_on_dates_alone = answer.remarks.machine_life_cycle and answer.policy_data.dates_as_of
+    if is_stale(answer.policy_data.read_on, answer.as_of) and not rests_on_dates_alone:
+        old.append(f"the rules, last read on {day_in_words(answer.policy_data.read_on)}")
     return [f"Over six months old: {joined(old)}. Only newer packs renew them."] if old else []
 
 

@@ -13,9 +13,9 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from supportable.answer.age import is_stale, old_life_cycles
-from supportable.answer.answer import Answer
+from supportable.answer.answer import Answer, TypedWords
 from supportable.answer.caveats import EndKind
-from supportable.answer.decision import Decision, Guess, TypedWords
+from supportable.answer.decision import Decision, Guess
 from supportable.answer.output.mix_words import say_supported_meanwhile, say_who_runs_what
 from supportable.answer.output.notes import (
     NO_FENCE_DEVICE,

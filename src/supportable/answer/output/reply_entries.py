@@ -58,7 +58,7 @@ def reply_entries(answer: Answer, points: Sequence[OpenPoint], follow_up: Follow
     """Yield how to reply to some questions and points to confirm, and to a word that keeps the answer undecided."""
     additions = follow_up.list_additions([point for point in points if point not in _list_unasked(answer)])
     replaced = [addition.replaces for addition in additions]
-    unknown = [words for words in answer.not_understood if words not in (*answer.ambiguous, *replaced)]
+    unknown = [words for words in answer.not_understood if words not in (*answer.typed_words.ambiguous, *replaced)]
     advice = follow_up.advise_on_unread(unknown) if answer.status in (OPEN, NOT_COVERED) else ()
     if_true = list(_describe_conditional_replies(answer, follow_up))
     is_ready_to_run = bool(additions) and not any(addition.has_placeholder for addition in additions)

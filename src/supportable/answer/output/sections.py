@@ -160,7 +160,7 @@ def _list_related_rules(answer: Answer) -> RuleSection:
 
 def _list_gaps(answer: Answer) -> ListSection:
     # Of a release that is newer than the packs, the headline has said all there is.
-    points = () if answer.newer else answer.not_covered
+    points = () if answer.remarks.newer_releases else answer.not_covered
     remarks = [*describe_missing_documents(answer), "Ask the vendor."]
     return list_texts("Not covered by any rule here", points, remarks)
 

@@ -22,7 +22,7 @@ from supportable.pages.words import printable
 def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool = False, follow_up: FollowUp = NO_FOLLOW_UP) -> str:
     """Return the short answer; `colour` adds ANSI escapes to the headline, statuses and labels."""
     paint = painter(colour)
-    notes = [note for note in answer.notes if note not in answer.side_notes]
+    notes = [note for note in answer.notes if note not in answer.remarks.side_notes]
     heading = [*heading_lines(answer, name, as_of, width, paint), *indented(notes, width)]
     body: list[Iterable[str]]
     if answer.demand:
@@ -80,8 +80,8 @@ def _entries(answer: Answer, follow_up: FollowUp) -> Iterator[entries.Entry]:
 
 def one_line(answer: Answer, name: str) -> str:
     """Return the headline and its notes in one line."""
-    notes = [note for note in answer.notes if note not in answer.side_notes]
-    if answer.not_checked:
+    notes = [note for note in answer.notes if note not in answer.remarks.side_notes]
+    if answer.typed_words.not_checked:
         notes += describe_unchecked(answer.unchecked_items)
     text = " ".join((as_sentence(answer.headline), *notes)) if notes and not answer.demand else answer.headline
     return f"{printable(name)}: {printable(text)}\n"

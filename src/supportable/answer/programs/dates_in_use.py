@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from supportable.answer.decision import Knowledge
+from supportable.answer.answer import PolicyDataAge
 from supportable.answer.programs.judged import PROGRAM_DATES
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.folders.installed_dates import installed_dates
@@ -20,13 +20,13 @@ def table_in_use() -> ProgramTable:
     return with_own_dates(shipped_table().with_dates(renewed)) if renewed else known_table()
 
 
-def date_knowledge(product: Product, end: End) -> Knowledge:
+def date_knowledge(product: Product, end: End) -> PolicyDataAge:
     """Return how old a program's end date is, and whether it is signed. Only the vendors' shipped dates can be renewed."""
     if end.own_file or end.system:
-        return Knowledge(dates_as_of=end.as_of)
+        return PolicyDataAge(dates_as_of=end.as_of)
     is_installed = not _find_renewed().keys().isdisjoint((product.id, *product.builds))
     unsigned = (PROGRAM_DATES,) if is_installed else ()
-    return Knowledge(dates_as_of=end.as_of, renewable_as_of=end.as_of, unsigned=unsigned, installed_dates=unsigned)
+    return PolicyDataAge(dates_as_of=end.as_of, renewable_as_of=end.as_of, unsigned=unsigned, installed_dates=unsigned)
 
 
 @cache

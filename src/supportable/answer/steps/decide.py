@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from typing import TYPE_CHECKING
 
+from supportable.answer.answer import PolicyDataAge
 from supportable.answer.assessment import Assessment, assess
 from supportable.answer.caveats import HalfUpgraded
-from supportable.answer.decision import Decision, Guess, Knowledge
+from supportable.answer.decision import Decision, Guess
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.life_cycle.general_fixes import with_general_fixes
@@ -248,7 +249,7 @@ def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
     return tuple(dict.fromkeys(checks))
 
 
-def _find_knowledge(assessment: Assessment) -> Knowledge:
+def _find_knowledge(assessment: Assessment) -> PolicyDataAge:
     knowledge = find_knowledge(assessment.context, assessment.evaluated.strict)
     for application in assessment.ruled_programs:
         alone = application.assessment

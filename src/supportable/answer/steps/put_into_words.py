@@ -2,7 +2,7 @@
 
 from typing import NamedTuple
 
-from supportable.answer.answer import Answer
+from supportable.answer.answer import Answer, Certainty, ListRemarks, Outlook, Remarks
 from supportable.answer.caveats import EndKind
 from supportable.answer.decision import Decision
 from supportable.answer.output import notes
@@ -53,17 +53,16 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
     decision = order_problems(decision)
     headline = _choose_headline(decision, frame)
     text = headline.text[0].lower() + headline.text[1:] if frame.runs_on else headline.text
-    expiry, words, knowledge, details = decision.expiry, decision.words, decision.knowledge, decision.details
+    details = decision.details
     findings = [name_targets(problem, decision.next_steps) for problem in decision.findings]
     apart = decision.apart_from_end
-    is_no_news = apart and not apart.is_news(is_asked=frame.is_question, has_advice=bool(details.advice))
     traps = details.traps if decision.shows_traps else {}
     # An interview also looks for faults where something unrelated withholds the yes.
     asked_traps = traps if decision.findings else details.traps
     return Answer(
         status=decision.status,
         decided_group=decision.group,
-        has_doubt=not decision.is_confirmed,
+        certainty=_assess_certainty(decision),
         as_of=decision.as_of,
         about=decision.about,
         involved=decision.involved,
@@ -72,22 +71,12 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         # The headline, and the lines below it.
         headline=frame.opening + text,
         in_headline=headline.says,
-        more_conditions=headline.more_conditions,
-        command_notes=frame.command_notes,
         notes=(*notes.list_notes(decision, headline.notes), *frame.notes),
-        side_notes=notes.note_apart_from_end(decision) if is_no_news else (),
+        remarks=_collect_remarks(decision, headline, frame),
+        list_remarks=_collect_list_remarks(decision),
         apart_from_end=ApartFromEnd(apart.status, describe_apart_from_end(apart) or UNDECIDED) if apart else None,
         apart_from_limits=put_into_words(decision.apart_from_limits) if decision.apart_from_limits else None,
-        caveats=notes.describe_caveats(decision),
-        row_warnings=notes.list_row_warnings(decision),
-        system_dispute=notes.describe_disputed_systems(decision),
-        to_keep_updated=decision.machine.to_keep_updated if decision.machine else "",
-        remedies=notes.describe_remedies(decision),
-        bought=decision.caveats.bought,
-        life_cycle=notes.describe_machine(decision),
-        life_cycle_gap=notes.describe_machine_gap(decision),
         no_cluster_found=decision.no_cluster_found,
-        fault_warning=describe_faults(decision.caveats.faults) if decision.caveats.has_serious_fault else "",
         # What the rules found.
         findings=tuple(warn_of_faults(problem, decision.caveats.faults) for problem in findings),
         forbidden_elsewhere=decision.forbidden_elsewhere,
@@ -97,14 +86,8 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         contradictions=details.contradictions,
         # What lies ahead.
         until=decision.until,
-        ends=expiry.text if expiry else None,
-        ending_release=expiry.product if expiry and expiry.kind is EndKind.LIFE_CYCLE else "",
-        next_end=decision.next_end,
-        deadlines=tuple(filter(None, [expiry])) if decision.needs_action else decision.ends,
-        may_lack_fixes=decision.caveats.may_lack_fixes,
-        possible_ends=notes.describe_possible_ends(decision),
-        dated_by=tuple(dict.fromkeys(end.clause for end in decision.ends if end.ends_support)),
-        end_pages=_list_end_pages(decision),
+        ends=decision.expiry.text if decision.expiry else None,
+        outlook=_summarise_outlook(decision),
         next_steps=decision.next_steps,
         half_upgraded=decision.caveats.unfinished_upgrade,
         update_level=details.update_level,
@@ -112,8 +95,7 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         questions=word_questions(decision),
         assumed=decision.assumed,
         not_covered=notes.describe_gaps(decision),
-        unchecked=tuple(row.product for row in decision.unchecked),
-        newer=notes.describe_newer_releases(decision),
+        uncovered_products=tuple(row.product for row in decision.unchecked),
         traps=tuple(traps),
         trap_faults=tuple(filter(None, asked_traps.values())),
         unchecked_items=_list_unchecked(decision, headline.says, frame),
@@ -123,22 +105,9 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         looked_for=details.looked_for,
         found=details.found,
         # What was read.
-        understood=words.understood,
-        not_understood=words.not_understood,
-        undated_software=words.undated_software,
-        is_unknown_only_for_software=decision.is_unknown_only_for_software,
-        blind_spots=_list_blind_spots(decision),
-        not_checked=words.not_checked,
-        acceptable=words.acceptable,
-        ambiguous=words.ambiguous,
-        warnings=words.warnings,
+        typed_words=decision.words,
         evidence=decision.evidence,
-        read_on=knowledge.read_on,
-        dates_as_of=knowledge.dates_as_of,
-        renewable_as_of=knowledge.renewable_as_of,
-        minor_dates_as_of=knowledge.minor_dates_as_of,
-        unsigned=knowledge.unsigned,
-        installed_dates=knowledge.installed_dates,
+        policy_data=decision.knowledge,
         # The reply to a question.
         kind=frame.kind,
         is_only_described=frame.is_only_described,
@@ -148,6 +117,51 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         only_rule=frame.only_rule,
         demand=frame.demand,
         ask_without=frame.ask_without,
+    )
+
+
+def _assess_certainty(decision: Decision) -> Certainty:
+    return Certainty(
+        has_doubt=not decision.is_confirmed,
+        may_lack_fixes=decision.caveats.may_lack_fixes,
+        is_unknown_only_for_software=decision.is_unknown_only_for_software,
+        blind_spots=_list_blind_spots(decision),
+    )
+
+
+def _collect_remarks(decision: Decision, headline: Headline, frame: Frame) -> Remarks:
+    apart = decision.apart_from_end
+    is_no_news = apart and not apart.is_news(is_asked=frame.is_question, has_advice=bool(decision.details.advice))
+    return Remarks(
+        more_conditions=headline.more_conditions,
+        caveats=notes.describe_caveats(decision),
+        remedies=notes.describe_remedies(decision),
+        possible_ends=notes.describe_possible_ends(decision),
+        fault_warning=describe_faults(decision.caveats.faults) if decision.caveats.has_serious_fault else "",
+        newer_releases=notes.describe_newer_releases(decision),
+        side_notes=notes.note_apart_from_end(decision) if is_no_news else (),
+        command_notes=frame.command_notes,
+        machine_life_cycle=notes.describe_machine(decision),
+    )
+
+
+def _collect_list_remarks(decision: Decision) -> ListRemarks:
+    return ListRemarks(
+        warnings=notes.list_row_warnings(decision),
+        os_dispute=notes.describe_disputed_systems(decision),
+        life_cycle_gap=notes.describe_machine_gap(decision),
+    )
+
+
+def _summarise_outlook(decision: Decision) -> Outlook:
+    expiry = decision.expiry
+    return Outlook(
+        ending_release=expiry.product if expiry and expiry.kind is EndKind.LIFE_CYCLE else "",
+        deadlines=tuple(filter(None, [expiry])) if decision.needs_action else decision.ends,
+        end_pages=_list_end_pages(decision),
+        end_clauses=tuple(dict.fromkeys(end.clause for end in decision.ends if end.ends_support)),
+        bought_offers=decision.caveats.bought,
+        release_to_keep_updated=decision.machine.to_keep_updated if decision.machine else "",
     )
 
 

@@ -6,8 +6,8 @@ so it is not understood. It also counts as undated software: an application that
 
 from __future__ import annotations
 
+from supportable.answer.answer import TypedWords
 from supportable.answer.assessment import Assessment
-from supportable.answer.decision import TypedWords
 from supportable.answer.parts import Understood
 from supportable.answer.status import NOT_COVERED, Status
 from supportable.answer.steps.normalise import Normalised

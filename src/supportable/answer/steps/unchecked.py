@@ -1,7 +1,7 @@
 """Part of step 4: lists what the status leaves out, and what else the user could accept without a check."""
 
+from supportable.answer.answer import TypedWords
 from supportable.answer.assessment import Assessment
-from supportable.answer.decision import TypedWords
 from supportable.answer.parts import NotChecked
 from supportable.answer.status import NOT_COVERED, OPEN, Status
 from supportable.evidence.names.acceptance import can_accept, is_among, name_statement, spell_name

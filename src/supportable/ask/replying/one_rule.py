@@ -10,7 +10,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.answer.decision import Decision, Knowledge, TypedWords
+from supportable.answer.answer import PolicyDataAge, TypedWords
+from supportable.answer.decision import Decision
 from supportable.answer.evaluation.context import Context, context_of
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
@@ -70,7 +71,7 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
         involved=(pack.pack.issuer,),
         words=TypedWords(understood),
         assumed=assumed if decision.status == SUPPORTED else (),
-        knowledge=Knowledge(read_on=pack.pack.document(clause.citation.document).retrieved),
+        knowledge=PolicyDataAge(read_on=pack.pack.document(clause.citation.document).retrieved),
     )
     judgement = make_judgement(stated, asked.compiled, as_of=question.as_of, known=question.known)
     return Reply(judgement, decision, Frame(headline, passages=passages, only_rule=clause.id))

@@ -266,8 +266,8 @@ class AnswerCollector:
             first_ends=count_first_ends((answer, group.labels.total()) for answer, group in self.kinds()),
             listed=tuple(self.list_answered()) if listed and self._needs_rows else (),
             sources=documents_of(rules, (compiled.pack for compiled in self._packs)),
-            dates_as_of=_earliest(answer.dates_as_of for answer in answers),
-            renewable_as_of=_earliest(answer.renewable_as_of for answer in answers),
+            dates_as_of=_earliest(answer.policy_data.dates_as_of for answer in answers),
+            renewable_as_of=_earliest(answer.policy_data.renewable_as_of for answer in answers),
             label=self._label_column.removesuffix(_LABEL),
             involved=frozenset(issuer for answer in answers for issuer in answer.involved),
         )
@@ -297,11 +297,11 @@ class AnswerCollector:
         """Give the same cause to all that are Unknown only for software without dates. It names the most common programs."""
         programs = Counter[str]()
         for answer, group in self.kinds():
-            if answer.is_unknown_only_for_software:
-                programs.update(dict.fromkeys(answer.undated_software, group.labels.total()))
+            if answer.certainty.is_unknown_only_for_software:
+                programs.update(dict.fromkeys(answer.typed_words.undated_software, group.labels.total()))
         cause = sentence(describe_undated([name for name, _ in ranked(programs)]))
         pairs = zip(rows, self.answers(), strict=True)
-        return [row._replace(cause=cause) if answer.is_unknown_only_for_software else row for row, answer in pairs]
+        return [row._replace(cause=cause) if answer.certainty.is_unknown_only_for_software else row for row, answer in pairs]
 
 
 def _earliest(days: Iterable[str]) -> str:

@@ -126,7 +126,7 @@ class EndOfSupportCounter:
         ]
         from_answers: dict[Ending, list[DeploymentGroup]] = {}
         for answer, group in answered:
-            is_limited_by_release = answer.status == LIMITED and answer.ending_release
+            is_limited_by_release = answer.status == LIMITED and answer.outlook.ending_release
             if is_limited_by_release and answer.until and answer.ends:
                 from_answers.setdefault(Ending(answer.until, answer.ends), []).append(group)
             for end in list_system_ends(answer):

@@ -165,11 +165,11 @@ def render_statement(systems: Sequence[ListedSystem], as_of: str, notes: Sequenc
         notes=notes,
         headline=write_headline_of(systems),
         urgency={group: groups[group] for group in Group},
-        undated=sum(system.answer.is_unknown_only_for_software for system in systems),
+        undated=sum(system.answer.certainty.is_unknown_only_for_software for system in systems),
         to_attend=sorted(to_attend, key=lambda system: system.urgency),
         rows=list_statement(systems),
         counts=count_listed(systems),
-        dates_as_of=min(filter(None, (system.answer.dates_as_of for system in systems)), default=""),
+        dates_as_of=min(filter(None, (system.answer.policy_data.dates_as_of for system in systems)), default=""),
         reports=(),
         **_OF_STATEMENT,
     )

@@ -59,7 +59,7 @@ def render(planned: Planned) -> str:
         deadline=deadline(before),
         stack=describe_stack(before),
         bars=[support_bar(row, before) for row in before.stack],
-        dates_as_of=before.dates_as_of,
+        dates_as_of=before.policy_data.dates_as_of,
         cited=documents_of(rules_behind(before), packs),
         procedures=[source for step in summary.all_steps for source in step.cited],
         duties_heading=DUTIES_HEADING,

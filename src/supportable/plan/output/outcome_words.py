@@ -53,7 +53,7 @@ def describe_outcome(planned: Planned, advice: Advice, *, on_a_page: bool = Fals
 
 def waits_for_end_dates(advice: Advice) -> bool:
     """Whether nothing is known to be wrong, but the system has a release that is newer than the end dates in the packs."""
-    return bool(advice.before.newer) and not advice.before.findings
+    return bool(advice.before.remarks.newer_releases) and not advice.before.findings
 
 
 def _waits_for_answers(planned: Planned, advice: Advice) -> bool:
@@ -84,7 +84,7 @@ def _say_no_change_is_needed(planned: Planned, advice: Advice) -> str:
         return f"{FINISH_UPGRADE} No other change is known to be needed"
     if unjudged := name_unjudged_programs(before):
         return f"Apart from {unjudged}, no known change is needed"
-    if before.fault_warning:
+    if before.remarks.fault_warning:
         return "Support requires no other change"
     if any(warning.guide_for for warning, *_ in before.forbidden_elsewhere):
         return "Apart from the warning, no known change is needed"

@@ -38,7 +38,7 @@ def list_warnings(planned: Planned, advice: Advice) -> Iterator[str]:
     asked = {field for question in before.questions for field in question.fields}
     unasked = {entry.if_so for entry in before.assumed if asked.isdisjoint(entry.fields)}
     for condition in () if advice.phases else before.requirements:
-        if condition in before.more_conditions and condition in unasked:
+        if condition in before.remarks.more_conditions and condition in unasked:
             yield printable(f"Confirm that {condition}.")
 
 
@@ -46,4 +46,5 @@ def name_unjudged_programs(answer: Answer) -> str:
     """Name the programs that may have ended: those without dates, and ended ones that are only mentioned."""
     failing = {problem.application for problem in answer.findings}
     rows = [row for row in answer.stack if row.program and row.program.full_name not in failing]
-    return printable(joined([row.product for row in rows if row.status is RowStatus.OPEN or row.product in answer.undated_software]))
+    undated = answer.typed_words.undated_software
+    return printable(joined([row.product for row in rows if row.status is RowStatus.OPEN or row.product in undated]))

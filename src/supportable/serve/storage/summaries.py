@@ -16,7 +16,7 @@ import json
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
-from supportable.answer.answer import Answer
+from supportable.answer.answer import Answer, Certainty
 from supportable.answer.endings import Ending, list_system_ends
 from supportable.answer.groups import SOON_DAYS, Group, group_for, is_soon
 from supportable.answer.parts import Assumption, OpenQuestion
@@ -193,9 +193,9 @@ class Summary(NamedTuple):
         questions = tuple(OpenQuestion(text, self.asked_fields, "") for text in self.questions)
         assumed = tuple(Assumption(text, (), None, True, "", if_so=text) for text in self.conditions)
         answer = Answer(Status(self.plain_status), self.headline, findings=findings, questions=questions, assumed=assumed)
-        answer = answer._replace(has_doubt=self.has_doubt, blind_spots=self.blind_spots, may_lack_fixes=self.may_lack_fixes)
+        certainty = Certainty(has_doubt=self.has_doubt, may_lack_fixes=self.may_lack_fixes, blind_spots=self.blind_spots)
         # Whether an end is soon depends on the day, which `change_of` adds.
-        return answer._replace(not_covered=self.not_covered, decided_group=self.group(soon=""))
+        return answer._replace(certainty=certainty, not_covered=self.not_covered, decided_group=self.group(soon=""))
 
     def terms(self) -> set[tuple[str, str, str]]:
         """Return the kind, date and text of each value by which filters find it."""
@@ -262,10 +262,10 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         products=tuple(dict.fromkeys((*products, *releases, *other_releases, *operating_systems, *platforms))),
         nodes=len(deployment.nodes),
         known=known_fields(deployment),
-        has_doubt=answer.has_doubt,
+        has_doubt=answer.certainty.has_doubt,
         causes=find_causes(answer),
-        blind_spots=answer.blind_spots,
-        may_lack_fixes=answer.may_lack_fixes,
+        blind_spots=answer.certainty.blind_spots,
+        may_lack_fixes=answer.certainty.may_lack_fixes,
         asked_fields=tuple(dict.fromkeys(asked_fields)),
         programs=tuple(name for name in dict.fromkeys(running) if name not in main_products),
         program_names=tuple(dict.fromkeys(name for row in program_rows for name in _list_filter_names(row))),

@@ -107,7 +107,7 @@ def _question_values(advice: Advice) -> dict[str, Any]:
 
 def _add_acceptance(advice: Advice) -> Answers:
     """Return the replies so far, plus the acceptance of everything unchecked that the answer offers to accept."""
-    names = [str(advice.answers.get(ACCEPT_UNCHECKED) or ""), *advice.answer.acceptable]
+    names = [str(advice.answers.get(ACCEPT_UNCHECKED) or ""), *advice.answer.typed_words.acceptable]
     return {**advice.answers, ACCEPT_UNCHECKED: ", ".join(filter(None, names))}
 
 
