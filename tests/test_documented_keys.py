@@ -64,7 +64,10 @@ FORMATS = {
     "pack": (["packs/language.md"], all_keys(HEAD, CLAUSE_FILE, CLAUSE, OF_MATRIX, TOPIC_FILE, REWRITTEN_FILE, ASKED_FILE)),
     "vocabulary": (["packs/vocabulary.md"], all_keys(OF_VOCABULARY, ROWS_FROM)),
     "topics and phrases": (["packs/phrases.md", "packs/vocabulary.md"], all_keys(OF_WORDS)),
-    "cost model": (["reference/cost-model.md"], {*parse_cost_model._TOP, *parse_cost_model._RULE, *parse_cost_model._WORK, *CHANGE}),
+    "cost model": (
+        ["reference/cost-model.md"],
+        {*parse_cost_model._TOP_KEYS, *parse_cost_model._RULE_KEYS, *parse_cost_model._WORK_KEYS, *CHANGE},
+    ),
     "inventory mapping": (["fleets/mappings.md"], {*parse_mapping._TOP, *COLUMN_KEYS}),
     "lab file": (["cases/reproduction.md"], {*lab_file._TOP, *lab_file._GOAL, *lab_file._ENVIRONMENT}),
     "waivers": (["reference/waivers.md"], set(waiver_file._KEYS)),

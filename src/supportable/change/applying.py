@@ -36,15 +36,15 @@ from supportable.upgrades.outdated import outdated_by_upgrade
 from supportable.upgrades.releases import UPDATES_OF
 
 PLATFORM = (CLOUD, HYPERVISOR, VIRTUAL)
-_IDENTITY = (PRODUCT, TOPOLOGY, SERVICE)
-"""What procedures are chosen by. A file may only imply it, as a release implies its product."""
+_IDENTITY_FIELDS = (PRODUCT, TOPOLOGY, SERVICE)
+"""The fields by which procedures are chosen. A file may only imply them, as a release implies its product."""
 
 
 def node_views(deployment: Deployment) -> list[Values]:
     """Return the nodes as the answer sees them. Where they differ in the application's release, each has its own."""
     filled = fill_missing_nodes(deployment).deployment
-    usual = derive(filled, for_answer=True).values
-    implied = {field: usual[field] for field in _IDENTITY if usual.get(field, ABSENT) is not ABSENT}
+    derived = derive(filled, for_answer=True).values
+    implied = {field: derived[field] for field in _IDENTITY_FIELDS if derived.get(field, ABSENT) is not ABSENT}
     views = [{**implied, **view} for view in derive(filled).node_views()]
     return list(map(with_own_version, views))
 
@@ -65,7 +65,7 @@ def is_another_platform(node: Facts, facts: Facts) -> bool:
 
 def changed(deployment: Deployment, change: Change) -> Deployment:
     """Return the deployment after a change; itself if it has all these values already."""
-    source = Source(USER_INPUT, None, change.words)
+    source = Source(USER_INPUT, line=None, place=change.words)
     if change.component is not None:
         deployment = _with_component(deployment, change.component, source)
     if not any(differing_fields(change.facts, node) for node in node_views(deployment)):
@@ -120,9 +120,9 @@ def _list_outdated(node: Facts, facts: Facts) -> set[str]:
 
 def _without_mentions(deployment: Deployment, fields: Collection[str]) -> Deployment:
     """Remove what typed words, and files that name no machine, said about some fields."""
-    words = [words for words in deployment.words if words.field not in fields and dict(words.fields).keys().isdisjoint(fields)]
+    phrases = [phrase for phrase in deployment.words if phrase.field not in fields and dict(phrase.fields).keys().isdisjoint(fields)]
     unattributed = [observation for observation in deployment.unattributed if observation.field not in fields]
-    return deployment._replace(words=tuple(words), unattributed=tuple(unattributed), unsettled=doubts_left(deployment, fields))
+    return deployment._replace(words=tuple(phrases), unattributed=tuple(unattributed), unsettled=doubts_left(deployment, fields))
 
 
 def _with_values(deployment: Deployment, values: Facts, source: Source) -> Deployment:
@@ -131,6 +131,6 @@ def _with_values(deployment: Deployment, values: Facts, source: Source) -> Deplo
         if listing == NODES and not deployment.nodes:
             deployment = deployment.with_nodes(item_of(name, {}) for name in UNNAMED_NODES)
         elif listing is not None and not deployment.listing(listing).items:
-            raise UsageError(f"the system has no {listing} for which `{field}` could change", None, "list them in a deployment file")
+            raise UsageError(f"the system has no {listing} for which `{field}` could change", hint="list them in a deployment file")
         deployment = deployment.with_facts({field: fact_for(value, source)})
     return deployment

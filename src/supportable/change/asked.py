@@ -34,7 +34,7 @@ class AskedChange(NamedTuple):
     changes: tuple[str, ...]
 
 
-def asked_change(words: str) -> AskedChange | None:
+def asked_change(typed_text: str) -> AskedChange | None:
     """Return the parts of a question that describes a system and asks for a change; `None` for any other text.
 
     >>> asked_change("Exchange 2019 CU12 DAG. Can we go to CU15, then Exchange SE?")
@@ -42,10 +42,10 @@ def asked_change(words: str) -> AskedChange | None:
     >>> asked_change("Can I upgrade my Exchange 2019 DAG to Exchange SE?")
     AskedChange(system='my Exchange 2019 DAG', changes=('Exchange SE',))
     """
-    text = " ".join(redact_typed(words).split())
+    text = " ".join(redact_typed(typed_text).split())
     for form in _FORMS:
-        if found := re.fullmatch(form, text, re.IGNORECASE):
-            return AskedChange(found["system"], tuple(_BETWEEN_CHANGES.split(found["changes"])))
+        if match := re.fullmatch(form, text, re.IGNORECASE):
+            return AskedChange(match["system"], tuple(_BETWEEN_CHANGES.split(match["changes"])))
     return None
 
 
@@ -64,8 +64,8 @@ def targets_in(sentence: str) -> list[str]:
     >>> targets_in("Can we upgrade the nodes from CU12 to CU15, then Exchange SE?")
     ['CU15', 'Exchange SE']
     """
-    found = re.search(_TOWARDS, sentence)
-    return _BETWEEN_CHANGES.split(found["changes"]) if found else []
+    match = re.search(_TOWARDS, sentence)
+    return _BETWEEN_CHANGES.split(match["changes"]) if match else []
 
 
 def cluster_asked(asked: AskedChange, as_of: str) -> Deployment | None:
@@ -76,6 +76,6 @@ def cluster_asked(asked: AskedChange, as_of: str) -> Deployment | None:
 
     parsed = parse(asked.system, as_of)
     deployment = parsed.deployment
-    is_whole = all(words.fields for words in deployment.words) and not (parsed.day or parsed.left_out or parsed.passed_over)
+    is_all_read = all(phrase.fields for phrase in deployment.words) and not (parsed.day or parsed.left_out or parsed.passed_over)
     is_one_cluster = len(parsed.systems) == 1 and "cluster.service" in deployment.values and SYSTEM in node_views(deployment)[0]
-    return deployment if is_whole and is_one_cluster else None
+    return deployment if is_all_read and is_one_cluster else None

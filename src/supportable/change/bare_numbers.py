@@ -55,8 +55,8 @@ def read_bare_number(
     if text.endswith(f" {short_name} ", 0, start) and not follows_full_name:
         chosen = chosen._replace(start=start - len(f"{short_name} "))
     if _BOTH.search(text, 0, start):
-        of_other_parts = [reading for reading in readings if reading.part != chosen.part]
-        return [chosen, *of_other_parts[:1]]
+        other_parts = [reading for reading in readings if reading.part != chosen.part]
+        return [chosen, *other_parts[:1]]
     return [chosen]
 
 
@@ -95,15 +95,15 @@ def _rank_products(number: re.Match[str], releases: Sequence[NamedRelease], prod
     """Rank the owners of a number that is neither an update nor the second of a pair."""
     text = number.string
     before = text[: number.start()].rstrip()
-    is_led_to = _BEFORE_RELEASE.search(before) is not None
-    if not is_led_to and all(name.end != len(before) for name in mentions_in(text).mentions):
+    follows_lead_in = _BEFORE_RELEASE.search(before) is not None
+    if not follows_lead_in and all(name.end != len(before) for name in mentions_in(text).mentions):
         # An unknown word stands before the number.
         return [product for product in products if before.endswith(f" {_shorten_name(product)}")]
 
     # In "2019 on Windows Server 2019", or directly after another product's name, the number is no release of the operating system.
-    systems = [release for release in releases if release.part == SYSTEM]
-    runs_on_system = any(text[number.end() : system.start] == " on " for system in systems)
-    if runs_on_system or (systems and not is_led_to):
+    os_releases = [release for release in releases if release.part == SYSTEM]
+    runs_on_os = any(text[number.end() : os_release.start] == " on " for os_release in os_releases)
+    if runs_on_os or (os_releases and not follows_lead_in):
         products = [product for product in products if product.part != SYSTEM or product.end == len(before)]
 
     end_of_name = len(before.removesuffix(" version").removesuffix(" from"))
@@ -120,18 +120,18 @@ def _find_name(product: NamedRelease, clause: str) -> int:
     """Return where a clause names a product, even as "the database"; its end if it does not."""
     first_word = (product.name or product.product).split()[0]
     names = filter(None, (re.escape(first_word), _GENERAL_NAMES.get(product.part)))
-    found = re.search(rf"(?i)\b(?:{'|'.join(names)})\b", clause)
-    return found.start() if found else len(clause)
+    match = re.search(rf"(?i)\b(?:{'|'.join(names)})\b", clause)
+    return match.start() if match else len(clause)
 
 
 def _read_as_release_of(owner: NamedRelease, number: re.Match[str], end: int) -> NamedRelease | None:
     """Return a number or an update as a release of an owner's product; `None` if the product has no such release."""
     start = number.start()
-    words = number.string[start:end]
+    typed = number.string[start:end]
     if number["update"]:
         # After "Exchange 2019 CU12", "CU15" is "Exchange 2019 CU15". An "R2" is part of the release, and stays.
         release_name = re.sub(rf"(?i) (?!r\d){UPDATE}", "", owner.name) if owner.values else owner.product
-        name = f"{release_name} {words}"
+        name = f"{release_name} {typed}"
         values = read_levels(name, owner.part)
         return owner._replace(start=start, end=end, name=name, values=values) if values else None
 
@@ -139,7 +139,7 @@ def _read_as_release_of(owner: NamedRelease, number: re.Match[str], end: int) ->
     if owner.part == HYPERVISOR and owner.name:
         # A suite has other numbers than the hypervisor in it: after "VCF 4.5", "5.2" is VCF 5.2.
         product_name = re.split(r" ?\d", owner.name)[0]
-    for name in (f"{product_name} {words}", f"{product_name} {words}.0"):
+    for name in (f"{product_name} {typed}", f"{product_name} {typed}.0"):
         values = read_levels(name, owner.part)
         listed = releases_for(HYPERVISOR_VERSION, values)
         is_unknown_version = listed is not None and not release_of(listed, values.get(HYPERVISOR_VERSION))
@@ -164,8 +164,8 @@ def _choose_reading(readings: Sequence[NamedRelease], number: re.Match[str], rel
         earlier = [release for release in releases if release.end < start]
         for reading in readings:
             # Beside a second application, only the product's own releases say that.
-            own = [old for old in earlier if old.product == reading.product and old.part == RELEASE]
-            goes_back = any(reading.find_difference(old) and not reading.follows(old) for old in own or earlier)
+            same_product = [old for old in earlier if old.product == reading.product and old.part == RELEASE]
+            goes_back = any(reading.find_difference(old) and not reading.follows(old) for old in same_product or earlier)
             if not goes_back:
                 return reading
     return readings[0] if readings else None

@@ -27,7 +27,7 @@ PacksFor = Callable[[PolicyQuery, Deployment], list[Compiled]]
 
 
 class Checked:
-    """What `check` says about one state."""
+    """What `check` says about one state of the system."""
 
     def __init__(self, judgement: Judgement, assessment: Assessment, decision: Decision) -> None:
         self.answer = put_into_words(decision)
@@ -61,7 +61,7 @@ class Checker:
         self.question = question
         self.packs_for = packs_for
         self.issuers = issuers
-        self._memory = SharedCache()
+        self._cache = SharedCache()
         self._checked: list[Checked] = []
 
     def on(self, day: str) -> Checker:
@@ -92,4 +92,4 @@ class Checker:
     def _assess(self, deployment: Deployment) -> tuple[Reading, Judgement, Assessment]:
         reading = interpreted(self.reading._replace(deployment=deployment))
         judgement = judge_strictly(reading, self.packs_for(self.question, deployment), self.question, self.issuers)
-        return reading, judgement, assessment_of(judgement, self._memory)
+        return reading, judgement, assessment_of(judgement, self._cache)

@@ -49,7 +49,7 @@ def find_doubtful_targets(move: Move, text: str, system: Deployment, *, is_guess
 
 
 def _has_rival(candidates: Candidates, text: str) -> bool:
-    """Return whether another release has as good a claim as the chosen one, as in "we want 2019 or maybe we want 2022"."""
+    """Return whether another release is as likely a target as the chosen one, as in "we want 2019 or maybe we want 2022"."""
     rivals = [release for release in candidates.wanted if candidates.chosen.find_difference(release)]
     if is_asked_for(candidates.chosen, text):
         # In "upgrade to 2019 and then to 2022", 2019 is only a stop on the way.
@@ -59,7 +59,7 @@ def _has_rival(candidates: Candidates, text: str) -> bool:
 
 def _may_be_refused(release: NamedRelease, all_wanted: Iterable[NamedRelease], text: str, system: Deployment) -> bool:
     """Return whether a wish for a release is denied or, without a wish, its clause has a word that gave no fact."""
-    # The names of the targets are no unread words, although today's system does not have them. Zeros hide them and keep all places.
+    # The targets must not count as unread words. Overwriting them with zeros keeps all offsets.
     for wanted in all_wanted:
         text = text[: wanted.start] + "0" * (wanted.end - wanted.start) + text[wanted.end :]
     # Without the last space, a "but" directly before the release belongs to its clause.
@@ -76,11 +76,11 @@ def _may_be_refused(release: NamedRelease, all_wanted: Iterable[NamedRelease], t
 
 def _list_unread_words(words: Iterable[str], system: Deployment) -> set[str]:
     """Return the words that neither gave a fact nor only ask for a plan."""
-    read: set[str] = set()
+    read_words: set[str] = set()
     for phrase in system.words:
         if phrase.fields:
-            read.update(_split_words(phrase.words))
-    unread = set(words).difference(read, _TO)
+            read_words.update(_split_words(phrase.words))
+    unread = set(words).difference(read_words, _TO)
     return {word for word in unread if not _asks_for_plan(word)}
 
 

@@ -54,8 +54,8 @@ def find_releases(text: str, today: str) -> list[NamedRelease]:
         is_paired_with_unread = unread_end is not None and PAIRING.fullmatch(text, unread_end, start)
         if is_paired_with_unread and not number["update"]:
             unread_end = end
-        elif meant := read_bare_number(number, end, releases, products):
-            releases += meant
+        elif found_releases := read_bare_number(number, end, releases, products):
+            releases += found_releases
         else:
             unread_end = end
     return sorted(releases, key=lambda release: release.start)
@@ -69,23 +69,23 @@ def _find_named_products(text: str, node: Known) -> Iterator[NamedRelease]:
             end = _skip_hypervisor_version(text, start, end)
         if SYSTEM in mention.fields:
             start = _find_start_of_long_name(text, start, end)
-        words = text[start:end]
-        if NUMBER.match(words):
+        typed = text[start:end]
+        if NUMBER.match(typed):
             continue  # It is read later, as a bare number.
         for part, product in _name_products(mention.fields):
-            if part == SERVICE and not words.lower().startswith(product.lower()):
+            if part == SERVICE and not typed.lower().startswith(product.lower()):
                 continue  # A component of the cluster software, such as Corosync, has its own numbers.
             if part == HYPERVISOR and mention.fields[HYPERVISOR] == node.get(PRODUCT):
                 continue  # The nodes of a Hyper-V cluster are hosts, and Hyper-V has the release of their operating system.
             stated = {field: value for field, value in mention.fields.items() if field in list_levels(part)}
-            yield NamedRelease(start, end, part, product, words, read_levels(words, part) or stated)
+            yield NamedRelease(start, end, part, product, typed, read_levels(typed, part) or stated)
 
 
 def _list_implied_products(text: str, parsed: Parsed, node: Known) -> Iterator[NamedRelease]:
     """Yield the products that the system has or may have. They have no words, so they are placed at the end of the text."""
-    systems: list[Known] = [{SYSTEM: family[-1]} for family in parsed.systems[0].candidates.get(SYSTEM, ())]
-    systems += [{SYSTEM: release} for name, release in _list_systems().items() if name.lower() in text.lower()]
-    for facts in (node, *systems):
+    os_facts: list[Known] = [{SYSTEM: family[-1]} for family in parsed.systems[0].candidates.get(SYSTEM, ())]
+    os_facts += [{SYSTEM: release} for name, release in _release_by_os_name().items() if name.lower() in text.lower()]
+    for facts in (node, *os_facts):
         for part, product in _name_products(facts):
             yield NamedRelease(len(text), len(text), part, product)
 
@@ -98,10 +98,10 @@ def _find_ends_of_foreign_names(text: str, parsed: Parsed) -> set[int]:
         if SYSTEM in fields:
             continue  # This is the nodes' own operating system.
         values = [value for field, value in fields.items() if not field.startswith(USES)]
-        names_system = any(value in FIELDS[SYSTEM].values for value in values)
-        names_system_of_hosts = HYPERVISOR_VERSION in fields and any(SYSTEM in name.fields for name in mentions_in(phrase.words).mentions)
+        names_os = any(value in FIELDS[SYSTEM].values for value in values)
+        names_os_of_hosts = HYPERVISOR_VERSION in fields and any(SYSTEM in name.fields for name in mentions_in(phrase.words).mentions)
         start = text.rfind(phrase.words)
-        if (names_system or names_system_of_hosts) and start >= 0:
+        if (names_os or names_os_of_hosts) and start >= 0:
             ends.update(range(start + 1, start + len(phrase.words) + 1))
     return ends
 
@@ -109,15 +109,15 @@ def _find_ends_of_foreign_names(text: str, parsed: Parsed) -> set[int]:
 def _find_code_names(text: str, products: Sequence[NamedRelease]) -> Iterator[NamedRelease]:
     """Yield the releases that are a word apart from their product, as in "Debian 11 cluster, upgrade to bookworm"."""
     owners = {product.product: product for product in products if product.part in (RELEASE, SYSTEM)}
-    for place in list(_CODE_NAME.finditer(text))[:NAMES_MAX]:
-        start = place.end()
-        overlaps_product = any(product.start < place.end("longer") and start < product.end for product in products)
+    for match in list(_CODE_NAME.finditer(text))[:NAMES_MAX]:
+        start = match.end()
+        overlaps_product = any(product.start < match.end("longer") and start < product.end for product in products)
         if overlaps_product:
             continue
-        for owner, words in itertools.product(owners.values(), (place["name"], place["longer"])):
-            name = f"{owner.product} {words}"
+        for owner, typed in itertools.product(owners.values(), (match["name"], match["longer"])):
+            name = f"{owner.product} {typed}"
             if values := read_levels(name, owner.part):
-                yield owner._replace(start=start, end=start + len(words), name=name, values=values)
+                yield owner._replace(start=start, end=start + len(typed), name=name, values=values)
                 break
 
 
@@ -147,7 +147,7 @@ def _find_start_of_long_name(text: str, start: int, end: int) -> int:
     return start
 
 
-def _list_systems() -> dict[str, Value]:
+def _release_by_os_name() -> dict[str, Value]:
     """Return a release of each operating system, by its name without a number."""
     return {name: release for release in FIELDS[SYSTEM].values for _, name in _name_products({SYSTEM: release})}
 

@@ -21,7 +21,7 @@ def further_changes(after: Reading, changes: Sequence[Change], question: PolicyQ
     request = Request(issuers=issuers, keep=keep, until=add_days(question.as_of, 1), reasons=False)
     try:
         planned = plan(after, request, question)
-        if any(done.beside for phase in planned.advice.phases for done in phase.steps):
+        if any(scheduled.beside for phase in planned.advice.phases for scheduled in phase.steps):
             # New servers are built once, so they get releases that last.
             planned = plan(after, request._replace(until=""), question)
     except SupportableError:
@@ -30,4 +30,4 @@ def further_changes(after: Reading, changes: Sequence[Change], question: PolicyQ
     if not planned.advice.phases:
         return ()
     phase, summary = planned.advice.phases[0], summary_of(planned).phases[0]
-    return tuple(words.title for step, words in zip(phase.steps, summary.steps, strict=True) if not step.optional)
+    return tuple(step_summary.title for step, step_summary in zip(phase.steps, summary.steps, strict=True) if not step.optional)

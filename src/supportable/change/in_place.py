@@ -1,7 +1,8 @@
 """Says whether the vendors allow a change in place, from the way between the releases and from their rules on upgrades.
 
 The answer is a `Ruling`: a permission with its reasons. From RHEL 7.9 to RHEL 9, it is "forbidden" for a Pacemaker cluster, with the
-limit "only on a new cluster". The *way* is what the packs' procedures say: the method, the releases to pass through, and prerequisites.
+limit "only on a new cluster". The *way*, or upgrade path, is what the packs' procedures say: the method, the releases to pass through, and
+prerequisites.
 """
 
 from __future__ import annotations
@@ -28,10 +29,10 @@ _PERMISSIONS = {FAILED: Permission.FORBIDDEN, UNDECIDED: Permission.DOUBTFUL, PA
 
 
 def rule_on_each(upgrades: Sequence[Upgrade], checker: Checker) -> dict[str, Ruling]:
-    """Return the rulings on making these upgrades in place, by the name of what they lead to."""
+    """Return whether each of these upgrades is allowed in place, by the name of its target."""
     by_target: dict[str, list[Ruling]] = {}
     for upgrade in upgrades:
-        by_target.setdefault(upgrade.new_name, []).append(_rule_on(upgrade, checker))
+        by_target.setdefault(upgrade.new_name, []).append(_judge_upgrade(upgrade, checker))
     return {target: ruling for target, rulings in by_target.items() if (ruling := strictest(rulings))}
 
 
@@ -41,18 +42,18 @@ def cite_procedures(upgrades: Sequence[Upgrade]) -> tuple[Reason, ...]:
     return tuple(cited(procedure.how, procedure.source) for procedure in procedures if procedure is not None)
 
 
-def _rule_on(upgrade: Upgrade, checker: Checker) -> Ruling:
+def _judge_upgrade(upgrade: Upgrade, checker: Checker) -> Ruling:
     if upgrade.has_unknown_start:
         return _depends_on(upgrade.field, Permission.DOUBTFUL)
     if upgrade.replaces_product:
         reason = Reason("Another product takes the place of the present one.")
-        return Ruling(Permission.UNKNOWN, (reason,), "the migration was not checked")
+        return Ruling(Permission.UNKNOWN, (reason,), limit="the migration was not checked")
     if upgrade.goes_back:
         reason = Reason("It goes back to an earlier release, and no rule here allows that.")
-        return Ruling(Permission.DOUBTFUL, (reason,), "no rule allows going back")
+        return Ruling(Permission.DOUBTFUL, (reason,), limit="no rule allows going back")
 
     if upgrade.field in upgrade.old:
-        ruling = _rule_on_later_release(upgrade, checker)
+        ruling = _judge_later_release(upgrade, checker)
     else:
         ruling = _depends_on(upgrade.field, Permission.UNKNOWN)
     if upgrade.reinstalls:
@@ -63,14 +64,14 @@ def _rule_on(upgrade: Upgrade, checker: Checker) -> Ruling:
         ruling = ruling._replace(limit="only by reinstalling each node")
     if ruling.permission is Permission.FORBIDDEN:
         return ruling
-    return _by_unknown_update(upgrade, checker) or ruling
+    return _judge_unknown_update(upgrade, checker) or ruling
 
 
-def _by_unknown_update(upgrade: Upgrade, checker: Checker) -> Ruling | None:
+def _judge_unknown_update(upgrade: Upgrade, checker: Checker) -> Ruling | None:
     """Return a doubt if the installed update is not known, and the upgrade would be forbidden without any."""
     for field in upgrade.levels:
         if field not in upgrade.old and field in upgrade.part.previous:
-            worst_case = _rule_on_later_release(upgrade._replace(nodes=[{**upgrade.old, field: 0}]), checker)
+            worst_case = _judge_later_release(upgrade._replace(nodes=[{**upgrade.old, field: 0}]), checker)
             if worst_case.permission is Permission.FORBIDDEN:
                 return _depends_on(field, Permission.DOUBTFUL, worst_case.reasons)
     return None
@@ -78,32 +79,32 @@ def _by_unknown_update(upgrade: Upgrade, checker: Checker) -> Ruling | None:
 
 def _depends_on(field: str, permission: Permission, reasons: Sequence[Reason] = ()) -> Ruling:
     missing = f"the present {label(field)}"
-    return Ruling(permission, (Reason(f"Not known: {missing}."), *reasons), f"the way depends on {missing}", (field,))
+    return Ruling(permission, (Reason(f"Not known: {missing}."), *reasons), limit=f"the way depends on {missing}", missing=(field,))
 
 
-def _rule_on_later_release(upgrade: Upgrade, checker: Checker) -> Ruling:
+def _judge_later_release(upgrade: Upgrade, checker: Checker) -> Ruling:
     """Return the ruling on an upgrade to a later release. A rule is cited before a procedure, because it has the vendor's words."""
-    way = upgrade.way
-    by_rules = _by_rules(upgrade, checker)
-    obstacle = _find_obstacle(upgrade, way)
+    upgrade_path = upgrade.way
+    by_rules = _judge_by_rules(upgrade, checker)
+    obstacle = _find_obstacle(upgrade, upgrade_path)
     if by_rules is not None and by_rules.permission is Permission.FORBIDDEN:
-        has_detour_in_place = any(hop.path is not None and not hop.path.beside for hop in way.through)
-        if way.method is Method.NEW_CLUSTER and not has_detour_in_place:
+        has_detour_in_place = any(hop.path is not None and not hop.path.beside for hop in upgrade_path.through)
+        if upgrade_path.method is Method.NEW_CLUSTER and not has_detour_in_place:
             # Even a new cluster may need an update of the old one first.
-            first = obstacle.reasons if obstacle and way.through else ()
+            first = obstacle.reasons if obstacle and upgrade_path.through else ()
             return Ruling(Permission.FORBIDDEN, (*by_rules.reasons, *first), _only_on_new_nodes(upgrade), has_other_way=True)
         return by_rules._replace(limit=obstacle.limit, has_other_way=True) if obstacle else by_rules
     if obstacle is not None:
         return obstacle
     if by_rules is None:
-        return _by_procedure(upgrade, way)
-    if way.procedure is not None and way.method is not Method.NEW_CLUSTER:
+        return _judge_by_procedure(upgrade, upgrade_path)
+    if upgrade_path.procedure is not None and upgrade_path.method is not Method.NEW_CLUSTER:
         # The rule allows it, and the procedure has the precautions.
-        return by_rules._replace(reasons=(*by_rules.reasons, cited(way.procedure.how, way.procedure.source)))
+        return by_rules._replace(reasons=(*by_rules.reasons, cited(upgrade_path.procedure.how, upgrade_path.procedure.source)))
     return by_rules
 
 
-def _by_rules(upgrade: Upgrade, checker: Checker) -> Ruling | None:
+def _judge_by_rules(upgrade: Upgrade, checker: Checker) -> Ruling | None:
     """Check the changed system with the topics that say what it was upgraded from."""
     topics = {}
     for field, topic in upgrade.part.previous.items():
@@ -116,46 +117,46 @@ def _by_rules(upgrade: Upgrade, checker: Checker) -> Ruling | None:
     return strictest([Ruling(_PERMISSIONS[rule.outcome], (checked.reason_of(rule),), missing=rule.missing) for rule in deciding])
 
 
-def _find_obstacle(upgrade: Upgrade, way: Way) -> Ruling | None:
+def _find_obstacle(upgrade: Upgrade, upgrade_path: Way) -> Ruling | None:
     """Return what stands in the direct way: the need for a new cluster, another release first, or a prerequisite that is not met."""
-    if way.procedure is not None and way.procedure.not_in_place:
-        why = " ".join(make_checklist(way.procedure, ()).warnings) or way.procedure.how
-        return Ruling(Permission.FORBIDDEN, (cited(why, way.procedure.source),), _only_on_new_nodes(upgrade), has_other_way=True)
+    if upgrade_path.procedure is not None and upgrade_path.procedure.not_in_place:
+        why = " ".join(make_checklist(upgrade_path.procedure, ()).warnings) or upgrade_path.procedure.how
+        return Ruling(Permission.FORBIDDEN, (cited(why, upgrade_path.procedure.source),), _only_on_new_nodes(upgrade), has_other_way=True)
     rulings = []
-    stops = _name_stops(upgrade, way)
-    for hop in way.through:
+    stops = _name_stops(upgrade, upgrade_path)
+    for hop in upgrade_path.through:
         assert hop.path is not None
         reason = cited(hop.path.why, hop.path.source)._replace(fix=f"Go to {', then '.join(stops)} first.")
-        rulings.append(Ruling(_objection_by(hop.path.source), (reason,), f"only by way of {joined(stops)}", has_other_way=True))
-    for prerequisite in way.prerequisites:
-        if prerequisite.state is State.CONTRADICTED and prerequisite not in way.met_on_the_way:
+        rulings.append(Ruling(_permission_against(hop.path.source), (reason,), f"only by way of {joined(stops)}", has_other_way=True))
+    for prerequisite in upgrade_path.prerequisites:
+        if prerequisite.state is State.CONTRADICTED and prerequisite not in upgrade_path.met_on_the_way:
             reason = cited(prerequisite.sentence, prerequisite.source)
             limit = f"not yet: {prerequisite.says.rstrip('.')}"
-            rulings.append(Ruling(_objection_by(prerequisite.source), (reason,), limit, has_other_way=True))
+            rulings.append(Ruling(_permission_against(prerequisite.source), (reason,), limit, has_other_way=True))
     return strictest(rulings)
 
 
-def _objection_by(source: Source) -> Permission:
+def _permission_against(source: Source) -> Permission:
     return Permission.FORBIDDEN if source.vendor else Permission.DOUBTFUL
 
 
-def _name_stops(upgrade: Upgrade, way: Way) -> list[str]:
+def _name_stops(upgrade: Upgrade, upgrade_path: Way) -> list[str]:
     node, names = dict(upgrade.old), []
-    for hop in way.through:
+    for hop in upgrade_path.through:
         node.update(hop.change)
         smallest = list(hop.change)[-1]
         names.append(release_name(smallest, node) or name_of(smallest, node[smallest]))
     return names
 
 
-def _by_procedure(upgrade: Upgrade, way: Way) -> Ruling:
-    procedure = way.procedure
+def _judge_by_procedure(upgrade: Upgrade, upgrade_path: Way) -> Ruling:
+    procedure = upgrade_path.procedure
     if procedure is None:
         return Ruling(Permission.UNKNOWN)
     how = cited(procedure.how, procedure.source)
-    if way.method is Method.NEW_CLUSTER:
-        reason = cited(f"The only procedure here needs {_new_nodes(upgrade)}.", procedure.source)
-        return Ruling(Permission.DOUBTFUL, (reason, how), f"the only known way is {_new_nodes(upgrade)}")
+    if upgrade_path.method is Method.NEW_CLUSTER:
+        reason = cited(f"The only procedure here needs {_describe_new_nodes(upgrade)}.", procedure.source)
+        return Ruling(Permission.DOUBTFUL, (reason, how), f"the only known way is {_describe_new_nodes(upgrade)}")
     if upgrade.field == SYSTEM and not procedure.source.vendor:
         return Ruling(Permission.UNKNOWN, (how,), "the vendor must confirm the way in place", is_second_hand=True)
     if may_skip_too_much(upgrade.old, {upgrade.field: upgrade.new[upgrade.field]}, procedure):
@@ -166,10 +167,10 @@ def _by_procedure(upgrade: Upgrade, way: Way) -> Ruling:
 
 def _only_on_new_nodes(upgrade: Upgrade) -> str:
     alternative = " or one release at a time" if _can_go_stepwise(upgrade) else ""
-    return f"only on {_new_nodes(upgrade)}{alternative}"
+    return f"only on {_describe_new_nodes(upgrade)}{alternative}"
 
 
-def _new_nodes(upgrade: Upgrade) -> str:
+def _describe_new_nodes(upgrade: Upgrade) -> str:
     return "a new cluster" if upgrade.is_clustered else "a new machine"
 
 

@@ -68,7 +68,7 @@ class CheckedChange(NamedTuple):
         """Return the report as text or json."""
         with use_only(self.judgement.vocabularies):
             if form not in FORMATS:
-                raise UsageError(f"a change cannot be reported as `{form}`", None, f"use {' or '.join(FORMATS)}")
+                raise UsageError(f"a change cannot be reported as `{form}`", hint=f"use {' or '.join(FORMATS)}")
             if form == "json":
                 return json.render(self.comparison, self.judgement)
             return text.render(self.comparison, self.judgement, as_integer("width", width), colour)
@@ -90,7 +90,7 @@ def check_change(
 
     The rest is as for `Advisor.check`. Raise `UsageError` for a change that is not understood.
     """
-    # Imported lazily for fast startup: the command uses `compare`.
+    # Imported lazily for fast startup: the command uses `compare_change`.
     from supportable.advisor import Advisor
 
     require_type("advisor", advisor, Advisor, "an `Advisor`")
@@ -120,39 +120,39 @@ def compare(
 
 def compare_states(deployment: Deployment, texts: Sequence[str], checker: Checker, *, with_plan: bool) -> CheckedChange:
     """Check one instance before and after a change."""
-    made = make_changes(deployment, [redact_typed(text) for text in texts], checker)
+    changes_made = make_changes(deployment, [redact_typed(text) for text in texts], checker)
     before = checker.check(deployment)
-    after = checker.check(made.deployment)
+    after = checker.check(changes_made.deployment)
     result = result_of(before, after, end_of(before, after, checker))
 
-    by_target = rule_on_each(made.upgrades, checker)
+    by_target = rule_on_each(changes_made.upgrades, checker)
     in_place = strictest(list(by_target.values()))
-    mixed = mixed_cluster(made.upgrades, (*before.answer.findings, *after.answer.findings), checker)
-    prerequisites = dict.fromkeys(prerequisite for upgrade in made.upgrades for prerequisite in upgrade.prerequisites)
-    replacements = replacements_for(made.left_behind, after, checker)
+    mixed = mixed_cluster(changes_made.upgrades, (*before.answer.findings, *after.answer.findings), checker)
+    prerequisites = dict.fromkeys(prerequisite for upgrade in changes_made.upgrades for prerequisite in upgrade.prerequisites)
+    replacements = replacements_for(changes_made.left_behind, after, checker)
 
     also_needed: tuple[str, ...] = ()
     if result.new_problems and with_plan:
         # Imported lazily: planning takes longer than all the rest.
         from supportable.change.further import further_changes
 
-        reading = checker.reading._replace(deployment=made.deployment)
-        also_needed = further_changes(reading, made.changes, checker.question, tuple(checker.issuers))
+        reading = checker.reading._replace(deployment=changes_made.deployment)
+        also_needed = further_changes(reading, changes_made.changes, checker.question, tuple(checker.issuers))
     comparison = Comparison(
-        changes=tuple(made.changes),
-        effect=effect_of(made.changes, result, in_place, replacements),
+        changes=tuple(changes_made.changes),
+        effect=effect_of(changes_made.changes, result, in_place, replacements),
         before=before.answer,
         after=after.answer,
         result=result,
         in_place=in_place,
         mixed=mixed,
         also_needed=also_needed,
-        replaced=_replaced(made.upgrades) or _replaced_platforms(before.answer, after.answer),
+        replaced=_list_replaced_releases(changes_made.upgrades) or _replaced_platforms(before.answer, after.answer),
         prerequisites=tuple(prerequisites),
         replacements=replacements,
         in_place_by_target=tuple(by_target.items()),
-        outlines=tuple(dict.fromkeys((upgrade.new_name, upgrade.outline) for upgrade in made.upgrades)),
-        procedures=cite_procedures(made.upgrades),
+        outlines=tuple(dict.fromkeys((upgrade.new_name, upgrade.outline) for upgrade in changes_made.upgrades)),
+        procedures=cite_procedures(changes_made.upgrades),
     )
     return CheckedChange(comparison, after.judgement._replace(vocabularies=added_vocabularies()))
 
@@ -178,7 +178,7 @@ def _replaced_platforms(before: Answer, after: Answer) -> tuple[str, ...]:
     return tuple(row.product for row in before.stack if row.layer is Layer.PLATFORM and row.product not in remaining)
 
 
-def _replaced(upgrades: Sequence[Upgrade]) -> tuple[str, ...]:
+def _list_replaced_releases(upgrades: Sequence[Upgrade]) -> tuple[str, ...]:
     """Return the releases from which each part starts, without those that it only passes through."""
     starts = {upgrade.part.levels: upgrade.before for upgrade in reversed(upgrades)}
     names = (upgrade.old_name for upgrade in upgrades if upgrade.before is starts[upgrade.part.levels])

@@ -24,7 +24,7 @@ from supportable.facts.updating import DEPENDENT_FIELDS
 from supportable.upgrades.parts import Method
 from supportable.upgrades.unfinished import differ_in
 
-_SOURCE = Source(USER_INPUT, None, "the rolling upgrade")
+_SOURCE = Source(USER_INPUT, line=None, place="the rolling upgrade")
 _PERMISSIONS = {Method.ROLLING: Permission.ALLOWED, Method.OFFLINE: Permission.FORBIDDEN}
 
 
@@ -36,11 +36,11 @@ def mixed_cluster(upgrades: Sequence[Upgrade], other_problems: Sequence[Problem]
     rulings = []
     for upgrade in upgrades:
         if upgrade.is_clustered and not upgrade.reinstalls:
-            rulings.append(_by_rules(upgrade, other_problems, checker) or _by_procedure(upgrade))
+            rulings.append(_judge_by_rules(upgrade, other_problems, checker) or _judge_by_procedure(upgrade))
     return strictest(rulings)
 
 
-def _by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker: Checker) -> Ruling | None:
+def _judge_by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker: Checker) -> Ruling | None:
     """Return what the rules say about the cluster after its first node; `None` if they say nothing."""
     mixed_field = NODE_RELEASE if upgrade.field == RELEASE else upgrade.field
     if not upgrade.part.rolling or FIELDS[mixed_field].listing != NODES or upgrade.field not in upgrade.old:
@@ -59,7 +59,7 @@ def _by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker: Chec
     if reasons:
         return Ruling(Permission.FORBIDDEN, tuple(reasons.values()))
     if upgrade.goes_back or upgrade.replaces_product:
-        return None  # Rules allow a mixture for an upgrade, and this is none.
+        return None  # Rules allow a mixture for an upgrade, and this change is no upgrade.
     return _find_permission(upgrade, mixed_field, halfway)
 
 
@@ -77,15 +77,15 @@ def _find_permission(upgrade: Upgrade, mixed_field: str, halfway: Checked) -> Ru
     return Ruling(Permission.ALLOWED, (cited("Only for as long as the rolling upgrade takes.", procedure.source), *conditions))
 
 
-def _by_procedure(upgrade: Upgrade) -> Ruling:
-    way = upgrade.way
-    procedure = way.procedure
-    is_direct = upgrade.field in upgrade.old and not way.through
-    if not is_direct or way.method not in _PERMISSIONS:
+def _judge_by_procedure(upgrade: Upgrade) -> Ruling:
+    upgrade_path = upgrade.way
+    procedure = upgrade_path.procedure
+    is_direct = upgrade.field in upgrade.old and not upgrade_path.through
+    if not is_direct or upgrade_path.method not in _PERMISSIONS:
         return Ruling(Permission.UNKNOWN)
     if procedure is None or not procedure.source.vendor:
         return Ruling(Permission.UNKNOWN)
-    return Ruling(_PERMISSIONS[way.method], (cited(procedure.how, procedure.source),))
+    return Ruling(_PERMISSIONS[upgrade_path.method], (cited(procedure.how, procedure.source),))
 
 
 def _upgrade_first_node(upgrade: Upgrade) -> Deployment:
@@ -101,9 +101,9 @@ def _upgrade_first_node(upgrade: Upgrade) -> Deployment:
 
 def _with_release(node: Item, fields: Mapping[str, str], values: Facts) -> Item:
     """Return a node with a release and its updates. `fields` maps each of the node's fields to the one that has its value."""
-    for own, field in fields.items():
-        if node.values.get(own) != values.get(field):
-            node = node.without((own, *DEPENDENT_FIELDS.get(own, ())))
+    for node_field, field in fields.items():
+        if node.values.get(node_field) != values.get(field):
+            node = node.without((node_field, *DEPENDENT_FIELDS.get(node_field, ())))
         if field in values:
-            node = node.with_facts({own: fact_for(values[field], _SOURCE)})
+            node = node.with_facts({node_field: fact_for(values[field], _SOURCE)})
     return node

@@ -38,7 +38,7 @@ class NamedRelease(NamedTuple):
     start: int
     end: int
     part: str
-    """A key of `LEVELS`."""
+    """A key of `LEVELS_BY_PART`."""
     product: str
     """The product's name without a release: "SQL Server"."""
     name: str = ""

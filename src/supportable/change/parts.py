@@ -79,7 +79,7 @@ class Ruling(NamedTuple):
     has_other_way: bool = False
     """Whether the `limit` of a forbidden way names one that leads to the same result."""
     is_second_hand: bool = False
-    """Whether the way to another operating system is known only from a secondary source. No script may take it unread."""
+    """Whether the way to another operating system is known only from a secondary source. A script must not rely on it."""
 
     @property
     def objects(self) -> bool:
@@ -90,11 +90,12 @@ class Ruling(NamedTuple):
 def strictest(rulings: Sequence[Ruling]) -> Ruling | None:
     """Return the strictest permission with all its reasons; `None` if there are no rulings."""
     for permission in (Permission.FORBIDDEN, Permission.DOUBTFUL, Permission.UNKNOWN, Permission.ALLOWED):
-        if own := [ruling for ruling in rulings if ruling.permission is permission]:
-            reasons = dict.fromkeys(reason for ruling in own for reason in ruling.reasons)
-            missing = own[0].missing if all(ruling.missing for ruling in own) else ()
-            has_other_way = all(ruling.has_other_way for ruling in own)
-            return Ruling(permission, tuple(reasons), own[0].limit, missing, has_other_way, any(ruling.is_second_hand for ruling in own))
+        if matching := [ruling for ruling in rulings if ruling.permission is permission]:
+            reasons = dict.fromkeys(reason for ruling in matching for reason in ruling.reasons)
+            missing = matching[0].missing if all(ruling.missing for ruling in matching) else ()
+            has_other_way = all(ruling.has_other_way for ruling in matching)
+            is_second_hand = any(ruling.is_second_hand for ruling in matching)
+            return Ruling(permission, tuple(reasons), matching[0].limit, missing, has_other_way, is_second_hand)
     return None
 
 
@@ -175,8 +176,8 @@ class Comparison(NamedTuple):
     @property
     def objections(self) -> tuple[str, ...]:
         """The new problems, and what speaks against the change in place."""
-        path = self.in_place
-        against = path.reasons if path and path.objects else ()
+        in_place = self.in_place
+        against = in_place.reasons if in_place and in_place.objects else ()
         return tuple(dict.fromkeys([*(problem.text for problem in self.new_problems), *(reason.text for reason in against)]))
 
     def __repr__(self) -> str:

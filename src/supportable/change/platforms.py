@@ -26,26 +26,26 @@ def left_behind(deployment: Deployment, change: Change) -> list[PlatformValue]:
     fields = tuple(dict.fromkeys(entry.field for entry in in_use))
     # These values would imply the old platform again.
     new = node_views(changed(deployment, change._replace(dropped=fields)))[0]
-    left = []
+    unportable = []
     for field in fields:
         entries = [entry for entry in in_use if entry.field == field]
         # One value can stand for the agents of several hypervisors.
         entries = [entry for entry in entries if _works_on(entry, old)] or entries
         if not any(_works_on(entry, new) for entry in entries):
-            left.append(entries[0]._replace(name=_as_written(entries[0], deployment)))
-    return left
+            unportable.append(entries[0]._replace(name=_find_typed_name(entries[0], deployment)))
+    return unportable
 
 
-def _as_written(entry: PlatformValue, deployment: Deployment) -> str:
+def _find_typed_name(entry: PlatformValue, deployment: Deployment) -> str:
     """Return the user's own words for a value, which may stand for several agents; empty if there are none."""
-    return next((words.words for words in deployment.words if (entry.field, entry.value) in words.fields and not words.implied), "")
+    return next((phrase.words for phrase in deployment.words if (entry.field, entry.value) in phrase.fields and not phrase.implied), "")
 
 
-def replacements_for(left: Sequence[PlatformValue], after: Checked, checker: Checker) -> tuple[Replacement, ...]:
+def replacements_for(unportable: Sequence[PlatformValue], after: Checked, checker: Checker) -> tuple[Replacement, ...]:
     """Return what must still replace the values that were left behind, once for each field."""
-    by_field = {entry.replaced_by: entry for entry in left}
+    by_field = {entry.replaced_by: entry for entry in unportable}
     # Name the shared disks themselves, rather than the array that holds them.
-    by_field |= {entry.field: entry for entry in left if entry.field == entry.replaced_by}
+    by_field |= {entry.field: entry for entry in unportable if entry.field == entry.replaced_by}
     return tuple(filter(None, (_replacement(entry, after, checker) for entry in by_field.values())))
 
 

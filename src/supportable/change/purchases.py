@@ -33,24 +33,24 @@ class NotOffered(UsageError):
     """The extended support is for other products than those of the system."""
 
 
-def read_purchase(words: str, deployment: Deployment, checker: Checker) -> Change | None:
+def read_purchase(typed_text: str, deployment: Deployment, checker: Checker) -> Change | None:
     """Return the change that buys an offer, which is named alone or with its product; `None` for any other text."""
-    for offer, product in _list_divisions(words):
+    for offer, product in _list_splits(typed_text):
         offer_values = _read_offer(offer)
         if not offer_values:
             continue
         if not product:
-            return _buy_for_products_in_need(words, offer_values, checker.check(deployment).assessment, checker.question.as_of)
+            return _buy_for_products_in_need(typed_text, offer_values, checker.check(deployment).assessment, checker.question.as_of)
         if facts := _buy_for_named_product(product, offer_values):
-            return Change(words, facts)
+            return Change(typed_text, facts)
     return None
 
 
-def _list_divisions(text: str) -> Iterator[tuple[str, str]]:
+def _list_splits(text: str) -> Iterator[tuple[str, str]]:
     """Yield each way to divide a text into an offer and a product, the longest offer first."""
-    words = _FILLERS.sub("", text).split()
-    for length in range(min(len(words), WORDS_MAX), 0, -1):
-        for offer, product in ((words[:length], words[length:]), (words[-length:], words[:-length])):
+    tokens = _FILLERS.sub("", text).split()
+    for length in range(min(len(tokens), WORDS_MAX), 0, -1):
+        for offer, product in ((tokens[:length], tokens[length:]), (tokens[-length:], tokens[:-length])):
             yield " ".join(offer), _FILLERS.sub("", " ".join(product))
 
 
@@ -58,11 +58,11 @@ def _read_offer(offer: str) -> Facts:
     """Return the value that an offer's name has in each field of extended support. One name may fit several products."""
     offer_values = {}
     for field in EXTENDED_RELEASES:
-        written = read_value(offer, field)
-        if written.unread or written.has_typo:
+        value_read = read_value(offer, field)
+        if value_read.unread or value_read.has_typo:
             continue
-        if list(written.stated) == [field] and written.stated[field] is not ABSENT:
-            offer_values[field] = written.stated[field]
+        if list(value_read.stated) == [field] and value_read.stated[field] is not ABSENT:
+            offer_values[field] = value_read.stated[field]
     return offer_values
 
 
@@ -82,17 +82,19 @@ def _buy_for_named_product(product: str, offer_values: Facts) -> Facts:
     return {}
 
 
-def _buy_for_products_in_need(words: str, offer_values: Facts, assessment: Assessment, today: str) -> Change:
+def _buy_for_products_in_need(typed_text: str, offer_values: Facts, assessment: Assessment, today: str) -> Change:
     needed_from = _find_first_days_of_need(offer_values, assessment, today)
     if not needed_from:
-        raise NotOffered(f"no rule here knows `{words}` for this system", hint="the plan for the system names the extended support on sale")
+        raise NotOffered(
+            f"no rule here knows `{typed_text}` for this system", hint="the plan for the system names the extended support on sale"
+        )
     # If no product needs the offer soon, it is for the first that does.
     horizon = max(add_days(today, SOON_DAYS), min(needed_from.values()))
     facts = {field: value for field, value in offer_values.items() if field in needed_from and needed_from[field] <= horizon}
     products = []
     for release in (EXTENDED_RELEASES[field] for field in facts):
         products += [name_of(release, node[release]) for node in assessment.context.known.node_views() if release in node]
-    return Change(words, facts, meaning=f"for {joined(list(dict.fromkeys(products)))}" if products else "")
+    return Change(typed_text, facts, meaning=f"for {joined(list(dict.fromkeys(products)))}" if products else "")
 
 
 def _find_first_days_of_need(offer_values: Facts, assessment: Assessment, today: str) -> dict[str, str]:

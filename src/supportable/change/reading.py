@@ -46,46 +46,46 @@ _CONTEXT_FIELDS = ("workload.product", "workload.release", "nodes.os.release")
 
 def read_change(text: str, deployment: Deployment, checker: Checker) -> Change:
     """Return the change that a text describes for a system; raise `UsageError` if it is not understood."""
-    words = " ".join(text.split())
-    if in_place := _IN_PLACE.fullmatch(words):
-        return read_change(in_place["target"], deployment, checker)._replace(words=words, must_be_in_place=True)
-    name = words.rpartition("=")[2].strip()
+    typed_text = " ".join(text.split())
+    if in_place := _IN_PLACE.fullmatch(typed_text):
+        return read_change(in_place["target"], deployment, checker)._replace(words=typed_text, must_be_in_place=True)
+    name = typed_text.rpartition("=")[2].strip()
     if programs := find_named_programs(name, deployment):
         if not any(map(str.isdigit, name)) and not read_application(name):
-            raise UsageError(f"the change `{words}` names no release", hint=f"name the one that replaces `{programs[0].full_name}`")
-        return Change(words, read_application(name), program=name)
-    change = _read_facts(words, deployment, checker)
+            raise UsageError(f"the change `{typed_text}` names no release", hint=f"name the one that replaces `{programs[0].full_name}`")
+        return Change(typed_text, read_application(name), program=name)
+    change = _read_facts(typed_text, deployment, checker)
     if change.facts.get(PRODUCT) and find_named_programs(name_of(PRODUCT, change.facts[PRODUCT]), deployment):
         # It would replace the main application instead.
-        raise _not_understood(words, "name only the program and its release in this change")
+        raise _not_understood(typed_text, "name only the program and its release in this change")
     return change
 
 
-def _read_facts(words: str, deployment: Deployment, checker: Checker) -> Change:
+def _read_facts(typed_text: str, deployment: Deployment, checker: Checker) -> Change:
     present = node_views(deployment)[0]
-    if "=" in words:
-        return _make_change(words, _read_assignment(words, present), present)
-    if purchase := read_purchase(words, deployment, checker):
+    if "=" in typed_text:
+        return _make_change(typed_text, _read_assignment(typed_text, present), present)
+    if purchase := read_purchase(typed_text, deployment, checker):
         return purchase
-    return read_name(words, deployment, checker.question.as_of)
+    return read_name(typed_text, deployment, checker.question.as_of)
 
 
-def read_name(words: str, deployment: Deployment, today: str) -> Change:
+def read_name(typed_text: str, deployment: Deployment, today: str) -> Change:
     """Return the change that the name of a product or release means for a system; raise `UsageError` if it is not understood."""
     present = node_views(deployment)[0]
-    change = _make_change(words, _read_product_name(words, present, _list_settled_fields(deployment)), present)
-    return _as_meant(change, present, today)
+    change = _make_change(typed_text, _read_product_name(typed_text, present, _list_settled_fields(deployment)), present)
+    return _interpret_for_node(change, present, today)
 
 
-def _make_change(words: str, written: WrittenValue | Found, present: Values) -> Change:
-    if isinstance(written, Found):  # A third party's component.
-        return Change(words, dict(written.implies), written)
-    implied = dict(written.implied)
+def _make_change(typed_text: str, value_read: WrittenValue | Found, present: Values) -> Change:
+    if isinstance(value_read, Found):  # A third party's component.
+        return Change(typed_text, dict(value_read.implies), value_read)
+    implied = dict(value_read.implied)
     if present.get("nodes.hypervisor_host") is True:
         # On hosts, the name of a hypervisor is what they run, and does not make them guests.
         implied.pop(VIRTUAL, None)
-    facts = {**implied, **written.stated}
-    return Change(words, {**restate(present, facts).owner, **facts})
+    facts = {**implied, **value_read.stated}
+    return Change(typed_text, {**restate(present, facts).owner, **facts})
 
 
 def _list_settled_fields(deployment: Deployment) -> set[str]:
@@ -105,16 +105,16 @@ def _read_assignment(text: str, present: Values) -> WrittenValue | Found:
         raise UsageError(f"the change `{text}` has no value", hint=_FORMS_HINT, form_hint=_HINT_IN_A_FORM)
     if key == THIRD_PARTY:
         return _find_component(value, text)
-    written = _read_field_value(value, key, present) if key in FIELDS else _read_file_key(value, key, text)
-    if written.unread or written.has_typo or not written.stated:
+    value_read = _read_field_value(value, key, present) if key in FIELDS else _read_file_key(value, key, text)
+    if value_read.unread or value_read.has_typo or not value_read.stated:
         raise _not_understood(text, f"`supportable facts --fields {key}` lists the values", form_hint="check the spelling of the value")
-    return written
+    return value_read
 
 
 def _read_field_value(value: str, field: str, present: Values) -> WrittenValue:
     # A bare release such as `2019` belongs to the product that the system has.
-    written = read_value(str(name_releases({field: value}, present)[field]), field)
-    return read_value(value, field, _select_context(present)) if written.unread else written
+    value_read = read_value(str(name_releases({field: value}, present)[field]), field)
+    return read_value(value, field, _select_context(present)) if value_read.unread else value_read
 
 
 def _read_file_key(value: str, key: str, text: str) -> WrittenValue:
@@ -124,7 +124,7 @@ def _read_file_key(value: str, key: str, text: str) -> WrittenValue:
     stated = stated_fields(deployment)
     if any(listing.items for name, listing in deployment.listings.items() if name != "nodes"):
         raise _not_understood(text, "give the component in a change of its own")
-    return WrittenValue({field: own for field, own in values.items() if field in stated})
+    return WrittenValue({field: field_value for field, field_value in values.items() if field in stated})
 
 
 def _read_as_file(value: str, key: str, text: str) -> Deployment:
@@ -140,12 +140,14 @@ def _read_as_file(value: str, key: str, text: str) -> Deployment:
     try:
         deployment = deployment_from({top: content})
     except DeploymentFileError as error:
-        near = nearest(key, FIELDS)
-        raise _not_understood(text, f"did you mean `{near}`?" if near else error.hint, form_hint="" if near else _HINT_IN_A_FORM) from None
-    if any(not words.fields for words in deployment.words):
-        is_unknown_key = any(words.field == UNKNOWN_KEY for words in deployment.words)
-        near = nearest(key, FIELDS) if is_unknown_key else None
-        raise _not_understood(text, f"did you mean `{near}`?" if near else None)
+        suggestion = nearest(key, FIELDS)
+        raise _not_understood(
+            text, f"did you mean `{suggestion}`?" if suggestion else error.hint, form_hint="" if suggestion else _HINT_IN_A_FORM
+        ) from None
+    if any(not phrase.fields for phrase in deployment.words):
+        is_unknown_key = any(phrase.field == UNKNOWN_KEY for phrase in deployment.words)
+        suggestion = nearest(key, FIELDS) if is_unknown_key else None
+        raise _not_understood(text, f"did you mean `{suggestion}`?" if suggestion else None)
     return deployment
 
 
@@ -180,11 +182,11 @@ def _read_as_value(text: str) -> WrittenValue | None:
     if key_field in FIELDS and FIELDS[key_field].kind == "version":
         attempts.append((key_field, version))
     for field, value in attempts:
-        written = read_value(value, field)
-        if written.unread or written.has_typo:
+        value_read = read_value(value, field)
+        if value_read.unread or value_read.has_typo:
             continue
-        if written.stated.get(field, ABSENT) not in (ABSENT, "other"):
-            return written
+        if value_read.stated.get(field, ABSENT) not in (ABSENT, "other"):
+            return value_read
     return None
 
 
@@ -202,10 +204,10 @@ def _choose_meaning(meanings: Sequence[Facts], settled: Set[str], text: str) -> 
 
 
 def _find_component(name: str, text: str) -> Found:
-    if found := named(name):
-        return found
-    near = nearest(name, [product.name for product in products() if product.name], 0.75)
-    raise _not_understood(text, f"did you mean `{near}`?" if near else None)
+    if component := named(name):
+        return component
+    suggestion = nearest(name, [product.name for product in products() if product.name], 0.75)
+    raise _not_understood(text, f"did you mean `{suggestion}`?" if suggestion else None)
 
 
 def _select_context(present: Values) -> dict[str, Value]:
@@ -219,8 +221,8 @@ def _not_understood(text: str, hint: str | None, *, form_hint: str = "") -> Usag
     return UsageError(f"the change `{text}` was not recognised", hint=hint, form_hint=form_hint)
 
 
-def _as_meant(change: Change, node: Facts, today: str) -> Change:
-    """Return a change that was given by name, as somebody who runs this node means it: which layer it replaces, by which release."""
+def _interpret_for_node(change: Change, node: Facts, today: str) -> Change:
+    """Return a named change as it applies to this node: which layer it replaces, and by which release."""
     if _may_be_guest(node):
         change = _for_guests(change)
     if HYPERVISOR not in change.facts:
@@ -240,12 +242,12 @@ def _may_be_guest(node: Facts) -> bool:
 
 
 def _for_guests(change: Change) -> Change:
-    """Take the name of a host's operating system as the platform of virtual nodes, and not as their own system."""
-    system = change.facts.get(SYSTEM)
-    if system is None:
+    """Take the name of a host's operating system as the platform of virtual nodes, and not as their own OS."""
+    os_release = change.facts.get(SYSTEM)
+    if os_release is None:
         return change
-    if system in FIELDS[HYPERVISOR].values:
-        return change._replace(facts={HYPERVISOR: system}, meaning="as the platform")
+    if os_release in FIELDS[HYPERVISOR].values:
+        return change._replace(facts={HYPERVISOR: os_release}, meaning="as the platform")
     for release in _releases_of_hypervisor(change):
         if release.name.casefold() == change.words.casefold():
             return change._replace(facts={HYPERVISOR: change.facts[HYPERVISOR], HYPERVISOR_VERSION: release.value})

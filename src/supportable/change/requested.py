@@ -93,7 +93,7 @@ _NEW_MACHINES = re.compile(r"(?i)\b(?:new|fresh|freshly|side.by.side)\b")
 _WORD = re.compile(r"[^\s,;:?!().]+(?:\.[^\s,;:?!().]+)*")
 
 Spell = Callable[[Sequence[str]], str]
-"""Makes a command from the arguments of `plan`."""
+"""A function that makes a command line from the arguments of `plan`."""
 
 
 def _spell_command(arguments: Sequence[str]) -> str:
@@ -141,10 +141,10 @@ class RequestedPlan(NamedTuple):
         fixed_by_options = set(options.fields_by_option.values())
         wanted = self._find_wanted(fixed_by_options)
         unread = list(self.unread_limits)
-        stated = [limit for limit in self.limits if limit.meaning is None or not options.cover(limit.quoted)]
+        read_limits = [limit for limit in self.limits if limit.meaning is None or not options.cover(limit.quoted)]
         request = request._replace(want={**wanted, **request.want}, in_place=request.in_place or self.in_place)
 
-        for quoted, meaning in stated:
+        for quoted, meaning in read_limits:
             if meaning is not None and not request.limits.cover(quoted):
                 request = _add_limit(request, meaning)
                 continue
@@ -164,7 +164,7 @@ class RequestedPlan(NamedTuple):
         return request._replace(choices=tuple(choices))
 
     def _find_wanted(self, fixed_by_options: set[str]) -> dict[str, tuple[Value, ...]]:
-        """Return the parts of the target that are certain, and on which no option has a say."""
+        """Return the parts of the target that are certain, and that no option overrides."""
         in_doubt = [doubt.fields for doubt in self.doubts]
         left_out = fixed_by_options.union(*in_doubt)
         wanted: dict[str, tuple[Value, ...]] = {}
@@ -211,12 +211,12 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
     else:
         use_whole_text = described in (typed, "")  # No limit was taken out, or nothing is left.
         reading = reading_of_words(text if use_whole_text else described, question)
-        reading, target = _undo_pending_move(reading, described, today)
+        reading, target = _find_system_before_move(reading, described, today)
 
     other_limits = [limit for limit in limits if limit.kind is not Kind.IN_PLACE]
-    stated = [read_limit(limit, reading.deployment, today) for limit in other_limits]
+    read_limits = [read_limit(limit, reading.deployment, today) for limit in other_limits]
     understood = [limit.words for limit in limits if limit.kind is Kind.IN_PLACE]
-    understood += [limit.quoted.words for limit in stated if limit.meaning is not None]
+    understood += [limit.quoted.words for limit in read_limits if limit.meaning is not None]
     unread_wish = "" if target else _find_unread_wish(described)
 
     still_in_text = [words for words in understood if words in described]
@@ -224,14 +224,14 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
     still_in_text += [entry.words for entry in reading.deployment.words if _is_product_among(entry.words, target)]
     system = _drop_understood_words(reading.deployment, still_in_text, has_target=bool(move.target))
     system = system.with_unchecked(_find_as_typed(clause, typed) for clause in system.unchecked)
-    system = _add_unread(system, _list_unread_shares(described, system))
+    system = _add_unread(system, _list_unread_node_counts(described, system))
     has_in_place_limit = any(limit.kind is Kind.IN_PLACE for limit in limits)
     return RequestedPlan(
         reading=reading._replace(deployment=system),
         target=target,
         in_place=has_in_place_limit or _asks_for_in_place(move, system),
         unread_limits=(UnreadLimit(unread_wish, WANT, ANY_FIELD, "VALUE"),) if unread_wish else (),
-        limits=tuple(stated),
+        limits=tuple(read_limits),
         doubts=tuple(find_doubtful_targets(move, searched, system, is_guess=guess is not None)),
         text=typed,
     )
@@ -303,7 +303,7 @@ def _find_as_typed(clause: str, text: str) -> str:
     return text[tokens[blocks[0].a].start() : tokens[last].end()]
 
 
-def _list_unread_shares(text: str, system: Deployment) -> list[str]:
+def _list_unread_node_counts(text: str, system: Deployment) -> list[str]:
     """Return words such as "two of our four hosts", unless they were read as nodes that differ, or as part of a fact."""
     share = find_some_nodes(text)
     first, *others = system.member_views()
@@ -312,7 +312,7 @@ def _list_unread_shares(text: str, system: Deployment) -> list[str]:
     return [] if not share or is_in_fact or is_quoted or any(other != first for other in others) else [share]
 
 
-def _undo_pending_move(reading: Reading, text: str, today: str) -> tuple[Reading, Releases]:
+def _find_system_before_move(reading: Reading, text: str, today: str) -> tuple[Reading, Releases]:
     """Return the older system and any target, where a text was read as the newer system."""
     before = parse(text, today).before_move
     if before is None:
@@ -379,15 +379,15 @@ def _asks_for_in_place(move: Move, system: Deployment) -> bool:
     barriers = [find_barrier(nodes, field, value) for field, value in move.target.items()]
     can_roll = SYSTEM in move.target and not any(barriers) and not _NEW_MACHINES.search(text)
     for clause in map(str.strip, CLAUSE_END.split(text)):
-        found = _IN_PLACE.search(clause)
-        if found is None and can_roll:
-            found = _ROLLING.search(clause)
-        if found is None:
+        match = _IN_PLACE.search(clause)
+        if match is None and can_roll:
+            match = _ROLLING.search(clause)
+        if match is None:
             continue
         # "avoid an in-place upgrade"
-        is_denied = DENIAL.search(clause, 0, found.start())
+        is_denied = DENIAL.search(clause, 0, match.start())
         # The words stand alone or with the verb of a request, unlike in "we have fencing in place".
-        is_about_move = found[0] == clause or _REQUEST.search(clause)
+        is_about_move = match[0] == clause or _REQUEST.search(clause)
         if is_about_move and not is_denied:
             return True
     return False

@@ -47,12 +47,12 @@ def result_of(before: Checked, after: Checked, end: End) -> Result:
 
 def _new_problems(before: Checked, after: Checked) -> tuple[Problem, ...]:
     """Return the problems that the change brings or makes worse."""
-    found = find_new_or_worse(before.answer.findings, after.answer.findings)
+    problems = find_new_or_worse(before.answer.findings, after.answer.findings)
     if after.answer.status != OPEN or before.answer.status not in (LIMITED, NOT_SUPPORTED):
-        return found
+        return problems
     # Problems on every operating system are not looked for beside a certain failure, so they may be old.
     touched = _changed_fields(before, after)
-    return tuple(problem for problem in found if problem.unless or not touched.isdisjoint(dict(problem.cause)))
+    return tuple(problem for problem in problems if problem.unless or not touched.isdisjoint(dict(problem.cause)))
 
 
 def _eased_problems(before: Checked, after: Checked) -> tuple[Problem, ...]:
@@ -113,9 +113,9 @@ def _with_extended_support(system: Checked, checker: Checker) -> Checked | None:
     node = node_views(deployment)[0]
     if today.until is None or all(node.get(field, ABSENT) is ABSENT for field in EXTENDED_RELEASES):
         return None
-    then = checker.on(add_days(today.until, 1)).check(deployment)
-    is_lifted = then.answer.status == today.status and not not_among(then.answer.findings, today.findings)
-    return then if is_lifted and then.answer.outlook.bought_offers else None
+    after_end = checker.on(add_days(today.until, 1)).check(deployment)
+    is_lifted = after_end.answer.status == today.status and not not_among(after_end.answer.findings, today.findings)
+    return after_end if is_lifted and after_end.answer.outlook.bought_offers else None
 
 
 def _unknown_ends(system: Checked, *, in_place_of: Checked) -> tuple[str, ...]:

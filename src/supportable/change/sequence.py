@@ -35,22 +35,22 @@ class ChangesMade(NamedTuple):
 def make_changes(deployment: Deployment, texts: Sequence[str], checker: Checker) -> ChangesMade:
     """Make the changes in order; raise `UsageError` for one that is not understood."""
     if not texts:
-        raise UsageError("no change was given", None, "give a product and its release, or FIELD=VALUE")
-    changes, upgrades, all_left = [], [], []
-    for words in texts:
-        change = read_change(words, deployment, checker)
+        raise UsageError("no change was given", hint="give a product and its release, or FIELD=VALUE")
+    changes, upgrades, all_unportable = [], [], []
+    for typed_text in texts:
+        change = read_change(typed_text, deployment, checker)
         if change.program:
-            deployment, of_programs = _change_programs(deployment, change)
-            upgrades += of_programs
+            deployment, program_upgrades = _change_programs(deployment, change)
+            upgrades += program_upgrades
             change = change._replace(facts={field: value for field, value in change.facts.items() if FIELDS[field].listing})
         before = deployment
-        for left in left_behind(before, change):
-            change = change._replace(dropped=(*change.dropped, left.field, *fields_reset_by(left.field)))
-            all_left.append(left)
+        for unportable in left_behind(before, change):
+            change = change._replace(dropped=(*change.dropped, unportable.field, *fields_reset_by(unportable.field)))
+            all_unportable.append(unportable)
         deployment = changed(before, change)
         changes.append(change)
         upgrades += upgrades_of(before, deployment, change)
-    return ChangesMade(deployment, changes, upgrades, all_left)
+    return ChangesMade(deployment, changes, upgrades, all_unportable)
 
 
 def _change_programs(deployment: Deployment, change: Change) -> tuple[Deployment, list[Upgrade]]:
@@ -60,14 +60,14 @@ def _change_programs(deployment: Deployment, change: Change) -> tuple[Deployment
     """
     deployment = with_named_programs(deployment)
     programs = find_named_programs(change.program, deployment)
-    own = change._replace(facts={field: value for field, value in change.facts.items() if field in OF_A_RELEASE})
+    release_change = change._replace(facts={field: value for field, value in change.facts.items() if field in OF_A_RELEASE})
     names = dict.fromkeys(programs, change.program)
     upgrades = []
     for program in programs:
         if read_application(program.full_name):
             before = assume_single_server(next(place_applications([program], deployment.without(OF_A_RELEASE))).alone)
-            after = changed(before, own)
+            after = changed(before, release_change)
             names[program] = name_application(node_views(after)[0])
-            upgrades += upgrades_of(before, after, own)
+            upgrades += upgrades_of(before, after, release_change)
     renamed = (program._replace(name=names[program], version="") if program in names else program for program in deployment.programs)
     return deployment.with_programs(renamed), upgrades

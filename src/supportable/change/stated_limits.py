@@ -66,7 +66,7 @@ class Kind(Enum):
 
 
 class StatedLimit(NamedTuple):
-    """A limit's words, and those among them that follow its beginning."""
+    """A limit as it was typed. `following` is the part after the words that begin it."""
 
     kind: Kind
     words: str
@@ -79,12 +79,12 @@ def split_limits(text: str, today: str) -> tuple[str, list[StatedLimit]]:
     parts = ["", *_BETWEEN_CLAUSES.split(text.rstrip(".?!"))]
     for separator, clause in zip(parts[::2], parts[1::2], strict=True):
         for kind in Kind:
-            found = re.search(rf"(?i)\b(?:{kind.value})\b", clause)
-            if found is None or (kind is Kind.IN_PLACE and _DENIAL.search(clause[: found.start()])):
+            match = re.search(rf"(?i)\b(?:{kind.value})\b", clause)
+            if match is None or (kind is Kind.IN_PLACE and _DENIAL.search(clause[: match.start()])):
                 continue
-            begins_with_facts = kind is not Kind.KEEP and _list_fields(clause[: found.start()], today)
-            words = clause[found.start() :] if begins_with_facts else clause
-            limit = StatedLimit(kind, words, clause[found.end() :].strip())
+            begins_with_facts = kind is not Kind.KEEP and _list_fields(clause[: match.start()], today)
+            words = clause[match.start() :] if begins_with_facts else clause
+            limit = StatedLimit(kind, words, clause[match.end() :].strip())
             rest = _remove_clause(text, words, separator)
             if kind in (Kind.UP_TO, Kind.BELOW) and not _read_bound(limit, parse(rest, today).deployment, today):
                 continue  # It limits something other than a release.
@@ -98,8 +98,8 @@ def split_limits(text: str, today: str) -> tuple[str, list[StatedLimit]]:
 
 def _remove_clause(text: str, words: str, separator: str) -> str:
     """Return a text without some words, and without the brackets around them or the separator before them."""
-    written = next((form for form in (f" ({words})", separator + words) if form in text), words)
-    return text.replace(written, "", 1).strip(" ,;:.")
+    typed = next((form for form in (f" ({words})", separator + words) if form in text), words)
+    return text.replace(typed, "", 1).strip(" ,;:.")
 
 
 def _list_fields(words: str, today: str) -> set[str]:
@@ -135,7 +135,7 @@ def read_limit(limit: StatedLimit, system: Deployment, today: str) -> ReadLimit:
     for program in system.list_running_programs():
         product = name_product(program.full_name)
         if product.casefold() in limit.words.casefold() and read_program(program) and find_named_programs(product, system):
-            return _aim_at(product, read_limit(limit, make_main(system, program), today))
+            return _as_limit_on_program(product, read_limit(limit, make_main(system, program), today))
     node = node_views(system)[0]
     if limit.kind is not Kind.KEEP and (bound := _read_bound(limit, system, today)):
         return _read_highest_release(limit, bound, node)
@@ -144,7 +144,7 @@ def read_limit(limit: StatedLimit, system: Deployment, today: str) -> ReadLimit:
     return ReadLimit(UnreadLimit(limit.words, "--keep", field=field), Limits(keep=(field,)) if is_certain else None)
 
 
-def _aim_at(product: str, limit: ReadLimit) -> ReadLimit:
+def _as_limit_on_program(product: str, limit: ReadLimit) -> ReadLimit:
     """Return a limit on the release of the main application as one on the program of a product."""
     quoted, meaning = limit
     if quoted.field != RELEASE or meaning is None or meaning.allow.keys() - {RELEASE}:

@@ -64,9 +64,9 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Move:
 
     Without `needs_wish`, a later release counts even if the text has no word of wishing.
     """
-    named = find_releases(text, today)
-    former = [release for release in named if is_former(release, named, text)]
-    not_former = [release for release in named if release not in former]
+    named_releases = find_releases(text, today)
+    former = [release for release in named_releases if is_former(release, named_releases, text)]
+    not_former = [release for release in named_releases if release not in former]
     target: Releases = {}
     candidates = []
     edits = [(release, GAP) for release in former]
@@ -86,10 +86,10 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Move:
     return Move(_apply_edits(text, edits), target, tuple(candidates))
 
 
-def _group_releases(named: Sequence[NamedRelease], text: str) -> Iterator[tuple[str, list[NamedRelease]]]:
+def _group_releases(named_releases: Sequence[NamedRelease], text: str) -> Iterator[tuple[str, list[NamedRelease]]]:
     """Yield the releases of each part. If several applications run today, each has its own."""
     for part in LEVELS:
-        releases = [release for release in named if release.part == part]
+        releases = [release for release in named_releases if release.part == part]
         products = dict.fromkeys(release.product for release in releases)
         running = {release.product for release in releases if not is_aimed_at(release, text) and not is_asked_for(release, text)}
         if part == RELEASE and len(products) > 1 and running == products.keys():
@@ -154,7 +154,7 @@ def _find_most_exact(releases: Iterable[NamedRelease]) -> NamedRelease:
 
 
 def aim_target(target: NamedRelease, present: Sequence[NamedRelease], system: Deployment) -> Releases:
-    """Return a target as `--want` has it. That of a program is its name, by its product."""
+    """Return a target in the form that `--want` takes. For a program, that is the release's name under its product."""
     if target.part == RELEASE and find_named_programs(target.product, system):
         return {name_product(target.product): target.name}
     return list_new_values(target, present)

@@ -25,54 +25,54 @@ def render(comparison: Comparison, judgement: Judgement, width: int = 80, colour
     """Return the report; `judgement` is that of the changed system."""
     paint, before, after = painter(colour), comparison.before, comparison.after
     subject = f"{judgement.deployment.name} with {changes_in_words(comparison)}, on {day_in_words(judgement.as_of)}"
-    lines = [paint(line, _COLOURS[comparison.effect]) for line in _wrapped(headline(comparison), width, 0)]
-    lines += _wrapped(subject, width, 2)
-    lines += _wrapped(effect_note(comparison), width, 2)
+    lines = [paint(line, _COLOURS[comparison.effect]) for line in _wrap(headline(comparison), width, 0)]
+    lines += _wrap(subject, width, 2)
+    lines += _wrap(effect_note(comparison), width, 2)
     new = after._replace(findings=comparison.new_problems)
     # What is bought ahead is judged on a later day.
     details = after._replace(unchecked_items=(comparison.result.end.extended or after).unchecked_items).details
     instructions = []
     for title, reasons in instruction_sections(comparison):
-        instructions += _listed(printable(title), [reason.text or reason.document for reason in reasons], width)
+        instructions += _list_section(printable(title), [reason.text or reason.document for reason in reasons], width)
     sections = (
-        _state("Before", before, (), width, paint),
-        _state("After", after, details, width, paint),
-        _titled("Newly failing", problem_lines(new, width, paint)),
-        _listed("To be supported afterwards, also", comparison.also_needed, width),
-        _listed("Fixed", [problem.text for problem in comparison.fixed], width),
-        _listed("Still failing", [problem.text for problem in not_among(after.findings, comparison.new_problems)], width),
-        _listed("Not covered", after.not_covered, width),
-        _listed("Questions that decide it", [question.text for question in after.questions if after.status == OPEN], width),
+        _state_lines("Before", before, (), width, paint),
+        _state_lines("After", after, details, width, paint),
+        _with_title("Newly failing", problem_lines(new, width, paint)),
+        _list_section("To be supported afterwards, also", comparison.also_needed, width),
+        _list_section("Fixed", [problem.text for problem in comparison.fixed], width),
+        _list_section("Still failing", [problem.text for problem in not_among(after.findings, comparison.new_problems)], width),
+        _list_section("Not covered", after.not_covered, width),
+        _list_section("Questions that decide it", [question.text for question in after.questions if after.status == OPEN], width),
         list(_rulings(comparison, width)),
         instructions,
-        _wrapped(end_of_support(comparison), width, 0),
+        _wrap(end_of_support(comparison), width, 0),
         indented([closing(after)], width),
     )
     lines += [line for section in sections if section for line in ("", *section)]
     return "\n".join(lines) + "\n"
 
 
-def _state(title: str, answer: Answer, details: Sequence[str], width: int, paint: Paint) -> list[str]:
-    lines = _wrapped(f"{title}: {as_sentence(answer.headline)}", width, 0)
+def _state_lines(title: str, answer: Answer, details: Sequence[str], width: int, paint: Paint) -> list[str]:
+    lines = _wrap(f"{title}: {as_sentence(answer.headline)}", width, 0)
     lines += stack_lines(describe_stack(answer), width, paint) if answer.stack else ()
-    return lines + [line for detail in details for line in _wrapped(detail, width, 2)]
+    return lines + [line for detail in details for line in _wrap(detail, width, 2)]
 
 
 def _rulings(comparison: Comparison, width: int) -> Iterator[str]:
     for title, reasons in ruling_sections(comparison):
         yield title
         for reason in reasons:
-            yield from _wrapped(f"{reason.text} ({reason.document})" if reason.document else reason.text, width, 2)
-            yield from _wrapped(f"Fix: {reason.fix}", width, 4) if reason.fix else ()
+            yield from _wrap(f"{reason.text} ({reason.document})" if reason.document else reason.text, width, 2)
+            yield from _wrap(f"Fix: {reason.fix}", width, 4) if reason.fix else ()
 
 
-def _listed(title: str, texts: Sequence[str], width: int) -> list[str]:
-    return _titled(title, [line for text in dict.fromkeys(texts) for line in _wrapped(f"- {text}", width, 2)])
+def _list_section(title: str, texts: Sequence[str], width: int) -> list[str]:
+    return _with_title(title, [line for text in dict.fromkeys(texts) for line in _wrap(f"- {text}", width, 2)])
 
 
-def _titled(title: str, lines: list[str]) -> list[str]:
+def _with_title(title: str, lines: list[str]) -> list[str]:
     return [f"{title}:", *lines] if lines else []
 
 
-def _wrapped(text: str, width: int, indent: int) -> list[str]:
+def _wrap(text: str, width: int, indent: int) -> list[str]:
     return wrap_lines(printable(text), width, indent, indent + 2)

@@ -37,7 +37,7 @@ from supportable.upgrades.way import way_between
 class Part(NamedTuple):
     """A part of a system that is upgraded as one: the field of its `product`, then its release and updates from large to small.
 
-    `previous` has the topics in which rules expect the old values. `rolling` is its value of `cluster.rolling_upgrade`.
+    `upgraded_from_topics` has the topics in which rules expect the old values. `rolling_layer` is its value of `cluster.rolling_upgrade`.
     """
 
     product: str
@@ -64,8 +64,8 @@ PARTS = (
         LAYER_OF_APPLICATION,
     ),
     Part("workload.product", (EDITION,), {EDITION: "uses.upgrade-from-edition"}),
-    Part(SERVICE, ("cluster.version",), {}),
-    Part(HYPERVISOR, (HYPERVISOR_VERSION,), {}),
+    Part(SERVICE, ("cluster.version",), previous={}),
+    Part(HYPERVISOR, (HYPERVISOR_VERSION,), previous={}),
 )
 
 
@@ -126,24 +126,24 @@ class Upgrade(NamedTuple):
     @property
     def prerequisites(self) -> tuple[Prerequisite, ...]:
         """What to check before it."""
-        noted = self.way.prerequisites
-        return without_migration_notes(noted) if self.reinstalls else noted
+        prerequisites = self.way.prerequisites
+        return without_migration_notes(prerequisites) if self.reinstalls else prerequisites
 
     @property
     def outline(self) -> Outline:
         """Its instructions. Those for a new cluster do not apply to a node that is reinstalled in its old one."""
         if self.reinstalls:
             return make_outline(None, self.prerequisites, is_cluster=self.is_clustered)
-        way = self.way
-        return make_outline(way.procedure, list_notes_for_last_hop(way), is_cluster=self.is_clustered)
+        upgrade_path = self.way
+        return make_outline(upgrade_path.procedure, list_notes_for_last_hop(upgrade_path), is_cluster=self.is_clustered)
 
     @property
     def reinstalls(self) -> bool:
         """Whether a minority catches up with the other nodes' operating system, to which no way leads in place."""
         if self.field != SYSTEM or self.way.method is not Method.NEW_CLUSTER:
             return False
-        systems = [node.get(SYSTEM) for node in node_views(self.before)]
-        return 2 * systems.count(self.new[SYSTEM]) > len(systems)
+        os_releases = [node.get(SYSTEM) for node in node_views(self.before)]
+        return 2 * os_releases.count(self.new[SYSTEM]) > len(os_releases)
 
     @property
     def goes_back(self) -> bool:
@@ -166,7 +166,7 @@ def _list_other_parts() -> list[Part]:
     """Return a part for each further version for which a pack has an upgrade path."""
     listed = {field for part in PARTS for field in part.levels}
     fields = dict.fromkeys(path.field for path in upgrade_paths() if FIELDS[path.field].kind == "version")
-    return [Part("", (field,), {}) for field in fields if field not in listed]
+    return [Part(product="", levels=(field,), previous={}) for field in fields if field not in listed]
 
 
 def upgrades_of(before: Deployment, after: Deployment, change: Change) -> list[Upgrade]:

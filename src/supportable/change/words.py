@@ -41,17 +41,17 @@ REASONS_MAX = 3
 
 def headline(comparison: Comparison) -> str:
     """Return the result and then the way. The effect leads, unless only the way lowers it."""
-    result, way = comparison.result, " and ".join(_list_limits_of_way(comparison))
+    result, way_limits = comparison.result, " and ".join(_list_limits_of_way(comparison))
     if _is_good_but_for_the_way(comparison):
-        text = "; ".join([f"{_describe_status(comparison)}, but {way}", *_list_unknowns(comparison)])
+        text = "; ".join([f"{_describe_status(comparison)}, but {way_limits}", *_list_unknowns(comparison)])
         if _insists_on_forbidden_way(comparison):
             return f"{_EFFECTS[Effect.WORSE]}: not allowed in place; {text}"
         return text[0].upper() + text[1:]
     parts = [_describe_status(comparison), *_list_differences(comparison), *_list_unknowns(comparison)]
-    if way and _is_good(comparison) and result.effect is not Effect.WORSE:
-        parts[0] += f", but {way}"
-    elif way:
-        parts.append(way)
+    if way_limits and _is_good(comparison) and result.effect is not Effect.WORSE:
+        parts[0] += f", but {way_limits}"
+    elif way_limits:
+        parts.append(way_limits)
     effect = result.effect if _needs_other_way(comparison) else comparison.effect
     return f"{_EFFECTS[effect]}: {'; '.join(parts)}"
 
@@ -170,11 +170,11 @@ def ruling_sections(comparison: Comparison) -> Iterator[tuple[str, list[Reason]]
 
 def instruction_sections(comparison: Comparison) -> Iterator[tuple[str, list[Reason]]]:
     """Yield the instructions for each upgrade in the order of the work, without what a ruling has said, and then their sources."""
-    said = {reason.text for _, reasons in ruling_sections(comparison) for reason in reasons}
+    already_shown = {reason.text for _, reasons in ruling_sections(comparison) for reason in reasons}
     for target, outline in comparison.outlines:
         suffix = f" ({target})" if len(comparison.outlines) > 1 else ""
         for title, lines in outline.sections:
-            instructions = [Reason(line) for line in lines if line not in said]
+            instructions = [Reason(line) for line in lines if line not in already_shown]
             if instructions:
                 yield title + suffix, instructions
     sources = dict.fromkeys(source for _, outline in comparison.outlines for source in outline.sources)

@@ -1,7 +1,7 @@
 """Applies a plan to a deployment file: reads it, rewrites it, shows the diff and saves it.
 
 Only the facts in which the plan's result differs from its start are changed in the file.
-A *slot* is a field with the name of its item, such as `("nodes.os.release", "n1")`; the name is `None` for a field of the whole system.
+A `FactRef` is a field with the name of its item, such as `("nodes.os.release", "n1")`; the name is `None` for a field of the whole system.
 A *topic* is a field for something that the system uses, such as BitLocker.
 
 Only `save` writes. The file may be edited while the user reviews the diff, so `save` first checks that it is unchanged.
@@ -61,35 +61,37 @@ def applied(planned: Planned, path: Path) -> Rewriting:
         return rewrite(path, values)
 
     # Beside programs, the main application is one name among others, and stays that.
-    named = list_fields_in_name(rewrite(path, {}).old, path.name)
-    has_new_name = any(field in named for field, _ in values)
-    main = {field: value for field, value in advice.phases[-1].result.node_views()[0].items() if field in named and has_new_name}
-    made = rewrite(path, {(field, item): value for (field, item), value in values.items() if field not in named})
-    new = with_new_names(made.new, path.name, advice.start.programs, advice.steps, main)
+    fields_in_name = list_fields_in_name(rewrite(path, {}).old, path.name)
+    has_new_name = any(field in fields_in_name for field, _ in values)
+    main_facts = {
+        field: value for field, value in advice.phases[-1].result.node_views()[0].items() if field in fields_in_name and has_new_name
+    }
+    rewritten = rewrite(path, {(field, item): value for (field, item), value in values.items() if field not in fields_in_name})
+    new = with_new_names(rewritten.new, path.name, advice.start.programs, advice.steps, main_facts)
     _require_valid_file(path.name, new)
-    return made._replace(new=new)
+    return rewritten._replace(new=new)
 
 
 def rewrite(path: Path, values: Mapping[FactRef, Current]) -> Rewriting:
     """Return a file with new values, without writing it. Raise `DeploymentFileError` with all problems of an invalid file."""
-    found = _read(path)
-    old = found.text
+    content = _read(path)
+    old = content.text
     _require_valid_file(path.name, old)
     try:
-        return Rewriting(path, found.encoding, old, _restate(old, path, values) if values else old)
+        return Rewriting(path, content.encoding, old, _write_values(old, path, values) if values else old)
     except DeploymentFileError:
         # The file may have other spellings of its keys, which can be read but not edited.
         aliases = deployment_file.aliases_in(Evidence(path.name, old))
         if respelled := replace_aliases(old, path.name):
-            return Rewriting(path, found.encoding, old, _restate(respelled, path, values))
+            return Rewriting(path, content.encoding, old, _write_values(respelled, path, values))
         if not aliases:
             raise
-        usual = joined([f"`{key}` as `{field}`" for key, field in aliases.items()])
-        hint = f"nothing was written; make the changes by hand, or write {usual} and run the command again"
+        usual_spellings = joined([f"`{key}` as `{field}`" for key, field in aliases.items()])
+        hint = f"nothing was written; make the changes by hand, or write {usual_spellings} and run the command again"
         raise DeploymentFileError([ErrorDetail("a plan can change only a file with the usual keys", Place(path.name), hint)]) from None
 
 
-def _restate(old: str, path: Path, values: Mapping[FactRef, Current]) -> str:
+def _write_values(old: str, path: Path, values: Mapping[FactRef, Current]) -> str:
     plain_values = {(field, item): value for (field, item), value in values.items() if field not in TOPICS}
     new = with_values(old, path.name, plain_values)
     dropped_topics = []
@@ -102,7 +104,7 @@ def _restate(old: str, path: Path, values: Mapping[FactRef, Current]) -> str:
     if dropped_topics:
         # A dropped topic may have no line of its own, because its number is a part of a release's name.
         stated = contents_of(opened(new, path.name)).values
-        still_stated = [slot for slot in dropped_topics if stated.get(slot, ABSENT) is not ABSENT]
+        still_stated = [fact_ref for fact_ref in dropped_topics if stated.get(fact_ref, ABSENT) is not ABSENT]
         new = with_values(new, path.name, dict.fromkeys(still_stated))
     _require_valid_file(path.name, new)
     return new
@@ -113,14 +115,14 @@ def differences(before: Deployment, after: Deployment) -> dict[FactRef, Current]
     stated = after.keeping(_is_stated)
     old, new = _values_of(before.keeping(_is_stated)), _values_of(stated)
     with_derived = _values_of(after)
-    changes = {slot: with_derived.get(slot) for slot in {**old, **new} if new.get(slot) != old.get(slot)}
+    changes = {fact_ref: with_derived.get(fact_ref) for fact_ref in {**old, **new} if new.get(fact_ref) != old.get(fact_ref)}
     changes = _drop_lasting_absences(changes, old, before)
 
     # What follows from the other facts need not be added.
     added = changes.keys() - old.keys()
     implied = _values_of(derive(stated.without({field for field, _ in added})))
-    redundant = {slot for slot in added if implied.get(slot) == changes[slot]}
-    return {slot: value for slot, value in changes.items() if slot not in redundant}
+    redundant = {fact_ref for fact_ref in added if implied.get(fact_ref) == changes[fact_ref]}
+    return {fact_ref: value for fact_ref, value in changes.items() if fact_ref not in redundant}
 
 
 def _drop_lasting_absences(
@@ -134,17 +136,17 @@ def _drop_lasting_absences(
     changed_topics = [field for field, _ in changes if field in TOPICS]
     showing_topics = {field for topic in changed_topics for field in fields_showing(topic, before)}
     kept = {}
-    for slot, value in changes.items():
-        field, _ = slot
-        removes_absence = value is None and old.get(slot) is ABSENT
+    for fact_ref, value in changes.items():
+        field, _ = fact_ref
+        removes_absence = value is None and old.get(fact_ref) is ABSENT
         if not removes_absence or field in showing_topics:
-            kept[slot] = value
+            kept[fact_ref] = value
     return kept
 
 
-def reset_reminders(way: Alternative, deployment: Deployment) -> list[str]:
+def reset_reminders(solution: Alternative, deployment: Deployment) -> list[str]:
     """Return one reminder per stated field that the plan resets without choosing a new value."""
-    after = _values_of(way.after)
+    after = _values_of(solution.after)
     items_by_field: dict[str, list[str]] = {}
     for field, item in _values_of(deployment.keeping(_is_stated)):
         if (field, item) not in after:
@@ -170,17 +172,17 @@ def _values_of(deployment: Deployment) -> dict[FactRef, Current]:
     return values
 
 
-def save(made: Rewriting) -> None:
+def save(rewritten: Rewriting) -> None:
     """Write the new text atomically, keeping the file's encoding and mode, and following a symbolic link."""
-    if made.new == made.old:
+    if rewritten.new == rewritten.old:
         return
-    if _read(made.path).text != made.old:
+    if _read(rewritten.path).text != rewritten.old:
         raise SupportableError(
-            f"`{made.path}` has changed since it was read", hint="nothing was written; review the file and run the command again"
+            f"`{rewritten.path}` has changed since it was read", hint="nothing was written; review the file and run the command again"
         )
-    if not os.access(made.path, os.W_OK):
-        raise SupportableError(f"`{made.path}` is write-protected", hint="nothing was written; make it writable, or specify a copy")
-    save_files([(made.path, made.encoding.encode(made.new))], replace=True, private=False)
+    if not os.access(rewritten.path, os.W_OK):
+        raise SupportableError(f"`{rewritten.path}` is write-protected", hint="nothing was written; make it writable, or specify a copy")
+    save_files([(rewritten.path, rewritten.encoding.encode(rewritten.new))], replace=True, private=False)
 
 
 def _read(path: Path) -> Decoded:

@@ -1,4 +1,4 @@
-"""Keeps the plan for one instance from moving the cluster to a system that the others cannot run on."""
+"""Keeps the plan for one instance from moving the cluster to an operating system that the other instances cannot run on."""
 
 from __future__ import annotations
 
@@ -19,10 +19,10 @@ def find_unfit_systems(others: Iterable[Reading], question: PolicyQuery) -> list
     unfit: dict[str, None] = {}
     for reading in others:
         deployment = reading.deployment
-        present = {node.values.get(SYSTEM) for node in deployment.nodes}
+        installed = {node.values.get(SYSTEM) for node in deployment.nodes}
         failed = _list_failed_rules(reading, question)
         for family in FIELDS[SYSTEM].families:
-            newest = max((place for place, release in enumerate(family) if release in present), default=len(family))
+            newest = max((position for position, release in enumerate(family) if release in installed), default=len(family))
             for release in long_term_only(SYSTEM, family[newest + 1 :]):
                 upgraded = moved(deployment, {SYSTEM: release})
                 if _list_failed_rules(reading._replace(deployment=upgraded), question) - failed:

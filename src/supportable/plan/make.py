@@ -80,11 +80,13 @@ def _plan_reading(reading: Reading, request: Request, question: PolicyQuery, on_
         about=deployment,
         asides=reading.asides,
     )
-    planned = planning.plan(deployment, on_progress=on_progress or _quietly)
+    planned = planning.plan(deployment, on_progress=on_progress or _ignore_progress)
     if planned.ended_targets:
         # People name the next release even if it has ended, because it is often a required stop. The usual plan leads through those.
-        usual = _plan_reading(reading, request._replace(want=without_ended(request.want, planned.ended_targets)), question, on_progress)
-        return usual._replace(limits=request.limits, ended_targets=planned.ended_targets)
+        usual_plan = _plan_reading(
+            reading, request._replace(want=without_ended(request.want, planned.ended_targets)), question, on_progress
+        )
+        return usual_plan._replace(limits=request.limits, ended_targets=planned.ended_targets)
     return planned._replace(read=reading.read, unread=reading.unread)
 
 
@@ -102,30 +104,39 @@ def _plan_worst_instance(reading: Reading, request: Request, question: PolicyQue
     return planned._replace(instance=name, other_instances=tuple(others), unfit_systems=tuple(unfit), limits=limits)
 
 
-def _quietly(_: str) -> None:
-    """Ignore a progress message."""
+def _ignore_progress(_: str) -> None:
+    """Do nothing."""
 
 
 class Planning(SharedWork):
     """Plans for one or many deployments with one request."""
 
     def plan(
-        self, known: Deployment, *, on_progress: Callable[[str], None] = _quietly, among_many: bool = False, before: Answer | None = None
+        self,
+        deployment: Deployment,
+        *,
+        on_progress: Callable[[str], None] = _ignore_progress,
+        among_many: bool = False,
+        before: Answer | None = None,
     ) -> Planned:
         """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
-        known = with_named_programs(known)
-        has_other_machines = any(FIELDS[field].runs_on for field in known.values)
-        if not (known.programs or has_other_machines):
-            return self._plan_main_application(known, on_progress, before, among_many=among_many)
+        deployment = with_named_programs(deployment)
+        has_other_machines = any(FIELDS[field].runs_on for field in deployment.values)
+        if not (deployment.programs or has_other_machines):
+            return self._plan_main_application(deployment, on_progress, before, among_many=among_many)
         # Imported lazily for fast startup: most systems have one application.
         from supportable.plan.stages.programs import plan_with_programs
 
         def plan_main(request: Request, main: Deployment, *, among_many: bool = False) -> Planned:
             return self.with_request(request)._plan_main_application(main, on_progress, before=None, among_many=among_many)
 
-        return plan_with_programs(self, partial(self._recall_plan, plan_main) if among_many else plan_main, known, among_many=among_many)
+        return plan_with_programs(
+            self, partial(self._cached_main_plan, plan_main) if among_many else plan_main, deployment, among_many=among_many
+        )
 
-    def _recall_plan(self, plan_main: Callable[..., Planned], request: Request, main: Deployment, *, among_many: bool = False) -> Planned:
+    def _cached_main_plan(
+        self, plan_main: Callable[..., Planned], request: Request, main: Deployment, *, among_many: bool = False
+    ) -> Planned:
         """Return one plan for all systems that differ only in their programs."""
         key = (repr(request), identify_facts(main), main.programs, among_many)
         if key not in self.main_plans:
@@ -135,42 +146,42 @@ class Planning(SharedWork):
         return self.main_plans[key]
 
     def _plan_main_application(
-        self, known: Deployment, on_progress: Callable[[str], None], before: Answer | None, *, among_many: bool
+        self, deployment: Deployment, on_progress: Callable[[str], None], before: Answer | None, *, among_many: bool
     ) -> Planned:
-        attempt = partial(self._plan, known, on_progress, before, among_many=among_many)
-        usual = attempt(in_place=False)
-        steps = usual.advice.steps
+        make_plan = partial(self._plan, deployment, on_progress, before, among_many=among_many)
+        usual_plan = make_plan(in_place=False)
+        steps = usual_plan.advice.steps
         # A plan that needs no new machines anyway stays as it is.
-        if not self.request.in_place or not any(done.builds for done in steps):
-            return usual
-        barriers = find_barriers(usual.plan.deployment.node_views(), steps)
-        return attempt(in_place=True)._replace(barriers=tuple(barriers))
+        if not self.request.in_place or not any(step.builds for step in steps):
+            return usual_plan
+        barriers = find_barriers(usual_plan.plan.deployment.node_views(), steps)
+        return make_plan(in_place=True)._replace(barriers=tuple(barriers))
 
     def _plan(
-        self, known: Deployment, on_progress: Callable[[str], None], before: Answer | None, *, among_many: bool, in_place: bool
+        self, deployment: Deployment, on_progress: Callable[[str], None], before: Answer | None, *, among_many: bool, in_place: bool
     ) -> Planned:
-        """Make one plan, from top to bottom."""
+        """Make one plan, by running the stages in order."""
 
-        def go_on_from(first: Finishing) -> Planned:
-            rest = self._plan(first.phase.result, on_progress, before=None, among_many=among_many, in_place=in_place)
-            return begin_with(first, rest, self.request)
+        def continue_after(preliminary: Finishing) -> Planned:
+            rest = self._plan(preliminary.phase.result, on_progress, before=None, among_many=among_many, in_place=in_place)
+            return begin_with(preliminary, rest, self.request)
 
         # The start: the system as `check` sees it, with the same assumptions.
-        start = find_start(self, known, before, among_many=among_many)
+        start = find_start(self, deployment, before, among_many=among_many)
 
         # The user's limits: which vendors count, what may change, and how long the result must last.
         scope = apply_limits(self, start, in_place=in_place)
 
         # An upgrade that was begun: the nodes that are behind catch up, and the rest is planned from there.
-        if finishing := finish_upgrade(self.request, scope):
-            return go_on_from(change_settings_first(finishing) or finishing)
+        if catch_up := finish_upgrade(self.request, scope):
+            return continue_after(change_settings_first(catch_up) or catch_up)
 
         # The targets: the releases and settings on which the plan ends.
         targets = choose_targets(self, scope, on_progress)
 
-        # Another edition that cures a problem today does not wait for a new release.
-        if first := change_edition_first(targets):
-            return go_on_from(first)
+        # Another edition that fixes a problem today does not wait for a new release.
+        if preliminary := change_edition_first(targets):
+            return continue_after(preliminary)
 
         # The order: what is due when, by which procedure, and through which releases.
         order = put_in_order(targets)
@@ -179,15 +190,15 @@ class Planning(SharedWork):
             order = put_in_order(targets)
 
         # No stop on the way may change what the user keeps.
-        in_the_way: set[str] = set()
+        blocking_kept_fields: set[str] = set()
         while kept := exclude_ways_through_kept(order, targets):
-            in_the_way |= kept
+            blocking_kept_fields |= kept
             targets = choose_targets(self, targets.scope, on_progress)
             order = put_in_order(targets)
-        in_the_way |= find_kept_obstacles(targets)
+        blocking_kept_fields |= find_kept_obstacles(targets)
 
         # The check of each state on the way. If one cannot run, the plan uses new machines, or says so.
         order = check_each_state(drop_alternatives_through_kept(order, targets), targets)
 
-        # The words: gather one record, which `summary_of` later words for every format.
-        return gather_report(self.request, targets, order, on_progress)._replace(kept_in_the_way=frozenset(in_the_way))
+        # The result: one record, from which every output format is written.
+        return gather_report(self.request, targets, order, on_progress)._replace(kept_in_the_way=frozenset(blocking_kept_fields))

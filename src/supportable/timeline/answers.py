@@ -25,7 +25,7 @@ from supportable.verdict.waivers import status_of
 
 
 class Period(NamedTuple):
-    """Consecutive dates with the same status and findings. `first` and `last` are `None` for an open end."""
+    """Consecutive dates with the same status and problems. `first` and `last` are `None` for an open end."""
 
     first: str | None
     last: str | None
@@ -124,7 +124,7 @@ class OverTime:
         if day not in self._answers:
             deployment, known = self.reading.deployment, self.scope.known_on(day)
             compiled = [pack.on(day) if pack in self._relevant_packs else pack.base for pack in self._packs]
-            packs = [form.pack for form in compiled] if self.reading.waivers else []
+            packs = [compiled_pack.pack for compiled_pack in compiled] if self.reading.waivers else []
             waivers = status_of(self.reading.waivers, packs, deployment.name, PolicyQuery(as_of=day, known=known))
             judgement = make_judgement(deployment, compiled, as_of=day, known=known, waivers=waivers)
             self._answers[day] = answer_of(judgement._replace(read=self.reading.read, unread=self.reading.unread))
@@ -133,6 +133,6 @@ class OverTime:
 
 def period_key(answer: Answer) -> object:
     """Return the parts of an answer that must be equal for two dates to share a period."""
-    findings = {(finding.text, finding.unless) for finding in answer.findings}
+    problems = {(problem.text, problem.unless) for problem in answer.findings}
     waived = {check.clause for check in answer.fine if check.by_waiver}
-    return answer.status, bool(answer.conditions), findings, waived, set(answer.not_covered)
+    return answer.status, bool(answer.conditions), problems, waived, set(answer.not_covered)

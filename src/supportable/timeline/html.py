@@ -25,14 +25,14 @@ from supportable.verdict.words import answer
 CLAUSES_SHOWN = 6
 
 
-def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
+def render(over_time: OverTime, *, full: bool = False, past: bool = False) -> str:
     """Return the page. Past periods are collapsed unless `past` is set, and the vendors' levels unless `full` is."""
-    timeline, today = whole.strict, whole.scope.as_of
-    periods = whole.periods if past else whole.coming
+    timeline, today = over_time.strict, over_time.scope.as_of
+    periods = over_time.periods if past else over_time.coming
     first_shown = periods[0].first if periods else None
     # A period without a first day begins before all others.
-    earlier = [period for period in whole.periods if (period.first or "") < (first_shown or "")]
-    bars = stack_bars(whole, periods) if periods else None
+    earlier = [period for period in over_time.periods if (period.first or "") < (first_shown or "")]
+    bars = stack_bars(over_time, periods) if periods else None
     # The chart has one lane for each level. Its label is in the middle.
     lane_labels = [(word, f"{(100 * number + 50) / len(LANES):.3f}%") for number, word in enumerate(LANES)]
     lane_edges = [f"{100 * number / len(LANES):.3f}%" for number in range(1, len(LANES))]
@@ -43,9 +43,9 @@ def render(whole: OverTime, *, full: bool = False, past: bool = False) -> str:
         full=full,
         periods=describe_periods(periods, today),
         earlier=describe_periods(earlier, today),
-        today=whole.today.answer,
+        today=over_time.today.answer,
         bars=bars,
-        dates=describe_dates(whole),
+        dates=describe_dates(over_time),
         footing=FOOTNOTE,
         title=heading(timeline),
         silent=silent(timeline),

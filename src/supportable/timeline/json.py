@@ -18,9 +18,9 @@ from supportable.verdict.spans import Course, Span, Turn
 SCHEMA = "supportable/timeline/1"
 
 
-def render(whole: OverTime) -> str:
+def render(over_time: OverTime) -> str:
     """Return the timeline as one JSON document."""
-    timeline = whole.strict
+    timeline = over_time.strict
     document = {
         "schema": SCHEMA,
         "deployment": timeline.deployment.name,
@@ -28,7 +28,7 @@ def render(whole: OverTime) -> str:
         "known": timeline.scope.known,
         "from": timeline.scope.since,
         "until": timeline.scope.until,
-        "answers": [_period(period) for period in whole.periods],
+        "answers": [_period(period) for period in over_time.periods],
         "issuers": [_course(course) for course in timeline.courses],
         "read": [{"file": file, "reader": reader} for file, reader in timeline.read],
         "unread": [{"file": file.file, "reason": file.reason} for file in timeline.unread],
@@ -38,10 +38,10 @@ def render(whole: OverTime) -> str:
 
 def _period(period: Period) -> dict[str, Any]:
     answer = period.answer
-    findings = [
-        {"issuer": finding.issuer, "clause": finding.clause, "text": finding.text, "unless": finding.unless} for finding in answer.findings
+    problems = [
+        {"issuer": problem.issuer, "clause": problem.clause, "text": problem.text, "unless": problem.unless} for problem in answer.findings
     ]
-    return {"from": period.first, "until": period.last, "status": answer.status, "headline": answer.headline, "findings": findings}
+    return {"from": period.first, "until": period.last, "status": answer.status, "headline": answer.headline, "findings": problems}
 
 
 def _course(course: Course) -> dict[str, Any]:
@@ -58,13 +58,13 @@ def _course(course: Course) -> dict[str, Any]:
 
 
 def _span(span: Span) -> dict[str, Any]:
-    plain = span.verdict.without_waivers
+    unwaived = span.verdict.without_waivers
     return {
         "from": span.first,
         "until": span.last,
         **_levels(span.verdict),
         "surely_applies": span.verdict.surely_applies,
-        "without_waivers": _levels(plain) if plain is not None else None,
+        "without_waivers": _levels(unwaived) if unwaived is not None else None,
     }
 
 

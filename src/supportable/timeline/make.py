@@ -25,7 +25,7 @@ def timeline_of(
     paths: Sequence[Path | str] | Reading, question: PolicyQuery, *, since: str | None = None, until: str | None = None
 ) -> OverTime:
     """Return the timeline for paths or for evidence that is already read, optionally limited to a date range."""
-    whole = whole_packs(question.packs, question.documents, question.cache)
+    all_packs = whole_packs(question.packs, question.documents, question.cache)
     scope = DateScope(as_of=question.as_of, known=question.known, since=since, until=until)
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     reading = keep_worst_instance(reading, question._replace(known=scope.known_on(scope.as_of)))
@@ -35,31 +35,31 @@ def timeline_of(
     judgement = check_reading(reading, today, packs=compiled, suggest_rule=False)
     if judgement.answer is None and not question.documents:
         judgement = judgement._replace(answer=answer_of(judgement))
-    stated, about = topics_of(deployment), leave_application_open(deployment)
-    packs = [PackDays(with_topics(pack, stated), base, about, scope.known) for pack, base in zip(whole, compiled, strict=True)]
+    topics, about = topics_of(deployment), leave_application_open(deployment)
+    packs = [PackDays(with_topics(pack, topics), base, about, scope.known) for pack, base in zip(all_packs, compiled, strict=True)]
     return OverTime(reading, packs, scope, judgement)
 
 
-def render(found: OverTime, form: str, width: int = 80, *, full: bool = False, past: bool = False) -> str:
+def render(over_time: OverTime, form: str, width: int = 80, *, full: bool = False, past: bool = False) -> str:
     """Render a timeline in one of `FORMATS`. Text and calendar show vendors' levels only with `full`, or if there are no answers.
 
     Text and HTML start today, unless `past` or `full` is set or the policy data is `each-day`.
     """
-    past = past or full or found.scope.known == EACH_DAY
+    past = past or full or over_time.scope.known == EACH_DAY
     if form == "text":
         from supportable.timeline import text
 
-        return text.render(found, width, full=full, past=past)
+        return text.render(over_time, width, full=full, past=past)
     if form == "json":
         from supportable.timeline import json
 
-        return json.render(found)
+        return json.render(over_time)
     if form == "html":
         from supportable.timeline import html
 
-        return html.render(found, full=full, past=past)
+        return html.render(over_time, full=full, past=past)
     if form == "ics":
         from supportable.timeline import ics
 
-        return ics.render(found, full=full)
+        return ics.render(over_time, full=full)
     raise unknown_word(form, FORMATS, "format")

@@ -54,9 +54,9 @@ class _News(NamedTuple):
     is_change: bool = True
 
 
-def describe_dates(found: OverTime) -> str:
+def describe_dates(over_time: OverTime) -> str:
     """Describe the date treated as "now" and the date of the policy data."""
-    scope = found.scope
+    scope = over_time.scope
     if scope.known == EACH_DAY:
         return f"{day_in_words(scope.as_of)}; each date uses the policy data available at that time"
     return days_in_words(scope.as_of, scope.known)
@@ -68,14 +68,14 @@ def describe_periods(periods: Sequence[Period], today: str) -> list[PeriodText]:
     before = None
     for period in periods:
         news = list(_list_news(period, before, today))
-        first_change = next((entry.text for entry in news if entry.is_change), "")
+        first_change = next((item.text for item in news if item.is_change), "")
         described.append(
             PeriodText(
                 first=period.first,
                 days=_describe_days(period),
                 status=printable(_describe_status(period.answer)),
                 state=FILLS[shown_status(period.answer)],
-                news=tuple((printable(entry.text), printable(entry.source)) for entry in news),
+                news=tuple((printable(item.text), printable(item.source)) for item in news),
                 now=period.has(today),
                 change=printable(first_change),
             )
@@ -97,10 +97,10 @@ def _describe_status(answer: Answer) -> str:
     if answer.depends_on_purchase:
         return "depends on your support contract"
     deciding = _deciding_problems(answer)
-    issuers = answer.supporting if answer.status == SUPPORTED else [finding.issuer for finding in deciding]
+    issuers = answer.supporting if answer.status == SUPPORTED else [problem.issuer for problem in deciding]
     if answer.status == LIMITED and deciding:
         # Limited support is worded as in the headline of `check`, for the basis of the first problem.
-        verdict = verdict_on([finding for finding in deciding if finding.basis == deciding[0].basis])
+        verdict = verdict_on([problem for problem in deciding if problem.basis == deciding[0].basis])
         label = verdict[0].lower() + verdict[1:]
     elif issuers:
         label = f"{_STATUS[answer.status]} by {_join_vendors(issuers)}"
@@ -108,7 +108,7 @@ def _describe_status(answer: Answer) -> str:
         label = _STATUS[answer.status]
     if answer.status == LIMITED:
         # A problem can be worse than the status if a purchase would avert it.
-        worse = [finding.issuer for finding in answer.findings if finding.status == NOT_SUPPORTED]
+        worse = [problem.issuer for problem in answer.findings if problem.status == NOT_SUPPORTED]
         if worse:
             return f"{label}; support by {_join_vendors(worse)} depends on your support contract"
     return f"{label}, with conditions" if answer.conditions else label
@@ -119,12 +119,12 @@ def _join_vendors(issuers: Sequence[str]) -> str:
 
 
 def _deciding_problems(answer: Answer) -> list[Problem]:
-    """Return the findings that give an answer its status."""
-    certain = [finding for finding in answer.findings if finding.unless is None]
-    return [finding for finding in certain if finding.status == answer.status]
+    """Return the problems that give an answer its status."""
+    certain = [problem for problem in answer.findings if problem.unless is None]
+    return [problem for problem in certain if problem.status == answer.status]
 
 
-def _in_tense(problem: Problem, period: Period, today: str) -> str:
+def _describe_in_tense(problem: Problem, period: Period, today: str) -> str:
     """Return a problem's text as seen from today. Packs word an end of support in the past, because `check` reports it only afterwards."""
     if period.first is None or period.first <= today:
         return problem.text
@@ -138,7 +138,7 @@ def _in_tense(problem: Problem, period: Period, today: str) -> str:
 
 def _list_news(period: Period, before: Answer | None, today: str) -> Iterator[_News]:
     """Yield the reason for the status, even if it is not new, then other new problems, then those that ended."""
-    old_by_text = {finding.text: finding for finding in before.findings} if before is not None else {}
+    old_by_text = {problem.text: problem for problem in before.findings} if before is not None else {}
     with_new_reason = _find_issuers_with_new_reason(period.answer, old_by_text)
     new = list(_describe_new_problems(period, old_by_text, today))
     unchanged = _describe_unchanged_reasons(period, with_new_reason, today)
@@ -154,39 +154,39 @@ def _list_news(period: Period, before: Answer | None, today: str) -> Iterator[_N
 def _find_issuers_with_new_reason(answer: Answer, old_by_text: Mapping[str, Problem]) -> set[str]:
     """Return the vendors with a deciding problem that is new, or that a purchase could avert in the period before."""
     issuers = set()
-    for finding in _deciding_problems(answer):
-        old = old_by_text.get(finding.text)
+    for problem in _deciding_problems(answer):
+        old = old_by_text.get(problem.text)
         if old is None or old.unless:
-            issuers.add(finding.issuer)
+            issuers.add(problem.issuer)
     return issuers
 
 
 def _describe_unchanged_reasons(period: Period, with_new_reason: set[str], today: str) -> list[_News]:
     """Repeat the first deciding problem of each vendor without a new one, so that every vendor in the status has a reason."""
-    unchanged = [finding for finding in _deciding_problems(period.answer) if finding.issuer not in with_new_reason]
-    first_by_issuer = {finding.issuer: finding for finding in reversed(unchanged)}
-    texts = [_in_tense(finding, period, today) for finding in reversed(first_by_issuer.values())]
+    unchanged = [problem for problem in _deciding_problems(period.answer) if problem.issuer not in with_new_reason]
+    first_by_issuer = {problem.issuer: problem for problem in reversed(unchanged)}
+    texts = [_describe_in_tense(problem, period, today) for problem in reversed(first_by_issuer.values())]
     return [_News(f"Still applies: {text}", is_change=False) for text in dict.fromkeys(texts)]
 
 
 def _describe_new_problems(period: Period, old_by_text: Mapping[str, Problem], today: str) -> Iterator[_News]:
     """Yield the problems that are new, or that gained or lost an exception for extended support. The deciding ones come first."""
     deciding = _deciding_problems(period.answer)
-    new_deciding = [finding for finding in deciding if finding.text not in old_by_text]
+    new_deciding = [problem for problem in deciding if problem.text not in old_by_text]
     # A new end of support for the same vendor and facts already says that extended support is over.
-    new_ends = {(finding.issuer, finding.where) for finding in new_deciding if finding.last_day}
-    by_text = {finding.text: finding for finding in (*deciding, *period.answer.findings)}
-    for text, finding in by_text.items():
+    new_ends = {(problem.issuer, problem.where) for problem in new_deciding if problem.last_day}
+    by_text = {problem.text: problem for problem in (*deciding, *period.answer.findings)}
+    for text, problem in by_text.items():
         old = old_by_text.get(text)
-        shown = _in_tense(finding, period, today)
-        is_avertable = bool(finding.unless)
+        shown = _describe_in_tense(problem, period, today)
+        is_avertable = bool(problem.unless)
         was_avertable = old is not None and bool(old.unless)
         if is_avertable and not was_avertable:
-            yield _News(f"{shown.rstrip('.')}, unless {finding.unless}.", finding.document)
+            yield _News(f"{shown.rstrip('.')}, unless {problem.unless}.", problem.document)
         elif old is None:
-            yield _News(shown, finding.document)
-        elif was_avertable and not is_avertable and (finding.issuer, finding.where) not in new_ends:
-            yield _News(f"Extended support no longer covers this: {shown}", finding.document)
+            yield _News(shown, problem.document)
+        elif was_avertable and not is_avertable and (problem.issuer, problem.where) not in new_ends:
+            yield _News(f"Extended support no longer covers this: {shown}", problem.document)
 
 
 def _describe_new_waivers(answer: Answer, before: Answer | None) -> list[_News]:
@@ -199,15 +199,15 @@ def _describe_new_waivers(answer: Answer, before: Answer | None) -> list[_News]:
 def _describe_ended_problems(period: Period, old_by_text: Mapping[str, Problem], today: str) -> list[_News]:
     """Return the problems of the period before whose rule no longer fails. A waiver excuses a problem, but does not end it."""
     answer = period.answer
-    failing = {finding.clause for finding in answer.findings}
+    failing = {problem.clause for problem in answer.findings}
     failing |= {check.clause for check in answer.fine if check.by_waiver}
     if not failing.isdisjoint(minor_release_rules()):
         # A minor release fails one of these rules after another as its subscriptions end. That is one problem.
         failing |= minor_release_rules()
-    texts = {finding.text for finding in answer.findings}
+    texts = {problem.text for problem in answer.findings}
     no_longer_listed = [old for old in old_by_text.values() if old.text not in texts]
     ended = [old for old in no_longer_listed if old.clause not in failing]
-    return [_News(f"No longer applies: {_in_tense(old, period, today)}") for old in ended]
+    return [_News(f"No longer applies: {_describe_in_tense(old, period, today)}") for old in ended]
 
 
 def _describe_open_points(answer: Answer) -> list[_News]:

@@ -59,12 +59,12 @@ class Stretch(NamedTuple):
     lanes: tuple[str, ...] = LANES
 
 
-def picture(course: Course, found: Timeline) -> Picture | None:
+def picture(course: Course, timeline: Timeline) -> Picture | None:
     """Return the chart for one vendor, or `None` if there are no dates to show."""
-    if found.first is None or found.last is None:
+    if timeline.first is None or timeline.last is None:
         return None
     stretches = [Stretch(first=span.first, last=span.last, state=state(span.verdict), lanes=_lanes(span.verdict)) for span in course.spans]
-    return drawn(stretches, found, course.last)
+    return drawn(stretches, timeline, course.last)
 
 
 def _lanes(verdict: Verdict) -> tuple[str, ...]:
@@ -73,9 +73,9 @@ def _lanes(verdict: Verdict) -> tuple[str, ...]:
     return verdict.best.word, verdict.worst.word
 
 
-def drawn(stretches: Sequence[Stretch], found: Timeline, last_known: str | None = None) -> Picture:
+def drawn(stretches: Sequence[Stretch], timeline: Timeline, last_known: str | None = None) -> Picture:
     """Return the chart of consecutive stretches, over the dates of a timeline."""
-    first, last = _date_range(found)
+    first, last = _date_range(timeline)
     start = date.fromisoformat(first)
     day_count = max(1, (date.fromisoformat(last) - start).days + 1)
 
@@ -83,22 +83,22 @@ def drawn(stretches: Sequence[Stretch], found: Timeline, last_known: str | None 
         """Return the position of a day, in thousandths of a per cent of the width."""
         return percent((date.fromisoformat(day) - start).days, day_count)
 
-    known = last_known if last_known is not None and last_known < last else None
+    last_known_day = last_known if last_known is not None and last_known < last else None
     bands = []
     for stretch in stretches:
-        for begin, end, beyond in _cut(stretch, known, first, last):
+        for begin, end, is_after_last_known in _split_at_last_known(stretch, last_known_day, first, last):
             if begin <= last and end >= first:
                 left = position_of(max(begin, first))
                 right = position_of(min(next_date(end), next_date(last)))
-                bands.append(_band(stretch, left, right, beyond))
+                bands.append(_band(stretch, left, right, is_after_last_known))
     marks = _place_marks([position_of(stretch.first or first) for stretch in stretches[1:]])
-    now = written(position_of(found.scope.as_of)) if first <= found.scope.as_of <= last else ""
+    now = written(position_of(timeline.scope.as_of)) if first <= timeline.scope.as_of <= last else ""
     return Picture(
         bands=tuple(bands),
         marks=tuple(marks),
         days=axis(first, last),
         now=now,
-        last=written(position_of(known)) if known else "",
+        last=written(position_of(last_known_day)) if last_known_day else "",
     )
 
 
@@ -119,26 +119,31 @@ def _place_marks(positions: Sequence[int]) -> list[Mark]:
     return marks
 
 
-def _date_range(found: Timeline) -> tuple[str, str]:
+def _date_range(timeline: Timeline) -> tuple[str, str]:
     """Return the date range of the chart: the requested one, or the known dates plus a margin."""
-    assert found.first is not None and found.last is not None
-    known = (date.fromisoformat(found.last) - date.fromisoformat(found.first)).days
-    margin = max(60, known // 12)
-    first = found.scope.since or add_days(found.first, -margin)
-    return first, found.scope.until or add_days(found.last, margin)
+    assert timeline.first is not None and timeline.last is not None
+    day_count = (date.fromisoformat(timeline.last) - date.fromisoformat(timeline.first)).days
+    margin = max(60, day_count // 12)
+    first = timeline.scope.since or add_days(timeline.first, -margin)
+    return first, timeline.scope.until or add_days(timeline.last, margin)
 
 
-def _cut(span: Stretch, known: str | None, first: str, last: str) -> list[tuple[str, str, bool]]:
+def _split_at_last_known(span: Stretch, last_known_day: str | None, first: str, last: str) -> list[tuple[str, str, bool]]:
     """Return the part of a span up to the last known date, and the part after it."""
     begin, end = span.first or first, span.last or last
-    if known is None or end <= known:
+    if last_known_day is None or end <= last_known_day:
         return [(begin, end, False)]
-    return [(begin, end, True)] if begin > known else [(begin, known, False), (next_date(known), end, True)]
+    return [(begin, end, True)] if begin > last_known_day else [(begin, last_known_day, False), (next_date(last_known_day), end, True)]
 
 
-def _band(span: Stretch, at: int, until: int, beyond: bool) -> Band:
+def _band(span: Stretch, left: int, right: int, is_after_last_known: bool) -> Band:
     edges = [percent(edge, len(LANES)) for edge in (LANES.index(span.lanes[0]), LANES.index(span.lanes[-1]) + 1)]
-    width = max(_NARROWEST, until - at)
+    width = max(_NARROWEST, right - left)
     return Band(
-        state=span.state, x=written(at), y=written(edges[0]), width=written(width), height=written(edges[1] - edges[0]), beyond=beyond
+        state=span.state,
+        x=written(left),
+        y=written(edges[0]),
+        width=written(width),
+        height=written(edges[1] - edges[0]),
+        beyond=is_after_last_known,
     )

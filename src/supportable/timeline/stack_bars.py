@@ -66,24 +66,24 @@ class StackBars(NamedTuple):
     whole: Picture
 
 
-def stack_bars(found: OverTime, periods: Sequence[Period]) -> StackBars:
+def stack_bars(over_time: OverTime, periods: Sequence[Period]) -> StackBars:
     """Return the bars for the dates of some periods."""
-    today = found.today.answer
+    today = over_time.today.answer
     assert today is not None
-    answers = [(day, _without_early_rows(answer, today)) for day, answer in found.answers_during(periods)]
+    answers = [(day, _without_early_rows(answer, today)) for day, answer in over_time.answers_during(periods)]
     spans_by_row = [_spans(row, answers) for row in today.stack]
     starts = [period.first for period in periods] + [span.first for spans in spans_by_row for span in spans]
-    days = {day for day in starts if day} or {found.scope.until or found.scope.as_of}
-    if found.scope.has(found.scope.as_of):
-        days.add(found.scope.as_of)
+    days = {day for day in starts if day} or {over_time.scope.until or over_time.scope.as_of}
+    if over_time.scope.has(over_time.scope.as_of):
+        days.add(over_time.scope.as_of)
     last = max(days) if len(days) > 1 else add_days(max(days), _SHORTEST_DAYS)
-    axis = found.strict._replace(scope=found.scope._replace(since=periods[0].first), first=min(days), last=last)
+    axis = over_time.strict._replace(scope=over_time.scope._replace(since=periods[0].first), first=min(days), last=last)
     rows = [
         RowBar(part, spans, drawn([Stretch(span.first, span.last, span.fill) for span in spans], axis))
         for part, spans in zip(describe_stack(today), spans_by_row, strict=True)
     ]
-    whole = [Stretch(period.first, period.last, FILLS[shown_status(period.answer)]) for period in periods]
-    return StackBars(rows, drawn(whole, axis))
+    system_stretches = [Stretch(period.first, period.last, FILLS[shown_status(period.answer)]) for period in periods]
+    return StackBars(rows, drawn(system_stretches, axis))
 
 
 def _without_early_rows(answer: Answer, today: Answer) -> Answer:

@@ -18,23 +18,23 @@ from supportable.verdict.spans import Course, Timeline, Turn
 CLAUSES_SHOWN = 6
 
 
-def render(found: OverTime, width: int = 80, *, full: bool = False, past: bool = False) -> str:
+def render(over_time: OverTime, width: int = 80, *, full: bool = False, past: bool = False) -> str:
     """Return the report, from today on unless the `past` is asked for."""
-    periods, answer = found.periods if past else found.coming, found.today.answer
+    periods, answer = over_time.periods if past else over_time.coming, over_time.today.answer
     if not periods or answer is None:
-        return _strict(found.strict, width)
-    lines = wrap_lines(f"{printable(found.reading.deployment.name)}, {describe_dates(found)}", width, 0, 2)
+        return _describe_vendor_levels(over_time.strict, width)
+    lines = wrap_lines(f"{printable(over_time.reading.deployment.name)}, {describe_dates(over_time)}", width, 0, 2)
     lines += wrap_lines(printable(answer.headline), width, 0, 2)
     lines += [line for detail in answer.details for line in wrap_lines(printable(detail), width, 2, 4)]
     lines += stack_paragraph(describe_stack(answer), width)
-    for period in describe_periods(periods, found.scope.as_of):
+    for period in describe_periods(periods, over_time.scope.as_of):
         lines += ["", *wrap_lines(f"{period.days}{' (now)' if period.now else ''}: {period.status}", width, 0, 4)]
         lines += [line for text, _ in period.news for line in wrap_lines(f"- {text}", width, 2, 4)]
     if full:
-        return "\n".join([*lines, "", *wrap_lines(FOOTNOTE, width), "", _strict(found.strict, width)])
-    past_hint = "`--past` for earlier periods, " * (periods[0].first != found.scope.since)
+        return "\n".join([*lines, "", *wrap_lines(FOOTNOTE, width), "", _describe_vendor_levels(over_time.strict, width)])
+    past_hint = "`--past` for earlier periods, " * (periods[0].first != over_time.scope.since)
     more = f"Use {past_hint}`--full` for the rules, or `plan` for what to change."
-    return "\n".join([*lines, *_unread(found.reading.unread, width), "", *wrap_lines(f"{FOOTNOTE} {more}", width)]) + "\n"
+    return "\n".join([*lines, *_unread(over_time.reading.unread, width), "", *wrap_lines(f"{FOOTNOTE} {more}", width)]) + "\n"
 
 
 def _unread(files: Sequence[Unread], width: int) -> list[str]:
@@ -42,28 +42,28 @@ def _unread(files: Sequence[Unread], width: int) -> list[str]:
     return ["", "Not read", *lines] if lines else []
 
 
-def _strict(found: Timeline, width: int) -> str:
-    lines = wrap_lines(heading(found), width, 0, 2)
-    covering = [course for course in found.courses if course.is_covered]
+def _describe_vendor_levels(timeline: Timeline, width: int) -> str:
+    lines = wrap_lines(heading(timeline), width, 0, 2)
+    covering = [course for course in timeline.courses if course.is_covered]
     lines += [""]
     for course in covering:
-        answer = now(course, found.scope.as_of)
+        answer = now(course, timeline.scope.as_of)
         lines += wrap_lines(f"{issuer_name(course.issuer)}: {answer}", width, 0, 2) if answer else []
-    lines += wrap_lines(silent(found), width, 0, 2)
+    lines += wrap_lines(silent(timeline), width, 0, 2)
     for course in covering:
         lines += ["", f"Timeline for {issuer_name(course.issuer)}", *_course(course, width)]
-    lines += [*_unread(found.unread, width), ""]
+    lines += [*_unread(timeline.unread, width), ""]
     for course in covering:
         lines += wrap_lines(describe_basis(course), width, 0, 2)
-    lines += wrap_lines(f"read: {summarise_files_read(found.read)}", width, 0, 2) if found.read else []
+    lines += wrap_lines(f"read: {summarise_files_read(timeline.read)}", width, 0, 2) if timeline.read else []
     return "\n".join(lines) + "\n"
 
 
 def describe_basis(course: Course) -> str:
     """Summarise the rules behind a vendor's timeline and its number of changes."""
-    by = f"based on {counted(course.clauses, 'rule')} in {counted(course.documents, 'document')} from {issuer_name(course.issuer)}"
+    basis = f"based on {counted(course.clauses, 'rule')} in {counted(course.documents, 'document')} from {issuer_name(course.issuer)}"
     changes = f"changes on {counted(len(course.turns), 'date')}" if course.turns else "does not change"
-    return f"{by}; the result {changes}"
+    return f"{basis}; the result {changes}"
 
 
 def _course(course: Course, width: int) -> Iterator[str]:
@@ -74,16 +74,16 @@ def _course(course: Course, width: int) -> Iterator[str]:
     yield from wrap_lines(last_known(course), width, 2, 4)
 
 
-def _turn(turn: Turn, remarked: str, width: int) -> Iterator[str]:
-    yield f"    on {day_in_words(turn.day)}{': ' + remarked if remarked else ''}"
-    for happening in describe_changes(turn):
-        for event in happening.happened:
+def _turn(turn: Turn, note: str, width: int) -> Iterator[str]:
+    yield f"    on {day_in_words(turn.day)}{': ' + note if note else ''}"
+    for change_text in describe_changes(turn):
+        for event in change_text.happened:
             yield from wrap_lines(event, width, 6, 8)
-        if happening.quote:
-            yield from wrap_lines(f'"{happening.quote}"', width, 8, 9)
-        if happening.place:
-            yield from wrap_lines(happening.place, width, 8, 8)
-        for clause in happening.clauses[:CLAUSES_SHOWN]:
+        if change_text.quote:
+            yield from wrap_lines(f'"{change_text.quote}"', width, 8, 9)
+        if change_text.place:
+            yield from wrap_lines(change_text.place, width, 8, 8)
+        for clause in change_text.clauses[:CLAUSES_SHOWN]:
             yield from wrap_lines(clause, width, 8, 10)
-        if len(happening.clauses) > CLAUSES_SHOWN:
-            yield f"        and {counted(len(happening.clauses) - CLAUSES_SHOWN, 'more rule')}; other formats list them all"
+        if len(change_text.clauses) > CLAUSES_SHOWN:
+            yield f"        and {counted(len(change_text.clauses) - CLAUSES_SHOWN, 'more rule')}; other formats list them all"

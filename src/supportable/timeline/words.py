@@ -31,12 +31,12 @@ class ChangeText(NamedTuple):
     clauses: tuple[str, ...]
 
 
-def heading(found: Timeline) -> str:
+def heading(timeline: Timeline) -> str:
     """Return the title, with the date of the policy data."""
-    name = printable(found.deployment.name)
-    if found.scope.known == EACH_DAY:
+    name = printable(timeline.deployment.name)
+    if timeline.scope.known == EACH_DAY:
         return f"{name} over time, using the policy data available on each date"
-    return f"{name} over time, policies known on {day_in_words(found.scope.known)}"
+    return f"{name} over time, policies known on {day_in_words(timeline.scope.known)}"
 
 
 def days(span: Span) -> str:
@@ -56,15 +56,15 @@ def level(verdict: Verdict) -> str:
 
 
 def state(verdict: Verdict) -> str:
-    """Return the state of a span as pictures and programs name it: a level, `undecided` or `silent`."""
+    """Return the state of a span as pictures and programs name it: a level, `undecided` or `describe_uncovering_vendors`."""
     if not verdict.applies:
         return "silent"
     return verdict.level.word if verdict.level is not None else "undecided"
 
 
-def remark(course: Course, at: int) -> str:
+def remark(course: Course, index: int) -> str:
     """Return a note for a change that leaves the level the same, or else ""."""
-    before, after = (course.spans[number].verdict for number in (at, at + 1))
+    before, after = (course.spans[number].verdict for number in (index, index + 1))
     return "same level, but the vendor's term for it changes" if answer_for_programs(before) == answer_for_programs(after) else ""
 
 
@@ -77,11 +77,11 @@ def now(course: Course, day: str) -> str:
     return f"on {day_in_words(day)}, {level(span.verdict)}{later}"
 
 
-def silent(found: Timeline) -> str:
+def silent(timeline: Timeline) -> str:
     """Name the vendors whose documents never cover the deployment, or return ""."""
-    names = [issuer_name(course.issuer) for course in found.courses if not course.is_covered]
+    names = [issuer_name(course.issuer) for course in timeline.courses if not course.is_covered]
     if not names:
-        return "" if found.courses else "no policy pack was checked"
+        return "" if timeline.courses else "no policy pack was checked"
     return f"no document from {', '.join(names)} covers this deployment on any date"
 
 
@@ -102,17 +102,17 @@ def describe_changes(turn: Turn) -> tuple[ChangeText, ...]:
 
 def _change_text(events: Sequence[Event], causes: Sequence[Cause], day: str) -> ChangeText:
     first = causes[0]
-    words = tuple(happened(event, day) for event in events)
+    texts = tuple(happened(event, day) for event in events)
     clauses = tuple(describe_outcome_change(cause) for cause in causes)
     table_citation = _find_table_citation(events)
     if table_citation is None and len(causes) > 1:
         # If a document introduced several clauses, quoting only one would mislead, and the event already names the document.
-        return ChangeText(words, quote="", place="", clauses=clauses)
+        return ChangeText(texts, quote="", place="", clauses=clauses)
     quote, place = table_citation or cited(first.clause, first.pack)
     if any(event.what == "document" for event in events):
         # The event gives the document's date.
         place = f"{first.clause.citation.document}, {first.clause.citation.section}"
-    return ChangeText(words, quote, place, clauses)
+    return ChangeText(texts, quote, place, clauses)
 
 
 def _find_table_citation(events: Sequence[Event]) -> Cited | None:
@@ -157,5 +157,5 @@ def describe_outcome_change(cause: Cause) -> str:
 
 
 def _outcome(outcome: str, level: str) -> str:
-    words = {"true": "met", "false": f"not met ({level})", "unknown": f"not checked (at worst {level})", "not-applicable": "not applicable"}
-    return words.get(outcome, "not in effect")
+    texts = {"true": "met", "false": f"not met ({level})", "unknown": f"not checked (at worst {level})", "not-applicable": "not applicable"}
+    return texts.get(outcome, "not in effect")

@@ -1,1 +1,1 @@
-"""Says how to get from one release to another. Plans and `check --change` both ask `way.way_between`."""
+"""Says how to get from one release to another. Plans and `check --change` both ask `find_upgrade_path`."""

@@ -1,4 +1,4 @@
-"""Finds the release that some nodes of a cluster have reached, and that the others can follow to without new machines.
+"""Finds the release that some nodes of a cluster have reached, and that the others can reach without new machines.
 
 If one node has SLES 15 SP7 and the other SP6, the second catches up by installing SP7. A node is given as its view: its own facts and those
 of its cluster, by field. The "levels" of a release are the release itself and its updates, such as the service pack.
@@ -22,7 +22,7 @@ _NAMES_MAX = 4
 
 
 class CatchUp(NamedTuple):
-    """The `change` that leads to the newest node's release and updates, and the names of the nodes that are `behind` it."""
+    """The `change` that leads to the newest node's release and updates, and the names of the nodes that are `behind` it or `done`."""
 
     change: Known
     behind: tuple[str, ...]
@@ -59,18 +59,18 @@ def list_levels(field: str) -> tuple[str, ...]:
 def find_lag(node: Known, other: Known, field: str) -> str:
     """Return the field of the release or update in which a node is behind another; empty if it is not known to be."""
     for level in list_levels(field):
-        own, others = node.get(level, ABSENT), other.get(level, ABSENT)
-        if own == others:
+        value, other_value = node.get(level, ABSENT), other.get(level, ABSENT)
+        if value == other_value:
             continue
-        if own is ABSENT:
+        if value is ABSENT:
             return ""
         # Several products may have their versions in one field, and those cannot be compared.
         product = releases_for(level, node)
         if product != releases_for(level, other):
             return ""
-        if product and is_update(product, own, others):
+        if product and is_update(product, value, other_value):
             return ""  # 8.0.2 and 8.0.3 are the same release.
-        return level if is_later(level, own, others) else ""
+        return level if is_later(level, value, other_value) else ""
     return ""
 
 
@@ -90,7 +90,7 @@ def find_catch_up(field: str, deployment: Deployment) -> CatchUp | None:
 
 
 def find_catch_up_among(field: str, members: Mapping[str, Known], *, in_place: bool = False) -> CatchUp | None:
-    """Return the same for some nodes. With `in_place`, the way goes through further releases if that avoids new machines."""
+    """Return what finishes an upgrade among these nodes. With `in_place`, it passes further releases if that avoids new machines."""
     newest = oldest = next((view for view in members.values() if field in view), {})
     for view in members.values():
         if find_lag(newest, view, field):
@@ -127,8 +127,10 @@ def has_rolling_procedure(field: str, deployment: Deployment) -> bool:
     # Imported lazily for fast startup: few clusters are being upgraded.
     from supportable.upgrades.way import is_way_confirmed
 
-    way = Way(catch_up.hops)
-    return not way.through and way.method is Method.ROLLING and is_way_confirmed(members[catch_up.behind[0]], way)
+    upgrade_path = Way(catch_up.hops)
+    return (
+        not upgrade_path.through and upgrade_path.method is Method.ROLLING and is_way_confirmed(members[catch_up.behind[0]], upgrade_path)
+    )
 
 
 def _find_successor(field: str, oldest: Known, newest: Known) -> Successor | None:

@@ -61,56 +61,56 @@ def make_checklist(procedure: Procedure | None, prerequisites: Sequence[Prerequi
     The notes enclose the procedure: they take a node out of service before its work, and bring it back afterwards.
     Of the `needed` parts, those that no pack has are left to the vendor's guide.
     """
-    unmet = [entry.sentence for entry in prerequisites if entry.state is State.CONTRADICTED]
-    unchecked = [entry for entry in prerequisites if entry.state is State.UNCHECKED]
-    warnings = [entry.says for entry in unchecked if entry.kind is NoteKind.WARNING]
-    notes = [entry for entry in unchecked if entry.kind is NoteKind.PREREQUISITE]
+    unmet = [line.sentence for line in prerequisites if line.state is State.CONTRADICTED]
+    unchecked = [line for line in prerequisites if line.state is State.UNCHECKED]
+    warnings = [line.says for line in unchecked if line.kind is NoteKind.WARNING]
+    notes = [line for line in unchecked if line.kind is NoteKind.PREREQUISITE]
     steps = procedure.steps if procedure else ()
-    lacking = set(needed) - {step.part for step in steps} - {entry.part for entry in notes}
+    lacking = set(needed) - {step.part for step in steps} - {line.part for line in notes}
 
-    def of_procedure(*parts: Part) -> list[str]:
+    def procedure_lines(*parts: Part) -> list[str]:
         stated = [step.on_condition(step.if_unknown) for step in steps if step.part in parts]
         return stated + [LEFT_TO_THE_GUIDE[part] for part in parts if part in lacking]
 
-    def of_notes(part: Part | None) -> list[str]:
-        return [entry.says for entry in notes if entry.part is part]
+    def note_lines(part: Part | None) -> list[str]:
+        return [line.says for line in notes if line.part is part]
 
     # A note that takes a node out of service needs some work to follow. A note on a new cluster (`beside`) is the work itself.
-    encloses_work = any(entry.part is Part.DO and not entry.beside for entry in notes)
+    encloses_work = any(line.part is Part.DO and not line.beside for line in notes)
     undescribed = [UNDESCRIBED_WORK] if encloses_work and procedure is None else []
-    work = [*of_notes(Part.DO), *undescribed, *of_procedure(Part.DO, Part.WAIT)]
-    closing = [*_list_last_note_first(notes, Part.WAIT, Part.THEN), *of_notes(None), *of_procedure(Part.THEN)]
-    data = [*of_procedure(Part.DATA), *_list_last_note_first(notes, Part.DATA)]
+    work = [*note_lines(Part.DO), *undescribed, *procedure_lines(Part.DO, Part.WAIT)]
+    closing = [*_list_last_note_first(notes, Part.WAIT, Part.THEN), *note_lines(None), *procedure_lines(Part.THEN)]
+    data = [*procedure_lines(Part.DATA), *_list_last_note_first(notes, Part.DATA)]
     return Checklist(
-        warnings=(*of_procedure(Part.WARNING, Part.DATA_LOSS), *warnings),
-        before=(*unmet, *of_notes(Part.BEFORE), *of_procedure(Part.BEFORE)),
-        do=(*work, *closing, *data, *of_procedure(Part.CLIENTS), *of_notes(Part.CLIENTS)),
-        after=(*of_procedure(Part.AFTER), *of_notes(Part.AFTER), *of_procedure(Part.RETIRE), *of_notes(Part.RETIRE)),
+        warnings=(*procedure_lines(Part.WARNING, Part.DATA_LOSS), *warnings),
+        before=(*unmet, *note_lines(Part.BEFORE), *procedure_lines(Part.BEFORE)),
+        do=(*work, *closing, *data, *procedure_lines(Part.CLIENTS), *note_lines(Part.CLIENTS)),
+        after=(*procedure_lines(Part.AFTER), *note_lines(Part.AFTER), *procedure_lines(Part.RETIRE), *note_lines(Part.RETIRE)),
     )
 
 
 def _list_last_note_first(notes: Sequence[Prerequisite], *parts: Part) -> Iterator[str]:
     """Yield these parts of the notes. The note that begins first, such as an application's, finishes last."""
-    wanted = (entry for entry in notes if entry.part in parts)
-    by_note = [list(lines) for _, lines in groupby(wanted, key=lambda entry: entry.source)]
+    wanted = (line for line in notes if line.part in parts)
+    by_note = [list(lines) for _, lines in groupby(wanted, key=lambda line: line.source)]
     for lines in reversed(by_note):
-        yield from (entry.says for entry in lines)
+        yield from (line.says for line in lines)
 
 
-def list_notes_for_last_hop(way: Way) -> tuple[Prerequisite, ...]:
+def list_notes_for_last_hop(upgrade_path: Way) -> tuple[Prerequisite, ...]:
     """Return the notes of a way, without the work of its stops, which have procedures of their own."""
-    own = way.hops[-1].prerequisites if way.hops else ()
-    of_stops = [entry for entry in way.prerequisites if entry not in own]
-    preparations = [entry for entry in of_stops if entry.part in (Part.WARNING, Part.BEFORE, None)]
-    return (*preparations, *own)
+    last_hop_notes = upgrade_path.hops[-1].prerequisites if upgrade_path.hops else ()
+    notes_of_stops = [line for line in upgrade_path.prerequisites if line not in last_hop_notes]
+    preparations = [line for line in notes_of_stops if line.part in (Part.WARNING, Part.BEFORE, None)]
+    return (*preparations, *last_hop_notes)
 
 
 def make_outline(procedure: Procedure | None, prerequisites: Sequence[Prerequisite], *, is_cluster: bool) -> Outline:
     """Return the checklist with the backup, the prerequisites that are met, and the way back. Empty parts are left out."""
     needed = list_needed_parts(procedure, is_cluster=is_cluster) if procedure else ()
     checklist = make_checklist(procedure, prerequisites, needed)
-    met = [entry.sentence for entry in prerequisites if entry.state is State.MET]
-    way_back = [entry.says for entry in prerequisites if entry.kind is NoteKind.WAY_BACK]
+    met = [line.sentence for line in prerequisites if line.state is State.MET]
+    way_back = [line.says for line in prerequisites if line.kind is NoteKind.WAY_BACK]
     back_up = BACK_UP if is_cluster else BACK_UP_MACHINE
     parts = {
         "Warnings": checklist.warnings,
@@ -120,7 +120,7 @@ def make_outline(procedure: Procedure | None, prerequisites: Sequence[Prerequisi
         "Way back": way_back,
     }
     sections = tuple((title, tuple(dict.fromkeys(lines))) for title, lines in parts.items() if lines)
-    sources = dict.fromkeys(entry.source for entry in (procedure, *prerequisites) if entry is not None)
+    sources = dict.fromkeys(line.source for line in (procedure, *prerequisites) if line is not None)
     return Outline(sections, tuple(sources))
 
 
@@ -140,9 +140,9 @@ def with_cutover(work: Work, others: Sequence[Work]) -> Work:
     unmounting GFS2 matches the first. But the old cluster serves until the second, so that is where the note belongs.
     """
     procedure, notes = work
-    said = {step.says for step in procedure.steps} if procedure else set()
-    said.update(note.says for note in notes)
-    by_text = {line.says: line for other in others for line in _list_cutover(other) if line.says not in said}
+    known_lines = {step.says for step in procedure.steps} if procedure else set()
+    known_lines.update(note.says for note in notes)
+    by_text = {line.says: line for other in others for line in _list_cutover(other) if line.says not in known_lines}
     return procedure, (*notes, *by_text.values())
 
 

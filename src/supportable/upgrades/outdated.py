@@ -30,7 +30,7 @@ def outdated_by_upgrade(node: Known, changed: Iterable[str]) -> set[str]:
 def installed_separately(node: Known) -> tuple[str, ...]:
     """Return the fields that no new operating system resets, because the node's cluster software does not ship with one."""
     service = node.get(SERVICE)
-    return (_STACK_VERSION,) if isinstance(service, str) and not _ships_with_a_system(service) else ()
+    return (_STACK_VERSION,) if isinstance(service, str) and not _ships_with_an_os(service) else ()
 
 
 def carries_over(reset: str, changed: str) -> bool:
@@ -61,6 +61,6 @@ def _belonging_to(field: str) -> frozenset[str]:
 
 
 @per_catalogue
-def _ships_with_a_system(service: str) -> bool:
+def _ships_with_an_os(service: str) -> bool:
     shipped = [maker for maker in makers() if maker.field == SERVICE and maker.with_system]
     return any(truth_for(maker.when, {SERVICE: service}) is not FALSE for maker in shipped)

@@ -20,32 +20,32 @@ _QUESTION = "product-on-system"
 
 
 class Pair(Enum):
-    """What the tables say about a release on a system."""
+    """What the tables say about an application's release on an operating system."""
 
     LISTED = auto()
     OMITTED = auto()
-    """The release is listed for other releases of this system only."""
+    """The release is listed for other releases of this operating system only."""
     NO_TABLE = auto()
 
 
 def look_up_pair(node: Known, packs: Iterable[Compiled]) -> Pair | None:
     """Return what the tables say about the two releases of a node; `None` if it lacks one."""
-    release, system = node.get(RELEASE), node.get(SYSTEM)
-    if not isinstance(release, str) or not isinstance(system, str):
+    release, os_release = node.get(RELEASE), node.get(SYSTEM)
+    if not isinstance(release, str) or not isinstance(os_release, str):
         return None
     rows = [row for row in _rows_for(node, packs) if _admits(row, {RELEASE: release})]
-    if any(_admits(row, {SYSTEM: system}) for row in rows):
+    if any(_admits(row, {SYSTEM: os_release}) for row in rows):
         return Pair.LISTED
     # Vendors drop a release from their tables when it ends, so expired rows are no complete list.
     current = [row for row in rows if not row.over]
-    family = next((family for family in FIELDS[SYSTEM].families if system in family), ())
+    family = next((family for family in FIELDS[SYSTEM].families if os_release in family), ())
     has_table = any(_admits(row, {SYSTEM: other}) for row in current for other in family)
     return Pair.OMITTED if has_table else Pair.NO_TABLE
 
 
 def _rows_for(node: Known, packs: Iterable[Compiled]) -> Iterator[Row]:
     for compiled in packs:
-        for applies, table in compiled.derived(_tables_of_systems):
+        for applies, table in compiled.derived(_list_os_tables):
             if truth_for(applies, node) is not FALSE:
                 yield from (row for row in (*table.rows, *table.ended) if row.listed or row.over)
 
@@ -54,14 +54,14 @@ def _admits(row: Row, values: Known) -> bool:
     return all(truth_for(cell, values) is not FALSE for cell in row.cells if cell is not None)
 
 
-def _tables_of_systems(pack: Pack) -> list[tuple[Condition, Matrix]]:
-    """Return the tables that list systems for an application, each with the scope of its rule."""
-    lists = {table.id: table for table in pack.matrices if SYSTEM in table.columns and table.unlisted is not TRUE}
+def _list_os_tables(pack: Pack) -> list[tuple[Condition, Matrix]]:
+    """Return the tables that list operating systems for an application, each with the scope of its rule."""
+    os_tables = {table.id: table for table in pack.matrices if SYSTEM in table.columns and table.unlisted is not TRUE}
     tables = []
-    for clause in pack.clauses if lists else ():
+    for clause in pack.clauses if os_tables else ():
         if clause.kind != "requirement" or clause.life_cycle:
             continue
         for name in matrices_read(clause):
-            if name in lists and (RELEASE in lists[name].columns or _QUESTION in clause.answers):
-                tables.append((clause.applies, lists[name]))
+            if name in os_tables and (RELEASE in os_tables[name].columns or _QUESTION in clause.answers):
+                tables.append((clause.applies, os_tables[name]))
     return tables

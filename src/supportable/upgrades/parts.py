@@ -1,4 +1,4 @@
-"""The records that describe the way between two releases."""
+"""The records that describe an upgrade from one release to another."""
 
 from enum import StrEnum
 from typing import NamedTuple
@@ -87,7 +87,7 @@ class Hop(NamedTuple):
 
     @property
     def method(self) -> Method:
-        """How its procedure makes it."""
+        """How its procedure makes the change."""
         if self.procedure is None:
             return Method.UNKNOWN
         if self.procedure.beside:
@@ -139,5 +139,5 @@ class Way(NamedTuple):
     @property
     def prerequisites(self) -> tuple[Prerequisite, ...]:
         """The prerequisites of all hops, each once."""
-        of_hops = (prerequisite for hop in self.hops for prerequisite in hop.prerequisites)
-        return tuple(dict.fromkeys((*self.met_on_the_way, *of_hops)))
+        hop_prerequisites = (prerequisite for hop in self.hops for prerequisite in hop.prerequisites)
+        return tuple(dict.fromkeys((*self.met_on_the_way, *hop_prerequisites)))

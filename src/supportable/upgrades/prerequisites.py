@@ -32,14 +32,14 @@ def fit_procedure(procedure: Procedure, nodes: Sequence[Known], situation: Situa
 
 def _fit_instruction(step: Instruction, nodes: Sequence[Known], situation: Situation) -> Instruction | None:
     """Return an instruction with the conditions that the facts leave open in its text; `None` if they rule it out on every node."""
-    applies = any_of([_decide(step, node, situation.assumed) for node in nodes]) if step.when else TRUE
+    applies = any_of([_evaluate_condition(step, node, situation.assumed) for node in nodes]) if step.when else TRUE
     if applies is FALSE:
         return None
     says = step.on_condition(step.if_resumed if situation.is_resumed else "", step.if_unknown if applies is UNKNOWN else "")
     return Instruction(says, step.part)
 
 
-def _decide(step: Instruction, node: Known, assumed: Collection[str]) -> Truth:
+def _evaluate_condition(step: Instruction, node: Known, assumed: Collection[str]) -> Truth:
     stated = {field: value for field, value in node.items() if field not in assumed}
     truths = (truth_for(condition, stated) for condition in step.when)
     return next((truth for truth in truths if truth is not UNKNOWN), UNKNOWN)
@@ -65,14 +65,14 @@ def prerequisites_of(
 
 def _list_lines(note: Note, nodes: Sequence[Known], situation: Situation) -> Iterator[Prerequisite]:
     """Yield the instructions of a note that concern these nodes."""
-    state, found = _check(note, nodes)
+    state, contradicting = _check(note, nodes)
     for step in note.steps:
         fitted = _fit_instruction(step, nodes, situation)
         if fitted is None:
             continue
         kind = NoteKind.WARNING if step.part in (Part.WARNING, Part.DATA_LOSS) else note.kind
         if kind is NoteKind.PREREQUISITE and step.part is Part.BEFORE:
-            yield Prerequisite(fitted.says, note.source, state, found)
+            yield Prerequisite(fitted.says, note.source, state, contradicting)
         elif state is not State.MET:
             # Facts can rule out the other lines, but these never stop a change.
             yield Prerequisite(fitted.says, note.source, kind=kind, part=step.part, purchase=note.purchase, beside=note.beside)
@@ -80,8 +80,8 @@ def _list_lines(note: Note, nodes: Sequence[Known], situation: Situation) -> Ite
 
 def without_migration_notes(prerequisites: Sequence[Prerequisite]) -> tuple[Prerequisite, ...]:
     """Return the notes for a new cluster that also concern a node which is reinstalled in its old one."""
-    others = (entry for entry in prerequisites if entry.part is not Part.DATA_LOSS)
-    return tuple(entry for entry in others if entry.kind is NoteKind.WARNING or entry.state is State.CONTRADICTED)
+    others = (note for note in prerequisites if note.part is not Part.DATA_LOSS)
+    return tuple(note for note in others if note.kind is NoteKind.WARNING or note.state is State.CONTRADICTED)
 
 
 def _check(note: Note, nodes: Sequence[Known]) -> tuple[State, str]:
@@ -91,7 +91,7 @@ def _check(note: Note, nodes: Sequence[Known]) -> tuple[State, str]:
     nodes = [_precise_enough(node, note.requires) for node in nodes]
     for node in nodes:
         if truth_for(note.requires, node) is FALSE:
-            return State.CONTRADICTED, _facts_read(note.requires, node)
+            return State.CONTRADICTED, _describe_facts_read(note.requires, node)
     is_met = all(fits(note.requires, node) for node in nodes)
     return State.MET if is_met else State.UNCHECKED, ""
 
@@ -105,6 +105,6 @@ def _precise_enough(node: Known, condition: Condition) -> Known:
     return values
 
 
-def _facts_read(condition: Condition, node: Known) -> str:
+def _describe_facts_read(condition: Condition, node: Known) -> str:
     fields = dict.fromkeys(atom.field for atom in atoms_of(condition) if atom.field in node)
     return ", ".join(release_name(field, node) or f"{label(field)} {name_of(field, node[field])}" for field in fields)

@@ -33,7 +33,7 @@ RELEASE_SPECIFIC = frozenset(
 
 def releases_for(field: str, known: Known) -> NumberedReleases | None:
     """Return the releases of the product that has its version in a field of this deployment and node."""
-    return next((entry for entry in numbered_releases(field) if fits(entry.when, known)), None)
+    return next((product for product in numbered_releases(field) if fits(product.when, known)), None)
 
 
 def is_later(field: str, old: Value | Absence | None, new: Value | Absence) -> bool:
@@ -53,29 +53,29 @@ def is_next(field: str, known: Known, target: Value | Absence) -> bool:
     return installed is not None and is_later(field, installed, target) and not releases_between(field, known, target)
 
 
-def later_releases(entry: NumberedReleases, old: Value | Absence | None, new: Value | Absence) -> list[Release]:
+def later_releases(product: NumberedReleases, old: Value | Absence | None, new: Value | Absence) -> list[Release]:
     """Return the releases after `old`, up to and including `new`."""
-    after_old = (row for row in entry.releases if is_later(entry.field, old, row.value))
-    return [row for row in after_old if not is_later(entry.field, new, row.value)]
+    after_old = (listed for listed in product.releases if is_later(product.field, old, listed.value))
+    return [listed for listed in after_old if not is_later(product.field, new, listed.value)]
 
 
-def release_of(entry: NumberedReleases, value: Value | Absence | None) -> Release | None:
+def release_of(product: NumberedReleases, value: Value | Absence | None) -> Release | None:
     """Return the release that a version is, or is an update of: 8.0 for 8, 8.0 and 8.0.3."""
     # The added ".0" lets 8 match 8.0, and the final dots keep 8.10 from matching 8.1.
-    return next((row for row in reversed(entry.releases) if f"{value}.0.".startswith(f"{row.value}.")), None)
+    return next((listed for listed in reversed(product.releases) if f"{value}.0.".startswith(f"{listed.value}.")), None)
 
 
 def name_major_release(field: str, known: Known) -> str:
     """Return the name of the release that a node's version belongs to: vSphere 8.0 for 8.0.3."""
-    entry = releases_for(field, known)
-    release = release_of(entry, known[field]) if entry else None
+    product = releases_for(field, known)
+    release = release_of(product, known[field]) if product else None
     return release.name if release else release_name(field, known)
 
 
-def is_update(entry: NumberedReleases, now: Value | Absence | None, value: Value | Absence) -> bool:
+def is_update(product: NumberedReleases, installed: Value | Absence | None, value: Value | Absence) -> bool:
     """Return whether a version belongs to the installed release."""
-    release = release_of(entry, now)
-    return release is not None and release == release_of(entry, value)
+    release = release_of(product, installed)
+    return release is not None and release == release_of(product, value)
 
 
 def find_end_of_updates(field: str, release: Value | Absence) -> str:
@@ -84,7 +84,7 @@ def find_end_of_updates(field: str, release: Value | Absence) -> str:
     >>> find_end_of_updates("nodes.hypervisor_version", "8.0"), find_end_of_updates("nodes.hypervisor_version", "8.0.3")
     ('8.1', '')
     """
-    is_listed = any(row.value == release for entry in numbered_releases(field) for row in entry.releases)
+    is_listed = any(listed.value == release for product in numbered_releases(field) for listed in product.releases)
     *leading, last = str(release).split(".")
     if FIELDS[field].kind != "version" or not is_listed or not last.isdecimal():
         return ""
@@ -101,14 +101,14 @@ def includes(field: str, release: Value | Absence, value: Value | Absence) -> bo
 
 def releases_between(field: str, known: Known, target: Value | Absence, *, with_short_term: bool = False) -> list[Value]:
     """Return the releases between the installed one and a target, oldest first."""
-    entry, installed = releases_for(field, known), known.get(field)
+    product, installed = releases_for(field, known), known.get(field)
     if installed is None:
         return []
     values: tuple[Value, ...] = FIELDS[field].values
-    if entry is not None:
+    if product is not None:
         # The target's own release is not on the way: 8.0 does not lie before 8.0.3.
-        target_release = release_of(entry, target)
-        values = tuple(row.value for row in entry.releases if row != target_release)
+        target_release = release_of(product, target)
+        values = tuple(listed.value for listed in product.releases if listed != target_release)
     between = _values_between(field, values, installed, target)
     if with_short_term:
         return list(between)
@@ -127,9 +127,9 @@ def release_name(field: str, known: Known) -> str:
     >>> release_name("nodes.os.minor_release", {"nodes.os.release": "rhel-8", "nodes.os.minor_release": 10})
     'RHEL 8.10'
     """
-    value, entry = known[field], releases_for(field, known)
-    if entry is not None:
-        return next((row.name for row in entry.releases if row.value == value), entry.name.replace("{release}", str(value)))
+    value, product = known[field], releases_for(field, known)
+    if product is not None:
+        return next((listed.name for listed in product.releases if listed.value == value), product.name.replace("{release}", str(value)))
     release = known.get(UPDATES_OF.get(field, ""))
     if not isinstance(release, str):
         return ""

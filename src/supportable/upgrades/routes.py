@@ -29,12 +29,12 @@ def find_route(node: Known, change: Known, goal: Known, *, new_cluster: bool = F
     if detour is None:
         return [Hop(change)]
     path, via = detour
-    *earlier_hops, stop = find_route(node, via, {}, followed=(*followed, path))
+    *earlier_hops, stop = find_route(node, via, goal={}, followed=(*followed, path))
     for hop in (*earlier_hops, stop):
         node = view_after(node, hop.change)
     # A path that names its stop is done. One that names none leads through each next release, and so applies again from there.
-    done = (*followed, path) if path.via else followed
-    later_hops = find_route(node, change, goal, new_cluster=new_cluster, followed=done)
+    followed_next = (*followed, path) if path.via else followed
+    later_hops = find_route(node, change, goal, new_cluster=new_cluster, followed=followed_next)
     return [*earlier_hops, stop._replace(path=path), *later_hops]
 
 

@@ -29,7 +29,10 @@ _SUPPORT, _EXTENDED = "support", "extended"
 
 
 class Successor(NamedTuple):
-    """A later release or service pack. The first of its `facts` is the one that changes. An end that is not announced is `NO_DATE`."""
+    """A later release or service pack, with the day on which it came `out`, and the day `until` which it is supported.
+
+    The first of its `facts` is the one that changes. An end that is not announced is `NO_DATE`.
+    """
 
     name: str
     facts: tuple[tuple[str, Value], ...]
@@ -126,15 +129,15 @@ def _numbered_successors(numbered: NumberedReleases, node: Known) -> Iterator[Su
     # Products share the field, so an entry is recognised by its release date as well.
     entries = {(entry.value, entry.out): entry for entry in _entries(field)}
     for release in numbered.releases:
-        entry = _entry_of_system(release.ships_with) if release.ships_with else entries.get((release.value, release.out))
+        entry = _entry_of_os(release.ships_with) if release.ships_with else entries.get((release.value, release.out))
         if entry and is_later(field, installed, release.value) and not is_update(numbered, installed, release.value):
             yield _make_successor(release.name, {field: release.value}, entry)
 
 
-def _entry_of_system(system: str) -> DatedRelease | None:
+def _entry_of_os(os_release: str) -> DatedRelease | None:
     """Return the dates of an operating system with its last service pack."""
     for entry in reversed(_entries(SYSTEM)):
-        if entry.value == system and _SUPPORT in entry.ends:
+        if entry.value == os_release and _SUPPORT in entry.ends:
             return entry
     return None
 

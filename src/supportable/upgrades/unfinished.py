@@ -51,7 +51,7 @@ def find_unfinished_upgrade(deployment: Deployment) -> UnfinishedUpgrade | None:
     newest = next(node[field] for node in nodes if not any(is_later(field, node[field], other[field]) for other in nodes))
     upgraded = OF_CLUSTER.get(field, field)
     behind = [{**node, upgraded: node[field]} for node in nodes if node[field] != newest]
-    way = way_between(behind, {upgraded: newest})
-    if way.procedure is None or way.method is not Method.ROLLING:
+    upgrade_path = way_between(behind, {upgraded: newest})
+    if upgrade_path.procedure is None or upgrade_path.method is not Method.ROLLING:
         return UnfinishedUpgrade(how="")
-    return UnfinishedUpgrade(way.procedure.how)
+    return UnfinishedUpgrade(upgrade_path.procedure.how)

@@ -1,12 +1,12 @@
-"""Finds the way from one release to another: through which releases, by which procedure, and with which prerequisites.
+"""Finds the upgrade path from one release to another: through which releases, by which procedure, and with which prerequisites.
 
 A Pacemaker cluster gets from SLES 15 SP3 to SP7 in two hops: to SP6 with the cluster stopped, then to SP7 node by node. `routes.py` finds
 the stops; this module chooses between an upgrade in place and a new cluster ("beside" the old one), and describes each hop.
 
 A node is given as its view: its own facts and those of its cluster, by field. A change maps fields to their new values.
 
-Rules judge states, and two supported states need not have a direct way between them. The way comes from the packs' tables of procedures
-alone, so it needs neither an answer nor a planner.
+Rules judge states, and two supported states need not have a direct upgrade between them. The path comes from the packs' tables of
+procedures alone, so it needs neither an answer nor a planner.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ def way_between(
     assumed: Collection[str] = (),
     any_source: bool = False,
 ) -> Way:
-    """Return the way to make a change, whose first field is the one that changes; the others come with it.
+    """Return the upgrade path for a change, whose first field is the one that changes; the others come with it.
 
     `nodes` are the views of the nodes that change. The first is the furthest behind, and prerequisites are checked on all.
     `goal` has the other changes that are made at the same time, and `new_cluster` says that one is built anyway.
@@ -47,7 +47,7 @@ def way_between(
     """
     goal = goal or {}
     if not (new_cluster or in_place or any_source):
-        new_cluster = _is_documented_only_beside(nodes[0], change, goal)
+        new_cluster = _is_documented_only_on_new_cluster(nodes[0], change, goal)
     route = _route_for_all(nodes, change, goal, new_cluster=new_cluster)
     if in_place:
         route = _with_stops_in_place(route, nodes[0])
@@ -61,7 +61,7 @@ def way_between(
             hops.append(_describe_hop(hop, current_nodes, goal, new_cluster=new_cluster, node_count=node_count, assumed=assumed))
         else:
             # Intermediate releases are installed on the old cluster, before the other changes.
-            hops.append(_describe_hop(hop, current_nodes, {}, new_cluster=False, node_count=node_count, assumed=assumed))
+            hops.append(_describe_hop(hop, current_nodes, goal={}, new_cluster=False, node_count=node_count, assumed=assumed))
         current_nodes = [view_after(node, hop.change) for node in current_nodes]
 
     reasons = {hop.path.why for hop in hops if hop.path}
@@ -70,8 +70,8 @@ def way_between(
     # A stop may be there to meet a prerequisite of the direct change. That is reported as not met today, and not as met after the stop.
     after, situation = {**nodes[0], **goal, **change}, Situation(assumed)
     direct = prerequisites_of(changed_field(change), nodes, after, new_cluster=new_cluster, node_count=node_count, situation=situation)
-    unmet = [entry for entry in direct if entry.state is State.CONTRADICTED]
-    met_on_the_way = tuple(entry for entry in unmet if entry.says in reasons)
+    unmet = [prerequisite for prerequisite in direct if prerequisite.state is State.CONTRADICTED]
+    met_on_the_way = tuple(prerequisite for prerequisite in unmet if prerequisite.says in reasons)
     return Way(tuple(_without_met(hop, reasons) for hop in hops), met_on_the_way)
 
 
@@ -89,9 +89,9 @@ def may_skip_too_much(node: Known, change: Known, procedure: Procedure | None) -
     return True
 
 
-def is_way_confirmed(node: Known, way: Way) -> bool:
-    """Return whether the vendor's own procedure allows each hop of a way."""
-    for hop in way.hops:
+def is_way_confirmed(node: Known, upgrade_path: Way) -> bool:
+    """Return whether the vendor's own procedure allows each hop of an upgrade path."""
+    for hop in upgrade_path.hops:
         if hop.procedure is None or not hop.procedure.source.vendor or may_skip_too_much(node, hop.change, hop.procedure):
             return False
         node = view_after(node, hop.change)
@@ -102,11 +102,11 @@ def can_skip_short_term(stop: Known, nodes: Iterable[Known], target: Known) -> b
     """Return whether a stop is a short-term release, although all nodes can reach a target without one."""
     field = changed_field(stop)
     short_term = short_term_releases(field)
-    hops = (hop for node in nodes for hop in find_route(node, target, {}))
+    hops = (hop for node in nodes for hop in find_route(node, target, goal={}))
     return stop[field] in short_term and not any(hop.change.get(field) in short_term for hop in hops)
 
 
-def _is_documented_only_beside(node: Known, change: Known, goal: Known) -> bool:
+def _is_documented_only_on_new_cluster(node: Known, change: Known, goal: Known) -> bool:
     """Return whether we have the vendor's document on a new cluster with another operating system, but not that on the upgrade."""
     if changed_field(change) != SYSTEM:
         return False
@@ -120,9 +120,9 @@ def _is_documented_only_beside(node: Known, change: Known, goal: Known) -> bool:
 
 def _without_met(hop: Hop, reasons: Collection[str]) -> Hop:
     """Drop the prerequisites that are met only because of the stops that were made for these reasons."""
-    met = [entry for entry in hop.prerequisites if entry.state is State.MET]
-    met_by_stops = [entry for entry in met if entry.says in reasons]
-    return hop._replace(prerequisites=tuple(entry for entry in hop.prerequisites if entry not in met_by_stops))
+    met = [prerequisite for prerequisite in hop.prerequisites if prerequisite.state is State.MET]
+    met_by_stops = [prerequisite for prerequisite in met if prerequisite.says in reasons]
+    return hop._replace(prerequisites=tuple(prerequisite for prerequisite in hop.prerequisites if prerequisite not in met_by_stops))
 
 
 def _route_for_all(nodes: Sequence[Known], change: Known, goal: Known, *, new_cluster: bool) -> list[Hop]:
@@ -141,8 +141,8 @@ def _route_for_all(nodes: Sequence[Known], change: Known, goal: Known, *, new_cl
         next_hop, *later_hops = find_route(node, change, goal, new_cluster=new_cluster)
         begins_with_update = later_hops and UPDATES_OF.get(changed_field(next_hop.change)) == RELEASE
         if begins_with_update:
-            *earlier_hops, meeting = find_route(first, {RELEASE: release, **next_hop.change}, {})
-            if _describe_hop(meeting, [first], {}, new_cluster=False, node_count=0).is_in_place:
+            *earlier_hops, meeting = find_route(first, {RELEASE: release, **next_hop.change}, goal={})
+            if _describe_hop(meeting, [first], goal={}, new_cluster=False, node_count=0).is_in_place:
                 return [*earlier_hops, meeting._replace(path=next_hop.path), *later_hops]
     return find_route(first, change, goal, new_cluster=new_cluster)
 
@@ -196,9 +196,9 @@ def _describe_hop(
     new_cluster = new_cluster or (procedure is not None and procedure.beside)
     updates = _list_updates_to_check(nodes[0], hop.change, new_cluster=new_cluster)
     situation = Situation(assumed, _is_resumed(hop, nodes, node_count))
-    noted = prerequisites_of(field, nodes, after, new_cluster=new_cluster, node_count=node_count, situation=situation)
+    from_notes = prerequisites_of(field, nodes, after, new_cluster=new_cluster, node_count=node_count, situation=situation)
     fitted = fit_procedure(procedure, nodes, situation) if procedure else None
-    return hop._replace(procedure=fitted, prerequisites=(*updates, *noted))
+    return hop._replace(procedure=fitted, prerequisites=(*updates, *from_notes))
 
 
 def _is_resumed(hop: Hop, nodes: Sequence[Known], node_count: int) -> bool:
@@ -225,7 +225,7 @@ def _list_updates_to_check(node: Known, change: Known, *, new_cluster: bool) -> 
     SQL Server 2016 needs SP3 on the way to 2022. If its service pack is not stated, that is no stop, but such a prerequisite.
     """
     without_updates = {**dict.fromkeys(UPDATES_OF, 0), **node}
-    detour = find_detour(without_updates, change, {}, new_cluster=new_cluster)
+    detour = find_detour(without_updates, change, goal={}, new_cluster=new_cluster)
     if detour is None:
         return []
     path, _ = detour

@@ -149,7 +149,7 @@ def bound_at_start(planner, numbers):
     for number in numbers:
         bound = planner._bound_for(number, state)
         total = min(NEVER, total + bound.cost)
-        planner._claim(bound, state.used)
+        planner._claim(bound, state.claimed_costs)
     return total
 
 

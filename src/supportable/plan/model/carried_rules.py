@@ -1,7 +1,7 @@
 """Carries the failing rules of a hypervisor's last known guide over to later releases.
 
 A guide's rules apply only up to the last hypervisor release that it covers. A search would therefore take an upgrade beyond that release
-for a cure, although the setting is as wrong as before. So the rules that fail today lose their upper bound on the version.
+for a fix, although the setting is as wrong as before. So the rules that fail today lose their upper bound on the version.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from supportable.policy.engine.compile import Compiled, compile_pack
 
 
 class CarriedRules(NamedTuple):
-    """The clauses that go on applying after a version."""
+    """The ids of the clauses that still apply after `version`, the last hypervisor release that their guide covers."""
 
     clauses: frozenset[str] = frozenset()
     version: str = ""

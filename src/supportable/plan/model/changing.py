@@ -1,4 +1,4 @@
-"""Turns the values that a search chose for its slots into facts of a deployment."""
+"""Turns the values that a search chose into facts of a deployment."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from supportable.plan.model.quotients import divided_again
 from supportable.verdict.deciding import FactRef
 
 Current = Value | Absence | None
-"""The value of a slot; `None` while it is unknown."""
+"""The value of a fact; `None` while it is unknown."""
 
 _RESET = Unknown("another change resets it, and the plan does not choose a new value")
 

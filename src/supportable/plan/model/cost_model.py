@@ -58,9 +58,9 @@ class Work(NamedTuple):
 class Model(NamedTuple):
     """The kinds of work, the moves by field, the weights of the price components, and the compatibility rules.
 
-    `given` maps unchangeable fields to the reason. `first` are the fields that identify a deployment; a plan never guesses them. `usual`
-    has the values that a plan may assume for an unknown field at no extra cost. `released` has release dates, and `not_yet` the values
-    that were unreleased on the date passed to `on`.
+    `unchangeable` says why a field cannot be changed. `identity_fields` identify a deployment, and a plan never guesses them. A plan may
+    assume the `usual_values` for an unknown field at no extra cost. `unreleased_values` are those released after `day`, which `for_day`
+    sets.
     """
 
     work: Mapping[str, Work]
@@ -104,10 +104,10 @@ class Model(NamedTuple):
         """Return the price of checking a field and relying on a value."""
         return self.check_price.plus(self.work[UNUSUAL].price) if self.is_unusual(field, value) else self.check_price
 
-    def price(self, move: Move, old: Value | Absence | None, new: Value | Absence, far: int | None = None) -> Price:
-        """Return the price of a move from one value to another; `None` is an unknown one. `far` replaces the count of `steps`."""
+    def price(self, move: Move, old: Value | Absence | None, new: Value | Absence, known_distance: int | None = None) -> Price:
+        """Return the price of a move from one value to another; `None` is an unknown one. `known_distance` overrides the computed one."""
         work = self.work[move.work]
-        distance = steps(move.field, old, new) if far is None else far
+        distance = steps(move.field, old, new) if known_distance is None else known_distance
         if move.field == MINOR:
             distance = min(distance, MINOR_STEPS_MAX)
         return work.price.plus(work.further.times(max(0, distance - 1)))
@@ -134,7 +134,7 @@ UNUSUAL = "unusual"
 def steps(field: str, old: Value | Absence | None, new: Value | Absence) -> int:
     """Return the distance between two values: the number of releases within a family, or the difference of two numbers.
 
-    It is 1 for unrelated values, and at most `STEPS_MAX` for numbers.
+    It is 1 for unrelated values, and at most `DISTANCE_MAX` for numbers.
 
     >>> steps("nodes.os.release", "rhel-7", "rhel-9"), steps("nodes.os.release", "rhel-7", "windows-server-2022")
     (2, 1)

@@ -31,20 +31,23 @@ class PacksByDay:
 
     def dated(self, issuers: Collection[str] | None = None) -> Iterator[PackDays]:
         """Yield the packs of these issuers, or of all."""
-        for place, compiled in enumerate(self.today):
+        for position, compiled in enumerate(self.today):
             if issuers is None or compiled.pack.issuer in issuers:
-                if place not in self._dated:
-                    whole = self._cache.whole(self._folders[place])
-                    (written,) = narrowed([whole], [doc.id for doc in whole.documents if doc.id in self.question.documents])
-                    self._dated[place] = PackDays(with_topics(written, self._topics), self._opened(place), None, self.question.known)
-                yield self._dated[place]
+                if position not in self._dated:
+                    full_pack = self._cache.whole(self._folders[position])
+                    (selected_pack,) = narrowed([full_pack], [doc.id for doc in full_pack.documents if doc.id in self.question.documents])
+                    self._dated[position] = PackDays(
+                        with_topics(selected_pack, self._topics), self._load_even_if_skipped(position), None, self.question.known
+                    )
+                yield self._dated[position]
 
     def on(self, day: str, issuers: Collection[str] | None = None) -> list[Compiled]:
         """Return the packs of these issuers, or of all, as in effect on a date."""
         return [pack.base if day == self.question.as_of else pack.on(day) for pack in self.dated(issuers)]
 
-    def _opened(self, place: int) -> Compiled:
-        if self.today[place].skipped is None:
-            return self.today[place]
-        opened = self._cache.compiled(self._folders[place], self.question.documents, self.question.as_of, self.question.known)
+    def _load_even_if_skipped(self, position: int) -> Compiled:
+        """Return today's pack at this position, and load it if it was skipped as not applying to the deployment."""
+        if self.today[position].skipped is None:
+            return self.today[position]
+        opened = self._cache.compiled(self._folders[position], self.question.documents, self.question.as_of, self.question.known)
         return compiled_with_topics([opened], self._topics)[0]

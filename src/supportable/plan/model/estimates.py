@@ -17,10 +17,10 @@ def takes(price: Price, *, per: str = "", may_interrupt: bool = False) -> str:
     ('about 2 hours, no downtime, medium risk', 'about 3 days, up to an hour of downtime, high risk')
     """
     duration = how_long(price.effort) + (f" per {per}" if per else "")
-    downtime = _interrupted(price.downtime)
+    downtime = _describe_downtime(price.downtime)
     if may_interrupt and not price.downtime:
         downtime = "possible downtime"
-    return f"{duration}, {downtime}, {_risky(price.risk)}"
+    return f"{duration}, {downtime}, {_describe_risk(price.risk)}"
 
 
 def how_long(hours: int) -> str:
@@ -31,7 +31,7 @@ def how_long(hours: int) -> str:
     return "about a day" if days == 1 else f"about {days:,} days"
 
 
-def _interrupted(points: int) -> str:
+def _describe_downtime(points: int) -> str:
     if not points:
         return "no downtime"
     if points == 1:
@@ -39,7 +39,7 @@ def _interrupted(points: int) -> str:
     return "up to an hour of downtime" if points <= 4 else "hours of downtime"
 
 
-def _risky(points: int) -> str:
+def _describe_risk(points: int) -> str:
     if points <= 1:
         return "low risk"
     return "medium risk" if points <= 4 else "high risk"

@@ -17,20 +17,22 @@ LATER = "@"
 
 
 def later_packs(
-    now: Sequence[Compiled],
-    then: Iterable[Compiled],
+    current_packs: Sequence[Compiled],
+    future_packs: Iterable[Compiled],
     day: str,
     *,
     only: Collection[str] | None = None,
     without: Collection[str] = (),
 ) -> Iterator[Compiled]:
     """Yield the packs of a later date, reduced to the requirements that differ from today's and filtered by `only` and `without`."""
-    before = {compiled.pack.id: compiled.pack for compiled in now}
+    current_by_id = {compiled.pack.id: compiled.pack for compiled in current_packs}
     # Extended support also ends, so include the later date's offers and the requirements that they lift.
-    lifted = {name for compiled in now for clause in compiled.pack.clauses if clause.offer for name in clause.offer.lifts}
-    for compiled in then:
+    lifted = {name for compiled in current_packs for clause in compiled.pack.clauses if clause.offer for name in clause.offer.lifts}
+    for compiled in future_packs:
         changed = (
-            clause for clause in _find_changed_requirements(before[compiled.pack.id], compiled.pack, lifted) if clause.id not in without
+            clause
+            for clause in _find_changed_requirements(current_by_id[compiled.pack.id], compiled.pack, lifted)
+            if clause.id not in without
         )
         clauses = tuple(clause for clause in changed if only is None or clause.id in only)
         clauses += tuple(clause for clause in compiled.pack.clauses if clause.offer is not None)

@@ -23,27 +23,27 @@ def load_model(own: Path | None, day: str = NO_DATE, *, roadmap_day: str = "") -
     try:
         text = decode(own.read_bytes())
     except OSError as error:
-        raise SupportableError(f"`{own}` cannot be read: {reason_of(error)}", None, "specify a cost model file") from None
-    return _parsed(text, str(own), model).on(day, roadmap_day)
+        raise SupportableError(f"`{own}` cannot be read: {reason_of(error)}", hint="specify a cost model file") from None
+    return _parse_model(text, str(own), model).on(day, roadmap_day)
 
 
 def _shipped_model() -> Model:
     from supportable.plan.model.from_packs import with_packs
     from supportable.plan.model.parse_cost_model import EMPTY
 
-    model = _parsed(_SHIPPED.read_text(encoding="utf-8"), "plan/cost_model.yaml", EMPTY)
+    model = _parse_model(_SHIPPED.read_text(encoding="utf-8"), "plan/cost_model.yaml", EMPTY)
     # The default is a read-only view, which cannot be pickled.
     return with_packs(model)._replace(not_yet={})
 
 
-def _parsed(text: str, name: str, under: Model) -> Model:
+def _parse_model(text: str, name: str, base: Model) -> Model:
     from supportable.files import strict_yaml
     from supportable.files.yaml_checks import Problems
     from supportable.plan.model.parse_cost_model import parse_changing
 
     tree, syntax_problems = strict_yaml.read_marked(text, name)
     problems = Problems(syntax_problems)
-    model = parse_changing(tree, under, problems) if tree is not None and not problems else under
+    model = parse_changing(tree, base, problems) if tree is not None and not problems else base
     if problems:
         raise CostFileError(problems)
     return model

@@ -16,9 +16,9 @@ from supportable.policy.parsing.parse_entries import is_field
 from supportable.policy.parsing.parse_moves import MOVE_KEYS, field_list, parse_move, parse_rule_condition, parse_value_list, yes_of
 from supportable.policy.tables.moves import resets_itself
 
-_TOP = ("model", "weights", "work", "fields", "given", "first", "usual", "released", "rules")
-_RULE = ("if", "then", "why", "before")
-_WORK = ("says", *Price._fields, "further", "takes_node_out")
+_TOP_KEYS = ("model", "weights", "work", "fields", "given", "first", "usual", "released", "rules")
+_RULE_KEYS = ("if", "then", "why", "before")
+_WORK_KEYS = ("says", *Price._fields, "further", "takes_node_out")
 _SPECIAL_CASES = {"fencing": "cluster-setting"}
 """Kinds of work that take a file's price for a more general kind, unless it prices them too."""
 POINTS_MAX = 1_000_000
@@ -32,24 +32,24 @@ EMPTY = Model(
 _FIELDS_HINT = "All fields: `supportable facts --fields`"
 
 
-def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
-    """Return the base model `under`, overridden by the entries of a tree."""
+def parse_changing(tree: Node, base: Model, problems: Problems) -> Model:
+    """Return the base model `base`, overridden by the entries of a tree."""
     if not isinstance(tree, Table):
         problems.add("a cost model must be a mapping", tree.place, "start with `model: NAME`; see `docs/reference/cost-model.md`")
-        return under
-    known_keys(tree, _TOP, problems)
+        return base
+    known_keys(tree, _TOP_KEYS, problems)
     name = required_scalar(tree, "model", problems, "write `model: NAME`")
-    work = {**under.work, **_parse_work(tree, problems)}
-    moves, given = _parse_moves_and_given(tree, under, work, problems)
-    for key, _ in _pairs(tree, "fields", problems):
+    work = {**base.work, **_parse_work(tree, problems)}
+    moves, given = _parse_moves_and_given(tree, base, work, problems)
+    for key, _ in _section_entries(tree, "fields", problems):
         if resets_itself(key.text, moves):
             problems.add(f"the `resets` of `{key.text}` form a cycle", key.place, "remove one of the `resets`")
     new_rules = _parse_rules(tree, problems)
     new_ids = {rule.id for rule in new_rules}
-    kept_rules = [rule for rule in under.rules if rule.id not in new_ids]
-    written_weights = tree.get("weights")
-    weights = under.weights if written_weights is None else _parse_price(written_weights, problems)
-    first = under.first if tree.get("first") is None else field_list(tree, "first", problems)
+    kept_rules = [rule for rule in base.rules if rule.id not in new_ids]
+    weights_node = tree.get("weights")
+    weights = base.weights if weights_node is None else _parse_price(weights_node, problems)
+    identity_fields = base.first if tree.get("first") is None else field_list(tree, "first", problems)
     return Model(
         work=work,
         moves=moves,
@@ -57,23 +57,23 @@ def parse_changing(tree: Node, under: Model, problems: Problems) -> Model:
         weights=weights,
         name=name.text if name else "",
         rules=(*kept_rules, *new_rules),
-        first=first,
-        usual={**under.usual, **_parse_usual_values(tree, problems)},
-        released=_parse_release_dates(tree, under, problems),
+        first=identity_fields,
+        usual={**base.usual, **_parse_usual_values(tree, problems)},
+        released=_parse_release_dates(tree, base, problems),
     )
 
 
-def _parse_moves_and_given(tree: Table, under: Model, work: dict[str, Work], problems: Problems) -> tuple[dict[str, Move], dict[str, str]]:
+def _parse_moves_and_given(tree: Table, base: Model, work: dict[str, Work], problems: Problems) -> tuple[dict[str, Move], dict[str, str]]:
     """Return how each field is changed, and why the `given` fields cannot be. If a file lists a field as both, it is given."""
-    moves, given = dict(under.moves), dict(under.given)
-    for key, node in _pairs(tree, "fields", problems):
+    moves, given = dict(base.moves), dict(base.given)
+    for key, node in _section_entries(tree, "fields", problems):
         if not is_field(key.text, key.place, problems):
             continue
         move = _parse_field_move(key, node, work, problems)
         if move is not None:
             moves[move.field] = move
             given.pop(move.field, None)
-    for key, node in _pairs(tree, "given", problems):
+    for key, node in _section_entries(tree, "given", problems):
         if not is_field(key.text, key.place, problems):
             continue
         reason = node.text if isinstance(node, Scalar) else ""
@@ -84,11 +84,11 @@ def _parse_moves_and_given(tree: Table, under: Model, work: dict[str, Work], pro
     return moves, given
 
 
-def _parse_release_dates(tree: Table, under: Model, problems: Problems) -> dict[str, dict[Value, str]]:
+def _parse_release_dates(tree: Table, base: Model, problems: Problems) -> dict[str, dict[Value, str]]:
     """Return the release dates on top of the base model's, for every ordered field that has the release."""
-    dates_by_field = {field: dict(days) for field, days in under.released.items()}
+    dates_by_field = {field: dict(days) for field, days in base.released.items()}
     ordered_fields = [field for field in FIELDS.values() if field.ordered]
-    for release, day in _pairs(tree, "released", problems):
+    for release, day in _section_entries(tree, "released", problems):
         fields = [field.name for field in ordered_fields if release.text in field.values]
         if not fields:
             known = (text for field in ordered_fields for text in field.values)
@@ -103,7 +103,7 @@ def _parse_release_dates(tree: Table, under: Model, problems: Problems) -> dict[
 
 def _parse_usual_values(tree: Table, problems: Problems) -> dict[str, tuple[Value | Absence, ...]]:
     usual = {}
-    for key, node in _pairs(tree, "usual", problems):
+    for key, node in _section_entries(tree, "usual", problems):
         if is_field(key.text, key.place, problems):
             usual[key.text] = parse_value_list(key.text, _with_identifiers(node, key.text), f"`usual` for `{key.text}`", problems)
     return usual
@@ -111,11 +111,11 @@ def _parse_usual_values(tree: Table, problems: Problems) -> dict[str, tuple[Valu
 
 def _parse_rules(tree: Table, problems: Problems) -> list[Rule]:
     rules = []
-    for key, node in _pairs(tree, "rules", problems):
+    for key, node in _section_entries(tree, "rules", problems):
         if not isinstance(node, Table):
             problems.add(f"the rule `{key.text}` must be a mapping", node.place, "write `{if: ..., then: ..., why: ...}`")
             continue
-        known_keys(node, _RULE, problems)
+        known_keys(node, _RULE_KEYS, problems)
         why = required_scalar(node, "why", problems, "give the reason and its source in one sentence")
         if_node, then_node = node.get("if"), node.get("then")
         if if_node is None or then_node is None:
@@ -134,11 +134,11 @@ def _parse_rules(tree: Table, problems: Problems) -> list[Rule]:
 
 def _parse_work(tree: Table, problems: Problems) -> dict[str, Work]:
     work = {}
-    for key, node in _pairs(tree, "work", problems):
+    for key, node in _section_entries(tree, "work", problems):
         if not isinstance(node, Table):
             problems.add(f"the work `{key.text}` must be a mapping", node.place, "write `{says: ..., effort: 1}`")
             continue
-        known_keys(node, _WORK, problems)
+        known_keys(node, _WORK_KEYS, problems)
         says, further = required_scalar(node, "says", problems), node.get("further")
         price_table = Table([(part, value) for part, value in node.pairs if part.text in Price._fields], node.place)
         work[key.text] = Work(
@@ -179,7 +179,7 @@ def _parse_field_move(key: Scalar, node: Node, work: dict[str, Work], problems: 
     return parse_move(key, node._replace(pairs=pairs), work, problems)
 
 
-def _pairs(tree: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:
+def _section_entries(tree: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:
     """Return the entries of an optional section. Report it if it is not a mapping."""
     node = tree.get(key)
     if node is None:

@@ -1,4 +1,4 @@
-"""Aims `--want`, `--allow` and `--keep` at the program whose product they name.
+"""Finds the program that a `--want`, `--allow` or `--keep` argument is about, if it is not the main application.
 
 `--want "application=MariaDB 11.4"` is about the MariaDB beside a PostgreSQL cluster. Such a limit has the name of the product in place
 of a field, and the names of releases as its values: `{"MariaDB": ("MariaDB 11.4",)}`.
@@ -24,9 +24,9 @@ def name_product(name: str) -> str:
     >>> [name_product(name) for name in ("mariadb-11.4", "postgres", "Tomcat 9", "Acme 1")]
     ['MariaDB', 'PostgreSQL', 'Apache Tomcat', '']
     """
-    written = read_value(name, PRODUCT)
-    product = read_application(name).get(PRODUCT) or written.stated.get(PRODUCT, OTHER)
-    if product not in (OTHER, ABSENT) and not written.unread:
+    reading = read_value(name, PRODUCT)
+    product = read_application(name).get(PRODUCT) or reading.stated.get(PRODUCT, OTHER)
+    if product not in (OTHER, ABSENT) and not reading.unread:
         return name_of(PRODUCT, product)
     match = table_in_use().match(name)
     return match.product.title if match else ""
@@ -43,7 +43,7 @@ def name_release(name: str) -> str:
 
 
 def find_named_programs(name: str, deployment: Deployment | None) -> list[Program]:
-    """Return the programs of the product that a name has; none if that is the product of the main application."""
+    """Return the deployment's programs of the product in `name`; none if that is the product of the main application."""
     programs = with_named_programs(deployment).programs if deployment else ()
     if deployment is None or not programs:
         return []

@@ -1,6 +1,7 @@
-"""Lets a plan change the two numbers of a derived quotient, which is no setting of its own.
+"""Lets a plan meet a limit on a derived quotient by changing its dividend or divisor. The quotient itself cannot be set.
 
-The search takes all fields to be independent, so it gets rules in which a limit on a quotient is a limit on the dividend for each divisor.
+The search treats all fields as independent. So each limit on a quotient is rewritten as one limit on the dividend for each possible
+divisor.
 """
 
 from __future__ import annotations
@@ -61,7 +62,7 @@ def divisions_of(deployment: Deployment, model: Model, *requested: Mapping[str, 
 
 def multiplied_out(packs: Iterable[Compiled], divisions: tuple[Division, ...]) -> list[Compiled]:
     """Return packs whose clauses test the two numbers instead of their quotient."""
-    return [compiled.derived(_rewritten, divisions) or compiled for compiled in packs] if divisions else list(packs)
+    return [compiled.derived(_rewrite_pack, divisions) or compiled for compiled in packs] if divisions else list(packs)
 
 
 def divided_again(deployment: Deployment, changed: Collection[str]) -> Deployment:
@@ -74,9 +75,9 @@ def divided_again(deployment: Deployment, changed: Collection[str]) -> Deploymen
     return deployment
 
 
-def _rewritten(pack: Pack, divisions: tuple[Division, ...]) -> Compiled | None:
+def _rewrite_pack(pack: Pack, divisions: tuple[Division, ...]) -> Compiled | None:
     """Return the pack without tests of the quotients, or `None` if it has none."""
-    rewrite = partial(_on_numbers, divisions={division.field: division for division in divisions})
+    rewrite = partial(_rewrite_test, divisions={division.field: division for division in divisions})
     clauses = tuple(
         clause._replace(applies=fold(clause.applies, rewrite), requires=clause.requires and fold(clause.requires, rewrite))
         for clause in pack.clauses
@@ -84,7 +85,7 @@ def _rewritten(pack: Pack, divisions: tuple[Division, ...]) -> Compiled | None:
     return None if clauses == pack.clauses else compile_pack(pack._replace(clauses=clauses))
 
 
-def _on_numbers(test: Condition, divisions: Mapping[str, Division]) -> Condition:
+def _rewrite_test(test: Condition, divisions: Mapping[str, Division]) -> Condition:
     if not isinstance(test, Is | Order | Present) or test.field not in divisions:
         return test
     _, (dividend, divisor), divisors = divisions[test.field]
@@ -96,10 +97,10 @@ def _on_numbers(test: Condition, divisions: Mapping[str, Division]) -> Condition
 def on_dividend(test: Is | Order, dividend: str, divisor: int) -> Condition:
     """Return the condition on the dividend under which the quotient, rounded down, passes a test."""
 
-    def reaches(quotient: int) -> Condition:
+    def is_at_least(quotient: int) -> Condition:
         return Order(dividend, "at_least", quotient * divisor)
 
     if isinstance(test, Is):
-        return Any(tuple(All((reaches(value), Not(reaches(value + 1)))) for value in test.values if isinstance(value, int)))
-    limit = reaches(int(test.bound) + 1 if test.operator in ("above", "at_most") else int(test.bound))
+        return Any(tuple(All((is_at_least(value), Not(is_at_least(value + 1)))) for value in test.values if isinstance(value, int)))
+    limit = is_at_least(int(test.bound) + 1 if test.operator in ("above", "at_most") else int(test.bound))
     return limit if test.operator in ("above", "at_least") else Not(limit)

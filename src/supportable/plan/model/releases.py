@@ -93,18 +93,18 @@ def without_false_resets(model: Model, deployment: Deployment) -> Model:
 
 def choose_new_minors(choice: Mapping[FactRef, Value | Absence], day: str) -> Iterator[tuple[FactRef, int]]:
     """Yield the minor release that comes with each newly installed operating system: its newest."""
-    for (field, node), system in choice.items():
-        minors = minor_releases(family_of(system)) if field == SYSTEM else None
-        newest = find_newest_minors(minors, as_of=day).get(str(system)) if minors else None
+    for (field, node), os_release in choice.items():
+        minors = minor_releases(family_of(os_release)) if field == SYSTEM else None
+        newest = find_newest_minors(minors, as_of=day).get(str(os_release)) if minors else None
         if newest is not None:
             yield (MINOR, node), newest
 
 
 def _forbid_later_minors(day: str) -> Iterator[Rule]:
     for minors in all_minor_releases():
-        for system, newest in find_newest_minors(minors, as_of=day).items():
-            later = All((Is(SYSTEM, (system,)), Order(MINOR, "above", newest)))
-            yield _forbid(f"{system} after {newest}", later, (MINOR,))
+        for os_release, newest in find_newest_minors(minors, as_of=day).items():
+            later = All((Is(SYSTEM, (os_release,)), Order(MINOR, "above", newest)))
+            yield _forbid(f"{os_release} after {newest}", later, (MINOR,))
 
 
 def _forbid_unreleased(packs: Iterable[Pack]) -> Iterator[Rule]:

@@ -19,8 +19,8 @@ from supportable.policy.engine.clauses import Pack, conditions_read
 from supportable.policy.engine.topics import topics_of, unused
 
 WORK = "change-of-use"
-_ORIGINS = {SYSTEM: "uses.os-upgrade-from", RELEASE: "uses.upgrade-from"}
-"""How the topics begin that say from what a release was last upgraded."""
+_UPGRADED_FROM_PREFIXES = {SYSTEM: "uses.os-upgrade-from", RELEASE: "uses.upgrade-from"}
+"""For each release field, the prefix of the topics that say from which release it was last upgraded."""
 
 
 def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack]) -> Model:
@@ -33,12 +33,12 @@ def with_topic_moves(model: Model, topics: Collection[str], packs: Iterable[Pack
             if clause.part_of:
                 conditions += conditions_read(clause, pack.matrices)
     compared = {condition.field for condition in conditions if isinstance(condition, Is | Order)}
-    moves = {topic: _move(topic, compared=topic in compared) for topic in sorted(topics) if topic not in model.given}
+    moves = {topic: _default_move(topic, compared=topic in compared) for topic in sorted(topics) if topic not in model.given}
     # A pack's move may name only the kind of work. It then gets general words for its step.
-    worded = {
+    moves_with_titles = {
         topic: move._replace(does=describe_any_cure(topic)) for topic, move in model.moves.items() if topic in topics and not move.does
     }
-    return model._replace(moves={**moves, **model.moves, **worded})
+    return model._replace(moves={**moves, **model.moves, **moves_with_titles})
 
 
 def without_guessed_numbers(model: Model, deployment: Deployment) -> Model:
@@ -46,7 +46,7 @@ def without_guessed_numbers(model: Model, deployment: Deployment) -> Model:
     for dividend, divisor in quotients().values():
         move = model.moves.get(dividend)
         if move is not None and dividend in topics_of(deployment) and not isinstance(deployment.values.get(divisor), int):
-            model = model._replace(moves={**model.moves, dividend: _move(dividend, compared=False)._replace(work=move.work)})
+            model = model._replace(moves={**model.moves, dividend: _default_move(dividend, compared=False)._replace(work=move.work)})
     return model
 
 
@@ -56,7 +56,7 @@ def with_origins_reset(model: Model, deployment: Deployment, failing: Collection
     That a cluster came from Windows Server 2016 to 2019 is no obstacle on its way to 2022.
     """
     moves = dict(model.moves)
-    for release, prefix in _ORIGINS.items():
+    for release, prefix in _UPGRADED_FROM_PREFIXES.items():
         origins = [topic for topic in sorted(topics_of(deployment)) if topic.startswith(prefix)]
         if origins and release in moves and not any(topic in failing for topic in origins):
             moves[release] = moves[release]._replace(resets=(*moves[release].resets, *origins))
@@ -64,7 +64,7 @@ def with_origins_reset(model: Model, deployment: Deployment, failing: Collection
 
 
 def kept_together(keep: Sequence[str], deployment: Deployment) -> tuple[str, ...]:
-    """Return the fields and topics that a plan must keep, each with the other spelling that the deployment has of it."""
+    """Return the fields and topics in `keep`, each with the topic or fields by which the deployment states the same thing."""
     kept = list(keep)
     for topic in sorted(topics_of(deployment)):
         showing = fields_showing(topic, deployment)
@@ -75,7 +75,7 @@ def kept_together(keep: Sequence[str], deployment: Deployment) -> tuple[str, ...
     return tuple(dict.fromkeys(kept))
 
 
-def _move(topic: str, *, compared: bool) -> Move:
+def _default_move(topic: str, *, compared: bool) -> Move:
     kind, name = FIELDS[topic].kind, FIELDS[topic].meaning
     if kind == "integer" and compared:
         return Move(topic, WORK, does=f"Change the {name} to {{value}}")

@@ -1,7 +1,7 @@
 """Lists the problems that keep a plan from its target, each with its fix, and the reason why the plan cannot apply that fix.
 
-Such a reason is "You specified `--keep` for `nodes.os.release`." If there is no plan, the search names its `core`: the smallest set of
-requirements that cannot all be met. The `findings` are the problems that `check` reports.
+Such a reason is "You specified `--keep` for `nodes.os.release`." If there is no plan, the search names its conflict: the smallest set
+of requirements that cannot all be met.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ class Blocker(NamedTuple):
 
 
 def list_blockers(planned: Planned, advice: Advice) -> Iterator[Blocker]:
-    """Yield what the steps leave or cause or, without steps, each requirement that cannot be met."""
+    """Yield the problems that the steps leave or cause. If there are no steps, yield each requirement that cannot be met."""
     plan = planned.plan
     if plan.ways:
         yield from (Blocker(_with_fix(problem.text, problem.fix)) for problem in planned.remaining_problems)
@@ -47,15 +47,15 @@ def describe_hazard(hazard: Hazard) -> str:
 
 
 def _list_unmet_requirements(planned: Planned, advice: Advice) -> Iterator[Blocker]:
-    core = planned.plan.core
+    conflict = planned.plan.core
     problems = _find_unsolved_problems(planned, advice)
-    failing_now = [blocked for blocked in core if blocked.requirement.clause.id in problems]
+    failing_now = [blocked for blocked in conflict if blocked.requirement.clause.id in problems]
     if problems and not failing_now:
         # The blocking clauses duplicate problems that `check` attributes to other clauses.
         yield from (Blocker(_with_fix(problem.text, problem.fix)) for problem in problems.values())
         return
     # Current failures are the most informative; the other clauses only exclude workarounds.
-    for blocked in failing_now or core:
+    for blocked in failing_now or conflict:
         clause = blocked.requirement.clause
         problem = problems.get(clause.id)
         text = printable(clause.says) if problem is None else _with_fix(problem.text, problem.fix)

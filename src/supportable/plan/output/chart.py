@@ -27,27 +27,27 @@ def render(planned: Planned) -> str:
 def _lines(planned: Planned) -> Iterator[str]:
     summary, advice = summary_of(planned), planned.advice
     yield f"now[{_label([f'{summary.name}, {summary.day}', summary.headline])}]:::{FILLS[shown_status(advice.before)]}"
-    before = "now"
-    for phase, judged in zip(summary.phases, advice.phases, strict=True):
+    previous_id = "now"
+    for phase, scheduled_phase in zip(summary.phases, advice.phases, strict=True):
         for step in phase.steps:
-            when = f"|{_label([phase.title])}|" if phase.title and step is phase.steps[0] else ""
+            edge_label = f"|{_label([phase.title])}|" if phase.title and step is phase.steps[0] else ""
             yield f"step{step.number}[{_label([f'Step {step.number}: {step.title}', step.consequences])}]"
-            yield f"{before} -->{when} step{step.number}"
-            before = f"step{step.number}"
+            yield f"{previous_id} -->{edge_label} step{step.number}"
+            previous_id = f"step{step.number}"
         last = phase.steps[-1]
-        yield f"then{last.number}([{_label([sentence(last.after)])}]):::{FILLS[shown_status(judged.after)]}"
-        yield f"{before} --> then{last.number}"
-        before = f"then{last.number}"
+        yield f"then{last.number}([{_label([sentence(last.after)])}]):::{FILLS[shown_status(scheduled_phase.after)]}"
+        yield f"{previous_id} --> then{last.number}"
+        previous_id = f"then{last.number}"
     questions = [*summary.ask, *(question.text for question in summary.questions)]
-    for name, beside, texts in (
+    for name, attached_to, texts in (
         ("order", "now", [*summary.order, summary.on_the_way]),
         ("offers", "now", [*summary.urgent, *summary.offers]),
-        ("answer", before, [summary.answer, *(text for obstacle in summary.obstacles for text in obstacle), *summary.notes]),
-        ("asked", before, ["To find out", *questions] if questions else []),
+        ("answer", previous_id, [summary.answer, *(text for obstacle in summary.obstacles for text in obstacle), *summary.notes]),
+        ("asked", previous_id, ["To find out", *questions] if questions else []),
     ):
         if any(texts):
             yield f"{name}[{_label([text for text in texts if text])}]"
-            yield f"{beside} -.- {name}"
+            yield f"{attached_to} -.- {name}"
 
 
 def _label(texts: Iterable[str]) -> str:

@@ -16,16 +16,16 @@ def describe_deadline(deadline: Deadline) -> str:
     return f"{day_in_words(deadline.day)}, when {printable(deadline.because)}"
 
 
-def describe_finishing(begun: CatchUp, start: Deployment) -> str:
+def describe_finishing(catch_up: CatchUp, start: Deployment) -> str:
     """Say how far an upgrade has come, if the input says how many nodes have each release."""
-    done, total = len(begun.done), len(start.nodes)
-    field = next(iter(begun.change))
+    done_count, total = len(catch_up.done), len(start.nodes)
+    field = next(iter(catch_up.change))
     sources = [source for node in start.nodes for source in node.fact(ON_NODE.get(field, field)).sources]
     # If the input was a sentence, its releases were spread over the nodes, so the count is not reliable.
-    is_from_words = any(source.file == USER_INPUT for source in sources)
-    if is_from_words or done + len(begun.behind) != total:
+    is_from_typed_text = any(source.file == USER_INPUT for source in sources)
+    if is_from_typed_text or done_count + len(catch_up.behind) != total:
         return "Finish the upgrade"
-    return f"Finish the upgrade ({done} of {total} nodes {'is' if done == 1 else 'are'} done)"
+    return f"Finish the upgrade ({done_count} of {total} nodes {'is' if done_count == 1 else 'are'} done)"
 
 
 def title_phase(phase: Phase, advice: Advice) -> str:
@@ -46,7 +46,7 @@ def title_phase(phase: Phase, advice: Advice) -> str:
     if latest:
         return f"Now, and {latest}"
     if advice.meanwhile:
-        return "Now" if any(done.step.is_wanted for done in phase.steps) else "For the other problems, now"
+        return "Now" if any(scheduled.step.is_wanted for scheduled in phase.steps) else "For the other problems, now"
     return "Now" if len(advice.phases) > 1 else ""
 
 

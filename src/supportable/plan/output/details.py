@@ -1,8 +1,8 @@
 """Builds the details of a plan that every format shows: steps with their rules and costs, alternatives, and blockers.
 
 The details show the result of the search as it is, with field names and points, such as "no change is needed: the support level is
-already full". Its `ways` are the sets of steps with the lowest cost, and its `core` the fewest rules that cannot be met for less, or at
-all. A step changes a fact, chooses a value that comes with another change, or checks a fact that is not known.
+already full". Its solutions are the sets of steps with the lowest cost, and its conflict the fewest rules that cannot be met for less, or
+at all. A step changes a fact, chooses a value that comes with another change, or checks a fact that is not known.
 
 All text is printable but not escaped. Machines with the same step are grouped.
 """
@@ -122,9 +122,9 @@ def details_of(planned: Planned) -> PlanDetails:
     plan, model = planned.plan, planned.model
     suffix = f" for {', '.join(plan.issuers)}" if plan.issuers else ""
     as_of, known = day_in_words(planned.as_of), day_in_words(planned.known)
-    way = plan.ways[0] if plan.ways else None
-    steps = way.steps if way else plan.first
-    verdicts_after = way.verdicts if way else plan.now
+    solution = plan.ways[0] if plan.ways else None
+    steps = solution.steps if solution else plan.first
+    verdicts_after = solution.verdicts if solution else plan.now
     if planned.unread_words:
         outcome = printable(f"no steps, because this was not understood: {'; '.join(planned.unread_words)}")
     elif planned.choices:
@@ -137,17 +137,17 @@ def details_of(planned: Planned) -> PlanDetails:
         levels_by_issuer=tuple(_levels_by_issuer(plan.now, verdicts_after)),
         now=_level_lines(plan.now),
         answer=outcome,
-        changes=tuple(_title(step) for step in steps if step.kind is StepKind.CHANGE),
-        has_plan=way is not None,
-        steps=tuple(_step(step, number) for number, step in enumerate(steps, 1)),
+        changes=tuple(_describe_title(step) for step in steps if step.kind is StepKind.CHANGE),
+        has_plan=solution is not None,
+        steps=tuple(_describe_step(step, number) for number, step in enumerate(steps, 1)),
         after=_level_lines(verdicts_after),
-        cost=_price(way.price, way.cost) if way else "",
+        cost=_describe_price(solution.price, solution.cost) if solution else "",
         alternatives=tuple(_list_differences(other, plan.ways[0]) for other in plan.ways[1:]),
         unknown_facts_note=_unknown_facts_note(steps),
         duties=tuple(requirement_lines_of(duty) for duty in plan.duties),
         others=_alternatives_note(plan),
-        core_reason=_core_reason(plan),
-        core=tuple(_obstruction(blocker, with_facts=not plan.ways) for blocker in plan.core),
+        core_reason=_explain_conflict(plan),
+        core=tuple(_describe_blocking(blocker, with_facts=not plan.ways) for blocker in plan.core),
         model=_model_note(model),
         unread=tuple((printable(unread.file), printable(unread.reason)) for unread in planned.unread),
     )
@@ -184,10 +184,14 @@ def _level_lines(verdicts: Sequence[Verdict]) -> tuple[str, ...]:
 
 
 def _levels_by_issuer(before: Sequence[Verdict], after: Sequence[Verdict]) -> Iterator[BeforeAndAfter]:
-    for verdict, then in zip(before, after, strict=True):
-        if verdict.applies or then.applies:
+    for verdict, verdict_after in zip(before, after, strict=True):
+        if verdict.applies or verdict_after.applies:
             yield BeforeAndAfter(
-                issuer=verdict.issuer, now=answer(verdict), after=answer(then), now_state=state(verdict), after_state=state(then)
+                issuer=verdict.issuer,
+                now=answer(verdict),
+                after=answer(verdict_after),
+                now_state=state(verdict),
+                after_state=state(verdict_after),
             )
 
 
@@ -205,8 +209,8 @@ def _describe_outcome(plan: Plan, certain: bool) -> str:
             return f"the cheapest plan costs {counted(cost, 'point')}"
         return f"this plan costs {counted(cost, 'point')}; a cheaper one may exist, but none costs less than {plan.at_least}"
     if plan.first:
-        runs = ", ".join(step.field for step in plan.first)
-        return f"the plan depends on the installed software, which is not known ({runs}): find that out and plan again"
+        missing_fields = ", ".join(step.field for step in plan.first)
+        return f"the plan depends on the installed software, which is not known ({missing_fields}): find that out and plan again"
     if not plan.proven:
         return "the search reached its limit without finding a plan, but one may exist; use `--keep` or `--allow` to narrow the search"
     if not any(verdict.applies for verdict in plan.now) and not plan.core:
@@ -218,8 +222,8 @@ def _describe_outcome(plan: Plan, certain: bool) -> str:
 def _interim_note(planned: Planned) -> str:
     """Explain why the advice has more steps than are listed with their rules."""
     steps = [step for phase in planned.advice.phases for step in phase.steps]
-    of_programs = ", without the steps for programs" if any(step.program for step in steps) else ""
-    return of_programs + ("; updates that are made on the way are not listed here" if any(step.interim for step in steps) else "")
+    programs_note = ", without the steps for programs" if any(step.program for step in steps) else ""
+    return programs_note + ("; updates that are made on the way are not listed here" if any(step.interim for step in steps) else "")
 
 
 def _alternatives_note(plan: Plan) -> str:
@@ -234,7 +238,7 @@ def _alternatives_note(plan: Plan) -> str:
     return "alternatives at the same cost may exist; the search was not exhaustive"
 
 
-def _core_reason(plan: Plan) -> str:
+def _explain_conflict(plan: Plan) -> str:
     if not plan.core:
         return ""
     size = "" if plan.core_smallest else " (a smaller set may exist; the search reached its limit)"
@@ -247,12 +251,12 @@ def _core_reason(plan: Plan) -> str:
     return f"{these}, whatever is changed{size}"
 
 
-def _list_differences(way: Alternative, first: Alternative) -> tuple[str, ...]:
-    return tuple(_title(step) for step in way.steps if not _contains_step(first, step))
+def _list_differences(solution: Alternative, first: Alternative) -> tuple[str, ...]:
+    return tuple(_describe_title(step) for step in solution.steps if not _contains_step(first, step))
 
 
-def _contains_step(way: Alternative, step: Step) -> bool:
-    for other in way.steps:
+def _contains_step(solution: Alternative, step: Step) -> bool:
+    for other in solution.steps:
         has_same_subject = (other.kind, other.field, other.items) == (step.kind, step.field, step.items)
         # A check is the same whatever it expects to find.
         if has_same_subject and (other.kind is StepKind.CHECK or other.values == step.values):
@@ -260,32 +264,32 @@ def _contains_step(way: Alternative, step: Step) -> bool:
     return False
 
 
-def _step(step: Step, number: int) -> StepLines:
+def _describe_step(step: Step, number: int) -> StepLines:
     is_check = step.kind is StepKind.CHECK
     is_question = is_check or step.kind is StepKind.FIRST
     has_sources = any(fact.sources for _, fact in step.old)
     shows_current_values = has_sources or not is_question
-    # Only a check has a price `otherwise`, and the check of a listing never has.
+    # Only a check has a `price_otherwise`, and the check of a listing never has.
     otherwise = ""
     if step.otherwise is not None:
-        otherwise = f"otherwise it costs {_price_parts(step.otherwise)} more"
+        otherwise = f"otherwise it costs {_describe_price_parts(step.otherwise)} more"
     elif is_check and step.field not in LISTINGS:
         otherwise = "otherwise plan again with the actual value"
     return StepLines(
         number=number,
         kind=step.kind,
-        title=_title(step),
-        now=tuple(_current_values(step)) if shows_current_values else (),
+        title=_describe_title(step),
+        now=tuple(_describe_current_values(step)) if shows_current_values else (),
         must=_describe_expectation(step),
         how_to_find=collect(step.field) if is_question else "",
-        cost="included in the step above" if step.kind is StepKind.CHOOSE else _price(step.price, step.cost),
+        cost="included in the step above" if step.kind is StepKind.CHOOSE else _describe_price(step.price, step.cost),
         otherwise=otherwise,
         required_by=() if step.kind is StepKind.FIRST else tuple(map(requirement_lines_of, step.needed)),
         fixable=step.otherwise is not None,
     )
 
 
-def _title(step: Step) -> str:
+def _describe_title(step: Step) -> str:
     suffix = of(step.items)
     if step.field in LISTINGS:
         return f"Check whether the list of {step.field} is complete"
@@ -297,11 +301,11 @@ def _title(step: Step) -> str:
         return f"Keep {step.field}{suffix} at {value_words(value)}"
     if step.kind is StepKind.CHOOSE or not step.does:
         return f"Set {step.field}{suffix} to {value_words(value)}"
-    on = f" ({item_names(step.items)})" if named(step.items) else ""
-    return done_words(step.does, step.field, value) + on
+    on_items = f" ({item_names(step.items)})" if named(step.items) else ""
+    return done_words(step.does, step.field, value) + on_items
 
 
-def _current_values(step: Step) -> Iterable[str]:
+def _describe_current_values(step: Step) -> Iterable[str]:
     grouped: dict[str, list[tuple[str | None, Fact]]] = {}
     for owner, fact in step.old:
         grouped.setdefault(shown(fact), []).append((owner, fact))
@@ -332,12 +336,12 @@ def _describe_expectation(step: Step) -> str:
 
 def _unmet_by_issuer(step: Step) -> str:
     """Count the unmet clauses that read an identifying field, by issuer. Nearly all do, so their ids would not help."""
-    asking = Counter(requirement.pack.issuer for requirement in step.needed if requirement.pack.issuer)
-    shares = ", ".join(f"{number} from {issuer}" for issuer, number in asking.items())
-    return f"needed by {counted(asking.total(), 'unmet rule')}: {shares}"
+    counts_by_issuer = Counter(requirement.pack.issuer for requirement in step.needed if requirement.pack.issuer)
+    shares = ", ".join(f"{number} from {issuer}" for issuer, number in counts_by_issuer.items())
+    return f"needed by {counted(counts_by_issuer.total(), 'unmet rule')}: {shares}"
 
 
-def _obstruction(blocked: Blocked, *, with_facts: bool) -> Obstruction:
+def _describe_blocking(blocked: Blocked, *, with_facts: bool) -> Obstruction:
     """Describe a blocking clause. Its facts are listed only if there is no plan; otherwise the steps show them."""
     obstacles = blocked.obstacles if with_facts else ()
     facts = [_describe_obstacle(obstacle) for obstacle in obstacles if obstacle.why or not isinstance(obstacle.fact, Unknown)]
@@ -369,10 +373,10 @@ def requirement_lines_of(requirement: Requirement) -> RequirementLines:
     return RequirementLines(issuer=pack.issuer, clause=clause.id, quote=place.quote, says=printable(clause.says), place=place.place)
 
 
-def _price(price: Price, cost: int) -> str:
-    return f"{counted(cost, 'point')}: {_price_parts(price)}"
+def _describe_price(price: Price, cost: int) -> str:
+    return f"{counted(cost, 'point')}: {_describe_price_parts(price)}"
 
 
-def _price_parts(price: Price) -> str:
+def _describe_price_parts(price: Price) -> str:
     parts = [f"{name} {points}" for name, points in price._asdict().items() if points]
     return ", ".join(parts) or "nothing"

@@ -26,10 +26,10 @@ def render(planned: Planned, width: int = 80) -> str:
         [line for step in details.steps for line in _step(step, width)],
         _result(details, width) if details.has_plan else (),
         wrap_lines(caution, width),
-        _path(path_page(planned.path), width) if planned.path is not None else (),
+        _rollout_lines(path_page(planned.path), width) if planned.path is not None else (),
         _duties(details, width),
         _other_alternatives(details, width),
-        _core(details, width),
+        _conflict_lines(details, width),
         _unread(details, width),
         wrap_lines(details.model, width, 0, 2),
     ]
@@ -49,7 +49,7 @@ def _duties(details: PlanDetails, width: int) -> Iterator[str]:
         yield from wrap_lines(f"- {describe_duty(duty.says, duty.issuer)} ({duty.clause})", width, 0, 2)
 
 
-def _core(details: PlanDetails, width: int) -> Iterator[str]:
+def _conflict_lines(details: PlanDetails, width: int) -> Iterator[str]:
     if details.core:
         yield from wrap_lines(sentence(details.core_head), width, 0, 2)
     for blocker in details.core:
@@ -71,26 +71,26 @@ def _result(details: PlanDetails, width: int) -> Iterator[str]:
 
 
 def _step(step: StepLines, width: int) -> Iterator[str]:
-    room = len(f"{step.number}. ")
-    yield from wrap_lines(f"{step.number}. {step.title}", width, 0, room)
-    yield from wrap_each(step.remarks, width, room)
+    indent = len(f"{step.number}. ")
+    yield from wrap_lines(f"{step.number}. {step.title}", width, 0, indent)
+    yield from wrap_each(step.remarks, width, indent)
     for rule in step.required_by[:_REQUIREMENTS_MAX]:
-        yield from wrap_lines(f"required by {rule.clause}: " + (f'"{rule.quote}"' if rule.quote else rule.says), width, room, room + 2)
+        yield from wrap_lines(f"required by {rule.clause}: " + (f'"{rule.quote}"' if rule.quote else rule.says), width, indent, indent + 2)
     if len(step.required_by) > _REQUIREMENTS_MAX:
         further = [rule.clause for rule in step.required_by[_REQUIREMENTS_MAX:]]
         names = ", ".join(further[:_NAMED_MAX]) + and_more(further, _NAMED_MAX)
-        yield from wrap_lines(f"and by {names}", width, room, room + 2)
+        yield from wrap_lines(f"and by {names}", width, indent, indent + 2)
 
 
-def _path(path: PathPage, width: int) -> Iterator[str]:
+def _rollout_lines(path: PathPage, width: int) -> Iterator[str]:
     deadlines = [deadline.text for deadline in path.deadlines]
     yield from wrap_each((sentence(path.answer), *path.notes, path.unknown_facts_note, *deadlines, path.until, *path.start_lines), width)
     for stage in path.stages:
         yield ""
         yield from _stage(stage, width)
-    for rule, by in path.blocked:
+    for rule, broken_by in path.blocked:
         yield from _requirement(rule, width)
-        yield from wrap_lines(by, width, 4, 6)
+        yield from wrap_lines(broken_by, width, 4, 6)
     if path.clauses:
         yield ""
         yield UNMET_HEADING

@@ -35,7 +35,7 @@ _KINDS = {
     StepKind.CHANGE: "change",
     StepKind.CHOOSE: "part of another step",
 }
-_WORDS: Mapping[str, Callable[..., Any]] = {
+_PLAN_FILTERS: Mapping[str, Callable[..., Any]] = {
     "tone": lambda state: _TONES.get(state, state),
     "day": day_in_words,
     "duty": lambda rule: describe_duty(rule.says, rule.issuer),
@@ -46,29 +46,29 @@ _WORDS: Mapping[str, Callable[..., Any]] = {
 def render(planned: Planned) -> str:
     """Return the page."""
     content, summary = details_of(planned), summary_of(planned, on_a_page=True)
-    ways = planned.plan.ways
-    before = planned.advice.before
+    solutions = planned.plan.ways
+    initial_answer = planned.advice.before
     packs = [compiled.pack for verdict in planned.plan.now for compiled in verdict.packs]
     return page(
         "plan/output/page.html.jinja",
-        {**FILTERS, **_WORDS},
+        {**FILTERS, **_PLAN_FILTERS},
         page=content,
         summary=summary,
-        group=before.group,
-        has_badge=before.has_badge,
-        deadline=deadline(before),
-        stack=describe_stack(before),
-        bars=[support_bar(row, before) for row in before.stack],
-        dates_as_of=before.policy_data.dates_as_of,
-        cited=documents_of(rules_behind(before), packs),
+        group=initial_answer.group,
+        has_badge=initial_answer.has_badge,
+        deadline=deadline(initial_answer),
+        stack=describe_stack(initial_answer),
+        bars=[support_bar(row, initial_answer) for row in initial_answer.stack],
+        dates_as_of=initial_answer.policy_data.dates_as_of,
+        cited=documents_of(rules_behind(initial_answer), packs),
         procedures=[source for step in summary.all_steps for source in step.cited],
         duties_heading=DUTIES_HEADING,
         ask_heading=ASK_VENDOR,
         questions_heading=QUESTIONS,
         outline=OUTLINE,
         instead=INSTEAD_ON_A_PAGE,
-        costs=[step.cost for step in ways[0].steps] if ways else [],
-        whole=ways[0].cost if ways else 0,
+        costs=[step.cost for step in solutions[0].steps] if solutions else [],
+        whole=solutions[0].cost if solutions else 0,
         bar=bar,
         path=path_page(planned.path) if planned.path is not None else None,
         drawn=picture(planned.path) if planned.path is not None else None,

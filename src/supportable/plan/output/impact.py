@@ -16,6 +16,7 @@ class Place(StrEnum):
     """Where a change of release is made."""
 
     UNSAID = ""
+    """The step is no change of release, or its title says where it is made."""
     IN_PLACE = "In place."
     NEW_MACHINE = "On a new machine."
     NEW_MACHINES = "On new machines."
@@ -51,17 +52,17 @@ def write_heading(title: str, place: Place, interruptions: Sequence[Interruption
     >>> write_heading("Upgrade the hosts", Place.IN_PLACE, [_HOSTS_RESTART])
     'Upgrade the hosts, in place. Each host restarts.'
     """
-    words = _PLACES_IN_A_TITLE.get(place)
-    if words is None:
+    place_phrase = _PLACES_IN_A_TITLE.get(place)
+    if place_phrase is None:
         opening = f"{title}. {place}".rstrip()
-    elif words in title:
+    elif place_phrase in title:
         opening = f"{title}."  # A pack's title names the place.
     else:
-        opening = f"{title}, {words}."
+        opening = f"{title}, {place_phrase}."
     return " ".join([opening, *(interruption.sentence for interruption in interruptions)])
 
 
-def find_place(scheduled: ScheduledStep, *, machine: bool) -> Place:
+def find_place(scheduled: ScheduledStep, *, is_single_machine: bool) -> Place:
     """Return where a change of release is made. The titles of the work on a new cluster say so themselves."""
     if scheduled.beside or not scheduled.changes_release:
         return Place.UNSAID
@@ -72,10 +73,12 @@ def find_place(scheduled: ScheduledStep, *, machine: bool) -> Place:
         return Place.REINSTALLED
     if scheduled.in_place:
         return Place.IN_PLACE
-    return Place.NEW_MACHINE if machine and not scheduled.hosts else Place.NEW_MACHINES
+    return Place.NEW_MACHINE if is_single_machine and not scheduled.hosts else Place.NEW_MACHINES
 
 
-def list_interruptions(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], *, of_fix: Effects, machine: bool) -> list[Interruption]:
+def list_interruptions(
+    scheduled: ScheduledStep, phase: Sequence[ScheduledStep], *, fix_effects: Effects, is_single_machine: bool
+) -> list[Interruption]:
     """Return what a step interrupts. There is always an entry, which may say that this is not known."""
     procedure = scheduled.procedure
     if scheduled.beside and not moves_services(scheduled, phase):
@@ -83,31 +86,37 @@ def list_interruptions(scheduled: ScheduledStep, phase: Sequence[ScheduledStep],
     if scheduled.hosts and not scheduled.in_place:
         return [_GUESTS_MOVE]
     if scheduled.beside or (procedure is not None and procedure.beside):
-        return [Interruption(f"cutover to the new {'machine' if machine else 'cluster'}", "Expect an interruption at the cutover.")]
-    stated = _list_for_procedure(procedure, hosts=scheduled.hosts, machine=machine) if procedure else []
-    return stated or [_describe_effects(of_fix, machine=machine)]
+        return [
+            Interruption(f"cutover to the new {'machine' if is_single_machine else 'cluster'}", "Expect an interruption at the cutover.")
+        ]
+    stated = _list_for_procedure(procedure, is_on_hosts=scheduled.hosts, is_single_machine=is_single_machine) if procedure else []
+    return stated or [_describe_effects(fix_effects, is_single_machine=is_single_machine)]
 
 
-def _list_for_procedure(procedure: Procedure, *, hosts: bool, machine: bool) -> list[Interruption]:
-    found = []
-    if procedure.rolling is not None and machine and not hosts:
-        found.append(_SERVICE_STOPS)
-    elif procedure.rolling and hosts:
-        found.append(_HOSTS_RESTART)
+def _list_for_procedure(procedure: Procedure, *, is_on_hosts: bool, is_single_machine: bool) -> list[Interruption]:
+    interruptions = []
+    if procedure.rolling is not None and is_single_machine and not is_on_hosts:
+        interruptions.append(_SERVICE_STOPS)
+    elif procedure.rolling and is_on_hosts:
+        interruptions.append(_HOSTS_RESTART)
     elif procedure.rolling is not None:
-        found.append(_describe_effects(Effects(impact=Impact.FAILOVER if procedure.rolling else Impact.CLUSTER_STOP), machine=machine))
-    if procedure.impact is Impact.NODE_RESTART and hosts:
-        found.append(_HOSTS_RESTART)
+        interruptions.append(
+            _describe_effects(
+                Effects(impact=Impact.FAILOVER if procedure.rolling else Impact.CLUSTER_STOP), is_single_machine=is_single_machine
+            )
+        )
+    if procedure.impact is Impact.NODE_RESTART and is_on_hosts:
+        interruptions.append(_HOSTS_RESTART)
     elif procedure.impact is not None:
-        found.append(_describe_effects(Effects(impact=procedure.impact), machine=machine))
-    return list(dict.fromkeys(found))
+        interruptions.append(_describe_effects(Effects(impact=procedure.impact), is_single_machine=is_single_machine))
+    return list(dict.fromkeys(interruptions))
 
 
-def _describe_effects(effects: Effects, *, machine: bool) -> Interruption:
+def _describe_effects(effects: Effects, *, is_single_machine: bool) -> Interruption:
     sentence = _SENTENCES[effects.impact]
     if effects.impact is Impact.NONE and effects.first:
         sentence = "With the precaution below, nothing is interrupted."
-    elif effects.impact is Impact.NODE_RESTART and machine:
+    elif effects.impact is Impact.NODE_RESTART and is_single_machine:
         sentence = "The machine restarts."
     return Interruption(effects.describe_impact(), sentence)
 

@@ -62,7 +62,7 @@ def render(planned: Planned) -> str:
         "at_least": plan.at_least if plan.ways or plan.met else None,
         "now": _verdicts(plan.now),
         "first": [_step(step) for step in plan.first],
-        "ways": [_alternative(way) for way in plan.ways],
+        "ways": [_solution(solution) for solution in plan.ways],
         "minding": [_requirement(duty) for duty in plan.duties],
         "core": [_blocked(blocker) for blocker in plan.core],
         "core_smallest": plan.core_smallest,
@@ -176,12 +176,12 @@ def _verdict(verdict: Verdict) -> Json:
     }
 
 
-def _alternative(way: Alternative) -> Json:
+def _solution(solution: Alternative) -> Json:
     return {
-        "cost": way.cost,
-        "price": way.price._asdict(),
-        "steps": [_step(step) for step in way.steps],
-        "after": _verdicts(way.verdicts),
+        "cost": solution.cost,
+        "price": solution.price._asdict(),
+        "steps": [_step(step) for step in solution.steps],
+        "after": _verdicts(solution.verdicts),
     }
 
 
@@ -230,7 +230,7 @@ def _path(path: Path) -> Json:
         "interruptions": path.cost.interruptions,
         "steps": len(path.steps),
         "detours": list(path.detours),
-        "looks": [_expected_fact(slot, expected) for slot, expected in path.expected_facts],
+        "looks": [_expected_fact(fact_ref, expected) for fact_ref, expected in path.expected_facts],
         "start": _state(path.start),
         "stages": [_stage(stage) for stage in path.stages],
         "deadlines": [_deadline(deadline) for deadline in deadlines(path)],
@@ -240,8 +240,8 @@ def _path(path: Path) -> Json:
     }
 
 
-def _expected_fact(slot: FactRef, expected: Value | Absence) -> Json:
-    field, item = slot
+def _expected_fact(fact_ref: FactRef, expected: Value | Absence) -> Json:
+    field, item = fact_ref
     return {"field": field, "item": item and printable(item), "value": _value(expected)}
 
 
@@ -319,6 +319,6 @@ def _requirement(rule: Requirement) -> Json:
     }
 
 
-def _value(held: Value | Absence) -> object:
+def _value(value: Value | Absence) -> object:
     """Return a value, or null if it is known to be absent."""
-    return None if held is ABSENT else held
+    return None if value is ABSENT else value

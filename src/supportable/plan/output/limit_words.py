@@ -52,12 +52,12 @@ def describe_unread_words(planned: Planned, *, on_a_page: bool) -> str:
 
 
 def _quote_words(quotes: Sequence[str]) -> str:
-    return joined([f"`{printable(words).replace('`', '')}`" for words in quotes])
+    return joined([f"`{printable(quote).replace('`', '')}`" for quote in quotes])
 
 
 def _list_limits_on_programs(limits: Limits) -> Iterator[str]:
-    for only, named in (("", limits.want), ("only ", limits.allow)):
-        yield from (only + joined(list(map(str, names)), "or") for key, names in named.items() if key not in FIELDS)
+    for prefix, values_by_key in (("", limits.want), ("only ", limits.allow)):
+        yield from (prefix + joined(list(map(str, names)), "or") for key, names in values_by_key.items() if key not in FIELDS)
     yield from (f"no change to {key}" for key in limits.keep if key not in FIELDS)
 
 

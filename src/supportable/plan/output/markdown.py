@@ -31,9 +31,9 @@ def render(planned: Planned, *, full: bool = False) -> str:
         "Assumptions": _bullets(summary.assumptions),
         DUTIES_HEADING: [f"- {prose(describe_duty(duty.says, duty.issuer))} ({code(duty.clause)})" for duty in details.duties],
         "Steps and the rules that require them": reasons if full else (),
-        "Rollout, step by step": _path(path_page(planned.path), summary.rollout_caution) if planned.path is not None else (),
+        "Rollout, step by step": _rollout(path_page(planned.path), summary.rollout_caution) if planned.path is not None else (),
         "Alternatives": _other_alternatives(details) if full else (),
-        "Why there is no cheaper plan" if details.has_plan else "Why there is no plan": _core(details) if full else (),
+        "Why there is no cheaper plan" if details.has_plan else "Why there is no plan": _conflict(details) if full else (),
         "Not read": [f"- {code(file)}: {prose(reason)}" for file, reason in details.unread],
     }
     lines = [f"# {prose(details.name)}", "", f"**{prose(summary.headline)}**", ""]
@@ -116,7 +116,7 @@ def _steps(details: PlanDetails) -> Iterator[str]:
         yield from ("", f"Total cost: {prose(details.cost)}.")
 
 
-def _path(path: PathPage, caution: str) -> Iterator[str]:
+def _rollout(path: PathPage, caution: str) -> Iterator[str]:
     if caution:
         yield from (prose(caution), "")
     deadlines = [deadline.text for deadline in path.deadlines]
@@ -131,8 +131,8 @@ def _path(path: PathPage, caution: str) -> Iterator[str]:
             yield from _bullets(step.beside, 4)
             if step.status_lines:
                 yield from _bullets(["; ".join(step.status_lines)], 4)
-    for rule, by in path.blocked:
-        yield f"- {_requirement(rule)}; {prose(by)}"
+    for rule, broken_by in path.blocked:
+        yield f"- {_requirement(rule)}; {prose(broken_by)}"
     if path.clauses:
         yield from ("", f"### {UNMET_HEADING}", "")
     for clause in path.clauses:
@@ -145,11 +145,11 @@ def _other_alternatives(details: PlanDetails) -> Iterator[str]:
     if details.alternatives:
         yield ""
     for differences in details.alternatives:
-        for at, text in enumerate(differences):
-            yield f"{'  -' if at else '-'} {prose(text)}"
+        for position, text in enumerate(differences):
+            yield f"{'  -' if position else '-'} {prose(text)}"
 
 
-def _core(details: PlanDetails) -> Iterator[str]:
+def _conflict(details: PlanDetails) -> Iterator[str]:
     if not details.core:
         return
     yield f"{prose(sentence(details.core_reason))}:"

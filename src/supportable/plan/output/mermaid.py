@@ -21,56 +21,56 @@ from supportable.plan.search.steps import StepKind
 def render(planned: Planned) -> str:
     """Return the flowchart."""
     path = path_page(planned.path) if planned.path is not None else None
-    later = summary_of(planned).phases[1:] if path is not None else ()
-    lines = ["flowchart TD", *(f"    {line}" for line in _lines(details_of(planned), path, later))]
+    later_phases = summary_of(planned).phases[1:] if path is not None else ()
+    lines = ["flowchart TD", *(f"    {line}" for line in _lines(details_of(planned), path, later_phases))]
     return "\n".join([*lines, *(f"    classDef {name} {style}" for name, style in COLOURS.items())]) + "\n"
 
 
-def _lines(details: PlanDetails, path: PathPage | None, later: Sequence[PhaseSummary]) -> Iterator[str]:
+def _lines(details: PlanDetails, path: PathPage | None, later_phases: Sequence[PhaseSummary]) -> Iterator[str]:
     now = [f"{levels.issuer}: {levels.now}" for levels in details.levels_by_issuer] or ["no document applies"]
     yield f"now[{label([details.name, details.target, *now])}]:::{worst_of(levels.now_state for levels in details.levels_by_issuer)}"
     if details.has_plan:
-        yield from _chain(details, path, later)
+        yield from _chain(details, path, later_phases)
     else:
-        before = "now"
+        previous_id = "now"
         for step in details.steps:
             yield f"step{step.number}{{{{{label(_step(step))}}}}}"
-            yield f"{before} --> step{step.number}"
-            before = f"step{step.number}"
+            yield f"{previous_id} --> step{step.number}"
+            previous_id = f"step{step.number}"
         yield f"answer([{label([details.answer])}])"
-        yield f"{before} --> answer"
-    yield from _core(details)
+        yield f"{previous_id} --> answer"
+    yield from _conflict(details)
 
 
-def _chain(details: PlanDetails, path: PathPage | None, later: Sequence[PhaseSummary]) -> Iterator[str]:
+def _chain(details: PlanDetails, path: PathPage | None, later_phases: Sequence[PhaseSummary]) -> Iterator[str]:
     """Yield the steps in order; for a rollout, the checks and then the stages."""
     steps = [step for step in details.steps if path is None or step.kind is StepKind.CHECK]
-    before, arrow = "now", "-->"
-    along = [*(f"step{step.number}" for step in steps), "begin" if path is not None else "after"]
-    for step, then in zip(steps, along[1:], strict=True):
+    previous_id, arrow = "now", "-->"
+    box_ids = [*(f"step{step.number}" for step in steps), "begin" if path is not None else "after"]
+    for step, next_id in zip(steps, box_ids[1:], strict=True):
         name, is_check = f"step{step.number}", step.kind is StepKind.CHECK
-        opened, closed = ("{{", "}}") if is_check else ("[", "]")
-        yield f"{name}{opened}{label(_step(step))}{closed}"
-        yield f"{before} {arrow} {name}"
-        before, arrow = name, "-->"
+        opening, closing = ("{{", "}}") if is_check else ("[", "]")
+        yield f"{name}{opening}{label(_step(step))}{closing}"
+        yield f"{previous_id} {arrow} {name}"
+        previous_id, arrow = name, "-->"
         if is_check:
             arrow = f"-->|{label(['as expected'])}|"
             other = f"fix{step.number}" if step.fixable else "again"
             yield f"{name} -->|{label(['otherwise'])}| {other}"
             if step.fixable:
-                yield f"{other}[{label([step.otherwise])}] --> {then}"
+                yield f"{other}[{label([step.otherwise])}] --> {next_id}"
     if path is not None:
-        yield f"begin[{label(_begun(path))}]:::{path.start.state}"
-        yield f"{before} {arrow} begin"
-        rollout, before = _rollout(path, later)
+        yield f"begin[{label(_describe_start(path))}]:::{path.start.state}"
+        yield f"{previous_id} {arrow} begin"
+        rollout, previous_id = _rollout(path, later_phases)
         yield from rollout
         arrow = "-->"
     after = [f"{levels.issuer}: {levels.after}" for levels in details.levels_by_issuer if levels.after_state != "silent"]
     after = after or ["no document applies"]
-    ended = [path.until] if path is not None and path.until and not later else []
+    end_notes = [path.until] if path is not None and path.until and not later_phases else []
     state = worst_of(levels.after_state for levels in details.levels_by_issuer)
-    yield f"after([{label([*after, *ended, f'total cost: {details.cost}'])}]):::{state}"
-    yield f"{before} {arrow} after"
+    yield f"after([{label([*after, *end_notes, f'total cost: {details.cost}'])}]):::{state}"
+    yield f"{previous_id} {arrow} after"
     if any(step.kind is StepKind.CHECK and not step.fixable for step in steps):
         yield f"again([{label(['plan again with the actual value'])}])"
     if details.duties:
@@ -82,30 +82,30 @@ def _chain(details: PlanDetails, path: PathPage | None, later: Sequence[PhaseSum
         yield f"now -.-> way{number} -.-> after"
 
 
-def _rollout(path: PathPage, later: Sequence[PhaseSummary]) -> tuple[list[str], str]:
+def _rollout(path: PathPage, later_phases: Sequence[PhaseSummary]) -> tuple[list[str], str]:
     """Return the lines for the stages and the later phases, and the id of the last box."""
     lines = [line for stage in path.stages for line in _stage(stage)]
     due = {deadline.step: deadline.day for deadline in path.deadlines}
-    before = "begin"
+    previous_id = "begin"
     for number in (step.number for stage in path.stages for step in stage.steps):
-        dated = f"|{label(['by ' + day_in_words(due[number])])}|" if number in due else ""
-        lines.append(f"{before} -->{dated} walk{number}")
-        before = f"walk{number}"
-    for phase in later:
+        edge_label = f"|{label(['by ' + day_in_words(due[number])])}|" if number in due else ""
+        lines.append(f"{previous_id} -->{edge_label} walk{number}")
+        previous_id = f"walk{number}"
+    for phase in later_phases:
         name = f"later{phase.steps[0].number}"
         # The rollout ends where the later phases begin.
-        until_then = [path.until] if path.until and phase is later[0] else []
+        until_then = [path.until] if path.until and phase is later_phases[0] else []
         work = [f"{step.title}. {step.consequences}" for step in phase.steps]
-        lines += [f"{name}[{label([*until_then, phase.title, *work])}]", f"{before} --> {name}"]
-        before = name
-    return lines, before
+        lines += [f"{name}[{label([*until_then, phase.title, *work])}]", f"{previous_id} --> {name}"]
+        previous_id = name
+    return lines, previous_id
 
 
-def _begun(path: PathPage) -> Iterator[str]:
+def _describe_start(path: PathPage) -> Iterator[str]:
     yield from (text for text in (path.answer, *path.notes, path.unknown_facts_note) if text)
     yield from path.start_lines
     yield from (deadline.text for deadline in path.deadlines)
-    yield from (f"{rule.clause}: {rule.quote or rule.says}; {by}" for rule, by in path.blocked)
+    yield from (f"{rule.clause}: {rule.quote or rule.says}; {broken_by}" for rule, broken_by in path.blocked)
 
 
 def _stage(stage: StageLines) -> Iterator[str]:
@@ -124,7 +124,7 @@ def _step(step: StepLines) -> Iterator[str]:
     yield from (f"required by {rule.clause}" for rule in step.required_by)
 
 
-def _core(details: PlanDetails) -> Iterator[str]:
+def _conflict(details: PlanDetails) -> Iterator[str]:
     if not details.core:
         return
     yield f"why[{label([details.core_head])}]"

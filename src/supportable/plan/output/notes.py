@@ -39,8 +39,8 @@ def _note_other_instances(planned: Planned, advice: Advice) -> Iterator[str]:
         if any(scheduled.beside for phase in advice.phases for scheduled in phase.steps):
             yield "Keep the old nodes until all instances have moved."
     if planned.unfit_systems:
-        systems = " or ".join(name_of(SYSTEM, release) for release in planned.unfit_systems)
-        yield f"Upgrade the other instances before any move to {systems}: not all are supported there."
+        os_names = " or ".join(name_of(SYSTEM, release) for release in planned.unfit_systems)
+        yield f"Upgrade the other instances before any move to {os_names}: not all are supported there."
 
 
 def _note_early_end(planned: Planned, advice: Advice, *, on_a_page: bool) -> Iterator[str]:
@@ -82,20 +82,20 @@ def _note_other_targets(planned: Planned, advice: Advice, *, on_a_page: bool) ->
 
 def _note_other_work(planned: Planned, advice: Advice) -> Iterator[str]:
     """Yield the work that has no numbered steps: a stopgap, and what can be done although there is no plan."""
-    words = StepWords(planned, advice)
+    step_words = StepWords(planned, advice)
 
     def list_titles(phase: Phase) -> str:
-        return "; ".join(inside(words.title(scheduled, phase.steps)) for scheduled in phase.steps)
+        return "; ".join(inside(step_words.title(scheduled, phase.steps)) for scheduled in phase.steps)
 
     if advice.stopgap is not None:
-        yield f"As a stopgap: {list_titles(advice.stopgap)}. Result: {words.after(advice.stopgap.after)}."
+        yield f"As a stopgap: {list_titles(advice.stopgap)}. Result: {step_words.after(advice.stopgap.after)}."
     for phase in () if planned.numbers_meanwhile else advice.meanwhile:
         when = "For the other problems, now" if phase.by is None else title_phase(phase, advice)
         yield f"{when}: {list_titles(phase)}."
 
 
 def _options_behind(end: Deadline, planned: Planned, phase: Phase) -> list[str]:
-    """Return the options that may be the reason for the end after a phase. A limit on the guests is none for the end of their hosts."""
+    """Return the options that may be the reason for the end after a phase. A limit on the guests does not explain their hosts' end."""
     if ending := [row.program for row in phase.after.stack if row.program and row.until == end.day]:
         keys = {RELEASE if is_other_instance(program, phase.result) else name_product(program.full_name) for program in ending}
         return [option for option, key in planned.limits.fields_by_option.items() if key in keys]

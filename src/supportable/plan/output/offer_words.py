@@ -1,4 +1,4 @@
-"""Describes the extended support that bears on a plan, and the warning that time is short."""
+"""Describes the extended support that matters to a plan, and the warning that time is short."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def warn_of_short_time(advice: Advice) -> Iterator[str]:
 
 
 def list_other_offers(advice: Advice, *, near: str = "") -> Iterator[str]:
-    """Yield the offers that need not be bought first. With a day, those to buy must begin within a year of it."""
+    """Yield the offers that need not be bought first. With a day `near`, unbought ones must begin within a year of it."""
     for offer in advice.offers:
         if advice.short_time and advice.short_time.needs(offer):
             continue

@@ -1,4 +1,4 @@
-"""Words the outcome of a plan: the sentence that says why there are no steps, or what the steps leave undone.
+"""Describes the outcome of a plan: the sentence that says why there are no steps, or what the steps leave undone.
 
 An example is "The plan depends on the questions below. Answer them and plan again." A plan that simply reaches its target needs no such
 sentence. One that ends in a colon is followed by a list, such as the problems from `blockers.py`.
@@ -79,22 +79,22 @@ def _describe_reached_target(planned: Planned, advice: Advice, target: str) -> s
 
 def _say_no_change_is_needed(planned: Planned, advice: Advice) -> str:
     """Say that there are no steps, without contradicting a warning or a task that is shown elsewhere in the plan."""
-    before = advice.before
+    initial_answer = advice.before
     if find_unfinished_upgrade(advice.start):
         return f"{FINISH_UPGRADE} No other change is known to be needed"
-    if unjudged := name_unjudged_programs(before):
+    if unjudged := name_unjudged_programs(initial_answer):
         return f"Apart from {unjudged}, no known change is needed"
-    if before.remarks.fault_warning:
+    if initial_answer.remarks.fault_warning:
         return "Support requires no other change"
-    if any(warning.guide_for for warning, *_ in before.forbidden_elsewhere):
+    if any(warning.guide_for for warning, *_ in initial_answer.forbidden_elsewhere):
         return "Apart from the warning, no known change is needed"
-    if before.status in (OPEN, NOT_COVERED):
+    if initial_answer.status in (OPEN, NOT_COVERED):
         return "Support is not confirmed yet, but no known change is needed"
     if planned.warnings:
         return "No other change is needed"
     if advice.ended_fixes:
         return "Apart from updates, no change is needed"
-    return "On these conditions, no change is needed" if before.requirements else "No change is needed"
+    return "On these conditions, no change is needed" if initial_answer.requirements else "No change is needed"
 
 
 def _explain_missing_plan(planned: Planned, advice: Advice, target: str, *, on_a_page: bool) -> str:

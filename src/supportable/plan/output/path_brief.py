@@ -1,6 +1,6 @@
 """Summarises a rollout: one line per stage, its deadlines, and whether the deployment stays supported throughout.
 
-A rollout (`Path`) is the order of the work node by node, computed from the rules alone. Its stages are left out if the vendor's procedure
+A rollout is the order of the work node by node, computed from the rules alone. Its stages are left out if the vendor's procedure
 prescribes an order, or new machines are needed. A remark then replaces them, such as "Stop the whole cluster for the upgrade."
 
 The lines are printable but not escaped. `path_words.py` has the step-by-step form.
@@ -25,15 +25,17 @@ MACHINES = frozenset((SYSTEM, HYPERVISOR, SERVICE))
 """Fields that are usually changed by building new machines."""
 
 
-def order_of(path: Path, steps: Sequence[ScheduledStep], *, machine: bool, has_problems: bool) -> tuple[tuple[str, ...], str]:
+def order_of(path: Path, steps: Sequence[ScheduledStep], *, is_single_machine: bool, has_problems: bool) -> tuple[tuple[str, ...], str]:
     """Return one line per stage, and the remarks on the rollout, which begin with the prerequisites that are not met."""
-    stages, remarks = _stages_and_status(path, steps, machine=machine, has_problems=has_problems)
+    stages, remarks = _stages_and_status(path, steps, is_single_machine=is_single_machine, has_problems=has_problems)
     prerequisites = (prerequisite for step in steps for prerequisite in step.prerequisites)
     unmet = dict.fromkeys(printable(prerequisite.sentence) for prerequisite in prerequisites if prerequisite.state is State.CONTRADICTED)
     return stages, " ".join([*unmet, remarks])
 
 
-def _stages_and_status(path: Path, steps: Sequence[ScheduledStep], *, machine: bool, has_problems: bool) -> tuple[tuple[str, ...], str]:
+def _stages_and_status(
+    path: Path, steps: Sequence[ScheduledStep], *, is_single_machine: bool, has_problems: bool
+) -> tuple[tuple[str, ...], str]:
     """Return one line per stage, and the support status during the rollout. A vendor's procedure for a step takes precedence."""
     procedure_orders = list(filter(None, map(_order_by_procedure, steps)))
     if procedure_orders:
@@ -42,7 +44,7 @@ def _stages_and_status(path: Path, steps: Sequence[ScheduledStep], *, machine: b
     has_new_cluster = any(step.beside or (step.procedure and step.procedure.beside) for step in steps)
     if path.blocked or _replaces_machines(path) or has_new_cluster:
         remark = _name_steps_before_migration(steps)
-        remark += f"Build the new {'machine' if machine else 'cluster'} alongside the old one, then migrate."
+        remark += f"Build the new {'machine' if is_single_machine else 'cluster'} alongside the old one, then migrate."
         if has_problems and not path.start.met:
             remark += " The old one is not fully supported until then."
         return (), remark
@@ -51,7 +53,7 @@ def _stages_and_status(path: Path, steps: Sequence[ScheduledStep], *, machine: b
 
 
 def _replaces_machines(path: Path) -> bool:
-    """Whether the rollout changes one of the `MACHINES` fields, and switching all nodes at once is necessary or better."""
+    """Whether the rollout changes one of the `MACHINE_FIELDS`, and switching all nodes at once is necessary or better."""
     has_cutover = any(stage.kind is StageKind.TOGETHER for stage in path.stages)
     if not has_cutover and path.beside is None:
         return False
@@ -81,11 +83,11 @@ def _order_by_procedure(step: ScheduledStep) -> str:
 def _stage_lines(path: Path) -> Iterator[str]:
     for stage in path.stages:
         first, *others = list(dict.fromkeys(work_words(*task) for task in stage.does)) or ["Validate the changes"]
-        where = _where(stage)
+        where = _describe_nodes(stage)
         yield where + joined([inside(first) if where else first, *map(inside, others)])
 
 
-def _where(stage: Stage) -> str:
+def _describe_nodes(stage: Stage) -> str:
     if stage.kind is not StageKind.ROLLING:
         return ""
     if len(stage.nodes) == 1:
@@ -97,7 +99,7 @@ def _describe_status(path: Path) -> str:
     """Say whether the rules are met during the rollout or, if they are not met today, from which stage on."""
     if path.start.met:
         if path.below:
-            return f"A rule is not met during the rollout: {_problem(path.below[0].after)}."
+            return f"A rule is not met during the rollout: {_describe_problem(path.below[0].after)}."
         return "All rules are met throughout the rollout."
     if len(path.stages) <= 1:
         return "All rules are met once this is complete."
@@ -113,6 +115,6 @@ def _stage_number(path: Path, step_number: int) -> int:
     return len(path.stages)
 
 
-def _problem(state: EvaluatedState) -> str:
+def _describe_problem(state: EvaluatedState) -> str:
     vendors = dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in state.blocking)
     return printable(f"{joined(list(vendors))} require{'s' if len(vendors) == 1 else ''} a change that comes only with the last step")

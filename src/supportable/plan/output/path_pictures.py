@@ -29,7 +29,7 @@ _STATES = ("full", "limited", "unsupported", "undecided", "silent")
 _WIDTH_DIVISOR = 12
 """A stage, and each end column, is at least as wide as all steps together divided by this."""
 
-_ROOM = {"letter": (3_500, 3_500), "out": (10_000, 4_000), "word": (34_000, 9_000), "number": (7_000, 2_600)}
+_LABEL_WIDTHS = {"letter": (3_500, 3_500), "out": (10_000, 4_000), "word": (34_000, 9_000), "number": (7_000, 2_600)}
 """The width that each label needs on a phone and on a wide screen, in thousandths of a per cent."""
 
 _Values = tuple[tuple[str, Current], ...]
@@ -37,7 +37,7 @@ _Values = tuple[tuple[str, Current], ...]
 
 
 class Piece(NamedTuple):
-    """A segment of a row: what it shows, its label (`rare`: only on wide screens), and its position."""
+    """A segment of a row: what it shows, its label and its position."""
 
     shows: str
     word: str
@@ -55,7 +55,7 @@ class Row(NamedTuple):
 
 
 class Heading(NamedTuple):
-    """A label above or below the columns, with an optional suffix. `rare`: only on wide screens."""
+    """A label above or below the columns, with an optional suffix (`more`)."""
 
     text: str
     middle: str
@@ -104,48 +104,48 @@ def picture(path: Path) -> Picture | None:
     if not path.stages:
         return None
     columns = (*path.states, path.end)
-    edges, stage_edges = _edges(path)
+    edges, stage_edges = _find_edges(path)
     legend: dict[_Values, LegendEntry] = {}
     rows = []
     for name, cells in _list_rows(path, [column.deployment for column in columns]):
         labels = [_label_cell(values, legend) for values in cells]
-        rows.append(Row(name, _pieces(labels, edges, "letter")))
+        rows.append(Row(name, _merge_into_segments(labels, edges, "letter")))
     states_by_column = [{levels.issuer: state_at(levels) for levels in column.levels_by_issuer} for column in columns]
     level_rows = []
     for issuer in states_by_column[0]:
         states = [by_issuer.get(issuer, "silent") for by_issuer in states_by_column]
         if set(states) != {"silent"}:
-            level_rows.append(Row(issuer, _pieces([(state, state) for state in states], edges, "word")))
-    dues = tuple(
+            level_rows.append(Row(issuer, _merge_into_segments([(state, state) for state in states], edges, "word")))
+    deadline_marks = tuple(
         Due(day=deadline.day, step=deadline.step, at=written(edges[deadline.step]), after=edges[deadline.step] < 45_000)
         for deadline in deadlines(path)
     )
-    outs = any(piece.shows == OUT for row in rows for piece in row.pieces)
+    has_outages = any(piece.shows == OUT for row in rows for piece in row.pieces)
     return Picture(
-        heads=tuple(_heads(path, stage_edges)),
+        heads=tuple(_stage_headings(path, stage_edges)),
         edges=tuple(map(written, stage_edges[1:-1])),
         rows=tuple(rows),
         levels=tuple(level_rows),
-        steps=tuple(_numbers(len(path.steps), edges)),
-        dues=dues,
+        steps=tuple(_step_numbers(len(path.steps), edges)),
+        dues=deadline_marks,
         legend=tuple(legend.values()),
-        outs=outs,
+        outs=has_outages,
     )
 
 
-def _edges(path: Path) -> tuple[list[int], list[int]]:
+def _find_edges(path: Path) -> tuple[list[int], list[int]]:
     """Return the edges of all columns (before, each step, after), and those of the stages."""
-    least = Fraction(len(path.steps), _WIDTH_DIVISOR)
-    widths: list[Fraction] = [max(Fraction(1), least)]
+    minimum_width = Fraction(len(path.steps), _WIDTH_DIVISOR)
+    widths: list[Fraction] = [max(Fraction(1), minimum_width)]
     stages = [0, 1]
     for stage in path.stages:
-        widths += [max(Fraction(len(stage.steps)), least) / len(stage.steps)] * len(stage.steps)
+        widths += [max(Fraction(len(stage.steps)), minimum_width) / len(stage.steps)] * len(stage.steps)
         stages.append(len(widths))
     widths.append(widths[0])
     stages.append(len(widths))
-    whole = sum(widths)
-    edges = [percent(before, whole) for before in accumulate(widths, initial=Fraction(0))]
-    return edges, [edges[at] for at in stages]
+    total_width = sum(widths)
+    edges = [percent(before, total_width) for before in accumulate(widths, initial=Fraction(0))]
+    return edges, [edges[index] for index in stages]
 
 
 def _list_rows(path: Path, columns: Sequence[Deployment]) -> Iterator[tuple[str, list[_Values | None]]]:
@@ -154,15 +154,15 @@ def _list_rows(path: Path, columns: Sequence[Deployment]) -> Iterator[tuple[str,
     changes = [change for step in path.steps for change in step.changes]
     direct_changes = [change for change in changes if change.own and change.field != RUN]
     node_fields = list(dict.fromkeys(change.field for change in direct_changes if change.item in nodes))
-    other_slots = list(dict.fromkeys((change.field, change.item) for change in direct_changes if change.item not in nodes))
-    if other_slots:
-        yield "deployment", [tuple(_read_slot(column, field, item) for field, item in other_slots) for column in columns]
+    other_fact_refs = list(dict.fromkeys((change.field, change.item) for change in direct_changes if change.item not in nodes))
+    if other_fact_refs:
+        yield "deployment", [tuple(_read_fact(column, field, item) for field, item in other_fact_refs) for column in columns]
     if node_fields or any(step.out for step in path.steps):
         for name in nodes:
             yield printable(name), [_read_node(column, name, node_fields) for column in columns]
 
 
-def _read_slot(deployment: Deployment, field: str, item: str | None) -> tuple[str, Current]:
+def _read_fact(deployment: Deployment, field: str, item: str | None) -> tuple[str, Current]:
     if item is None:
         return field, deployment.values.get(field)
     values = (owner.values.get(field) for owner in deployment.listing(field.partition(".")[0]).items if owner.name == item)
@@ -190,19 +190,19 @@ def _letters(number: int) -> str:
     return chr(ord("A") + number) if number < 26 else f"{chr(ord('A') + number % 26)}{number // 26}"
 
 
-def _pieces(cells: Sequence[tuple[str, str]], edges: Sequence[int], kind: str) -> tuple[Piece, ...]:
-    """Merge equal adjacent cells into segments. A cell is what it shows and its label, whose `kind` is one of `_ROOM`."""
+def _merge_into_segments(cells: Sequence[tuple[str, str]], edges: Sequence[int], kind: str) -> tuple[Piece, ...]:
+    """Merge equal adjacent cells into segments. A cell is what it shows and its label, whose `kind` is one of `_LABEL_WIDTHS`."""
     pieces: list[Piece] = []
     end = 0
     for (shows, word), equal_cells in groupby(cells):
         begin, end = end, end + len(list(equal_cells))
         left, right = edges[begin], edges[end]
-        phone_room, wide_room = _ROOM[OUT if shows == OUT else kind]
-        fits = word if right - left >= wide_room else ""
+        phone_room, wide_room = _LABEL_WIDTHS[OUT if shows == OUT else kind]
+        label = word if right - left >= wide_room else ""
         pieces.append(
             Piece(
                 shows=shows,
-                word=fits,
+                word=label,
                 rare=right - left < phone_room,
                 x=written(left),
                 width=written(right - left),
@@ -215,22 +215,22 @@ def _pieces(cells: Sequence[tuple[str, str]], edges: Sequence[int], kind: str) -
 _KINDS = {StageKind.WHOLE: "change", StageKind.ROLLING: "rolling", StageKind.TOGETHER: "at once", StageKind.VALIDATE: "validate"}
 
 
-def _heads(path: Path, edges: Sequence[int]) -> list[Heading]:
+def _stage_headings(path: Path, edges: Sequence[int]) -> list[Heading]:
     words = ["now", *(str(number) for number, _ in enumerate(path.stages, 1)), "after"]
     kinds = ["", *(_KINDS[stage.kind] for stage in path.stages), ""]
     headings = []
-    phone_room, wide_room = _ROOM["word"]
+    phone_room, wide_room = _LABEL_WIDTHS["word"]
     for word, kind, left, right in zip(words, kinds, edges[:-1], edges[1:], strict=True):
         more = f" {kind}" if kind and right - left >= wide_room else ""
         headings.append(Heading(text=word, middle=written((left + right) // 2), rare=right - left < phone_room, more=more))
     return headings
 
 
-def _numbers(count: int, edges: Sequence[int]) -> list[Heading]:
+def _step_numbers(count: int, edges: Sequence[int]) -> list[Heading]:
     """Return the step numbers below the columns, as many as fit."""
     headings: list[Heading] = []
     last_on_phone = last_on_wide_screen = -100_000
-    phone_room, wide_room = _ROOM["number"]
+    phone_room, wide_room = _LABEL_WIDTHS["number"]
     for number in range(1, count + 1):
         middle = (edges[number] + edges[number + 1]) // 2
         fits_phone = middle - last_on_phone >= phone_room

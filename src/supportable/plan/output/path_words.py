@@ -60,7 +60,7 @@ class StateLines(NamedTuple):
 
 
 class PathStepLines(NamedTuple):
-    """The description of a step. `beside` lists what it resets; `same`: the status is unchanged."""
+    """The description of a step. `beside` lists what it resets, and `same` says that the status is unchanged."""
 
     number: int
     title: str
@@ -114,7 +114,7 @@ def path_page(path: Path) -> PathPage:
         requirements += path.end.last.then
     clauses = {clause_name(requirement): requirement_lines_of(requirement) for requirement in requirements}
     return PathPage(
-        answer=_answer(path),
+        answer=_summarise(path),
         notes=tuple(_notes(path)),
         unknown_facts_note=_unknown_facts_note(path),
         start=_state_lines(path.start),
@@ -126,7 +126,7 @@ def path_page(path: Path) -> PathPage:
     )
 
 
-def _answer(path: Path) -> str:
+def _summarise(path: Path) -> str:
     level = path.level.word
     if path.blocked:
         return "no rollout order is possible: every order breaks a compatibility rule"
@@ -167,9 +167,9 @@ def _names(items: Iterable[str]) -> str:
 def _notes(path: Path) -> Iterator[str]:
     if not path.stages:
         return
-    out = path.cost.interruptions
-    if out:
-        yield f"a node leaves the cluster {counted(out, 'time')} in total"
+    outages = path.cost.interruptions
+    if outages:
+        yield f"a node leaves the cluster {counted(outages, 'time')} in total"
     if path.best:
         yield "this is the best rolling order: fewest steps below the target level, then fewest node outages, then fewest steps"
     else:
@@ -179,7 +179,7 @@ def _notes(path: Path) -> Iterator[str]:
     if path.beside is not None:
         every_action = [does for stage in path.beside.stages for does in _stage_actions(stage)]
         actions = "; ".join(dict.fromkeys(every_action))
-        yield f"with a second set of machines, {_answer(path.beside)} ({actions})"
+        yield f"with a second set of machines, {_summarise(path.beside)} ({actions})"
 
 
 def _unknown_facts_note(path: Path) -> str:
@@ -251,18 +251,18 @@ def _steps(stage: Stage, *, before: StateLines) -> Iterator[PathStepLines]:
     for step in stage.steps:
         after = _state_lines(step.after)
         title = _title(step)
-        beside = tuple(_describe_resets(step))
+        resets = tuple(_describe_resets(step))
         if step.kind is PathStepKind.REJOIN:
             # Work is spelled out only for the first nodes that get it.
-            like = first_nodes_by_work.setdefault((_work(step), beside), _names(step.nodes))
-            if step.nodes and like != _names(step.nodes):
-                title = f"{_rejoin_text(step)}, changed like {like}"
-                beside = ()
-        yield PathStepLines(step.number, title, beside, _outage(step), after, same=after == before)
+            first_nodes = first_nodes_by_work.setdefault((_describe_work(step), resets), _names(step.nodes))
+            if step.nodes and first_nodes != _names(step.nodes):
+                title = f"{_rejoin_text(step)}, changed like {first_nodes}"
+                resets = ()
+        yield PathStepLines(step.number, title, resets, _describe_outage(step), after, same=after == before)
         before = after
 
 
-def _outage(step: PathStep) -> str:
+def _describe_outage(step: PathStep) -> str:
     if not step.out:
         return ""
     verb = "is" if len(step.out) == 1 else "are"
@@ -308,7 +308,7 @@ def _title(step: PathStep) -> str:
     if step.kind is PathStepKind.VALIDATE:
         kinds = [printable(change.item) for change in step.changes if change.field == RUN and change.item is not None]
         return f"Validate the changes: {joined(kinds)}" if kinds else "Validate"
-    work = _work(step)
+    work = _describe_work(step)
     if step.kind is PathStepKind.REJOIN:
         return _rejoin_text(step) + (f": {work}" if work else "")
     changes_the_whole = any(change.item is None for change in step.changes if change.own)
@@ -319,7 +319,7 @@ def _rejoin_text(step: PathStep) -> str:
     return f"{_names(step.nodes)} rejoin{'s' if len(step.nodes) == 1 else ''} the cluster"
 
 
-def _work(step: PathStep) -> str:
+def _describe_work(step: PathStep) -> str:
     return "; ".join(dict.fromkeys(_describe_change(change, step) for change in step.changes if change.own))
 
 
@@ -364,14 +364,14 @@ def deadlines(path: Path) -> tuple[Deadline, ...]:
             last_steps[before.last.day] = (step, before.last.then)
     end = path.end.last.day if path.end.last is not None else None
     due: list[Deadline] = []
-    for day, (step, then) in sorted(last_steps.items()):
+    for day, (step, unmet_afterwards) in sorted(last_steps.items()):
         if end is not None and day >= end:
             # A date on which the final state also expires is no reason to hurry.
             break
         if due and step <= due[-1].step:
             continue
         text = f"complete rollout step {step} by {day_in_words(day)}, or support drops below {path.level.word}"
-        due.append(Deadline(day=day, step=step, text=text + _in_brackets(then), then=then))
+        due.append(Deadline(day=day, step=step, text=text + _in_brackets(unmet_afterwards), then=unmet_afterwards))
     return tuple(due)
 
 

@@ -22,7 +22,7 @@ def list_open_questions(planned: Planned, advice: Advice) -> tuple[OpenQuestion,
     """Return the questions for the user. A plan that says to finish an upgrade does not ask whether one is in progress."""
     questions = _list_questions_on_result(planned, advice)
     if advice.phases and not any(TOPOLOGY in question.fields for question in questions):
-        questions = (*questions, *_ask_for_design(advice))
+        questions = (*questions, *_ask_for_topology(advice))
     says_to_finish = advice.finishes_upgrade or (planned.plan.met and find_unfinished_upgrade(advice.start))
     if says_to_finish:
         return tuple(question for question in questions if question.fields != (ROLLING,))
@@ -48,13 +48,13 @@ def _list_questions_on_result(planned: Planned, advice: Advice) -> tuple[OpenQue
     return tuple(questions)
 
 
-def _ask_for_design(advice: Advice) -> list[OpenQuestion]:
-    """Ask for a design that the steps only assume. The answer itself asks nothing else while the operating system is unknown."""
+def _ask_for_topology(advice: Advice) -> list[OpenQuestion]:
+    """Ask for a topology that the steps only assume. The answer itself asks nothing else while the operating system is unknown."""
     node = advice.start.node_views()[0]
     if TOPOLOGY in node or SYSTEM in node:
         return []
-    asking = [entry for entry in defaults() if entry.question and TOPOLOGY in entry.values and fits(entry.when, node)]
-    return [open_question(entry.question, (TOPOLOGY,), advice.start) for entry in asking[:1]]
+    asking_defaults = [default for default in defaults() if default.question and TOPOLOGY in default.values and fits(default.when, node)]
+    return [open_question(default.question, (TOPOLOGY,), advice.start) for default in asking_defaults[:1]]
 
 
 def ask_about_components(advice: Advice) -> Iterator[str]:

@@ -22,12 +22,12 @@ def shorten_steps(steps: Iterable[StepSummary]) -> Iterator[StepSummary]:
         return (f"As in step {first}.",) if texts and first != step.label else texts
 
     for step in steps:
-        whole = step.checklist
+        full_checklist = step.checklist
         if step.is_spelled_out:
-            shown = whole._replace(
-                before=refer_to_earlier(step, PartName.BEFORE, whole.before),
-                do=refer_to_earlier(step, PartName.DO, whole.do),
-                after=refer_to_earlier(step, PartName.AFTER, whole.after),
+            shown = full_checklist._replace(
+                before=refer_to_earlier(step, PartName.BEFORE, full_checklist.before),
+                do=refer_to_earlier(step, PartName.DO, full_checklist.do),
+                after=refer_to_earlier(step, PartName.AFTER, full_checklist.after),
             )
         else:
             shown = _keep_warnings(step)

@@ -33,12 +33,12 @@ def _with_minor_release(row: StackRow, advice: Advice) -> StackRow:
 def list_warnings(planned: Planned, advice: Advice) -> Iterator[str]:
     """Yield what `check` shows beside its headline, and no other part of the plan does."""
     yield from map(printable, planned.warnings)
-    before = advice.before
+    initial_answer = advice.before
     # The headline only counts the `more_conditions`. They are listed here unless the result of a step, or a question, shows them.
-    asked = {field for question in before.questions for field in question.fields}
-    unasked = {entry.if_so for entry in before.assumed if asked.isdisjoint(entry.fields)}
-    for condition in () if advice.phases else before.requirements:
-        if condition in before.remarks.more_conditions and condition in unasked:
+    asked = {field for question in initial_answer.questions for field in question.fields}
+    unasked = {assumption.if_so for assumption in initial_answer.assumed if asked.isdisjoint(assumption.fields)}
+    for condition in () if advice.phases else initial_answer.requirements:
+        if condition in initial_answer.remarks.more_conditions and condition in unasked:
             yield printable(f"Confirm that {condition}.")
 
 

@@ -1,10 +1,10 @@
 """Finds the fixes that a step of a plan carries out, as `check` shows them, and puts them into the order of the work.
 
-A step only says which field gets which value. The rules that require it (`step.needed`) have fixes, which say how: with a command, a
+A step only says which field gets which value. The rules that require it (`step.unmet_without`) have fixes, which say how: with a command, a
 precaution (`effects.first`) and an impact. These become the step's checklist.
 
 A topic is a feature or setting with a field `uses.NAME`. If the cost model has no words for giving up a topic, the step takes its title
-from a rule's fix, which is then called its cure.
+from a rule's fix, which is then called its fix.
 """
 
 from __future__ import annotations
@@ -35,19 +35,19 @@ _SENTENCE_BREAK = re.compile(r"(?<=\.) (?=[A-Z`])(?=[^`]*(?:`[^`]*`[^`]*)*$)")
 class StepFixes:
     """The fixes behind the steps of one plan."""
 
-    def __init__(self, findings: Sequence[Problem], nodes: Sequence[Known]) -> None:
-        self._findings, self._nodes = findings, nodes
-        self._shown_by_clause = {problem.clause: _shown_fix_of(problem) for problem in findings if problem.fix}
+    def __init__(self, problems: Sequence[Problem], nodes: Sequence[Known]) -> None:
+        self._problems, self._nodes = problems, nodes
+        self._shown_by_clause = {problem.clause: _shown_fix_of(problem) for problem in problems if problem.fix}
 
     def find_effects(self, scheduled: ScheduledStep) -> Effects:
         """Return what is stated about the fix that a step carries out."""
-        fix = self._find_fix(scheduled) or self._find_cure(scheduled)
+        fix = self._find_fix(scheduled) or self._find_topic_fix(scheduled)
         return fix.effects if fix is not None else NOT_STATED
 
     def find_title(self, scheduled: ScheduledStep) -> str:
         """Return the first sentence of the fix, for a step on a topic that has no words of its own."""
-        cure = self._find_cure(scheduled)
-        return split_first_sentence(cure.text)[0] if cure else ""
+        topic_fix = self._find_topic_fix(scheduled)
+        return split_first_sentence(topic_fix.text)[0] if topic_fix else ""
 
     def list_instructions(self, scheduled: ScheduledStep) -> Checklist:
         """Return the instructions of the rules that require a step. The heading has their impact."""
@@ -56,8 +56,8 @@ class StepFixes:
             return Checklist()  # A fix for the old node does not apply to its replacement.
         if step.field == MINOR and scheduled.procedure is not None:
             return Checklist()  # The title and the procedure say the same.
-        if cure := self._find_cure(scheduled):
-            return self._complete_cure(cure, step)
+        if topic_fix := self._find_topic_fix(scheduled):
+            return self._complete_topic_fix(topic_fix, step)
         if fix := self._find_fix(scheduled):
             return _put_in_order([self._without_release(fix, scheduled)])
         if step.field.startswith(USES):
@@ -77,21 +77,22 @@ class StepFixes:
 
     def _find_fix(self, scheduled: ScheduledStep) -> Fix | None:
         # The facts of the old nodes do not select a command for a new cluster.
-        return find_step_fix(scheduled.step, self._findings, [{}] if scheduled.beside else self._nodes)
+        return find_step_fix(scheduled.step, self._problems, [{}] if scheduled.beside else self._nodes)
 
-    def _find_cure(self, scheduled: ScheduledStep) -> Fix | None:
+    def _find_topic_fix(self, scheduled: ScheduledStep) -> Fix | None:
+        """Return the fix that gives a step its title, if the step gives up a topic and the cost model has no words for that."""
         step = scheduled.step
         gives_up_topic = step.field.startswith(USES) and step.values[0] is False
         if not gives_up_topic or step.does != describe_any_cure(step.field):
             return None
-        cure = self._find_fix(scheduled) or next(iter(list_own_fixes(step, self._findings)), None)
+        topic_fix = self._find_fix(scheduled) or next(iter(list_own_fixes(step, self._problems)), None)
         # A fix with a precaution cannot be the title: the user would read the work before the precaution.
-        return None if cure is None or cure.effects.first else cure
+        return None if topic_fix is None or topic_fix.effects.first else topic_fix
 
-    def _complete_cure(self, cure: Fix, step: Step) -> Checklist:
-        """Return what the title leaves of a fix, and the fixes of the other rules on the same topic."""
-        _, rest = split_first_sentence(cure.text)
-        others = [_with_impact(fix) for fix in list_own_fixes(step, self._findings) if fix.text != cure.text]
+    def _complete_topic_fix(self, topic_fix: Fix, step: Step) -> Checklist:
+        """Return the rest of a fix after its title, and the fixes of the other rules on the same topic."""
+        _, rest = split_first_sentence(topic_fix.text)
+        others = [_with_impact(fix) for fix in list_own_fixes(step, self._problems) if fix.text != topic_fix.text]
         # The plan's result assumes that the topic is gone. If other fields can meet the rules too, the user may have kept it.
         required = {field for rule in step.needed for field in fields_required(rule.clause, rule.pack)}
         return _put_in_order([Fix(rest), *others])._replace(after=(CHECK_AGAIN,) if required - {step.field} else ())
@@ -100,7 +101,7 @@ class StepFixes:
         """Drop the release from a fix. The title names it already, and it may be another than the one that `check` names."""
         move = ""
         if scheduled.step.field == MINOR:
-            move = next((problem.move for problem in self._findings if problem.remedy == fix), "")
+            move = next((problem.move for problem in self._problems if problem.remedy == fix), "")
         move = move or f"Update to {scheduled.name}."
         return fix._replace(text=fix.text.replace(f"{move} ", "", 1))
 
@@ -122,7 +123,7 @@ class StepFixes:
             required = fields_required(rule.clause, rule.pack)
             fix = self._shown_by_clause.get(rule.clause.id)
             if fix is None and step.field in required and "{" not in rule.clause.general_fix.text:
-                fix = rule.clause.general_fix  # A rule that only another step would break has no finding yet.
+                fix = rule.clause.general_fix  # A rule that only another step would break has no problem yet.
             objects_to_topic = step.field in required or not required
             if fix and objects_to_topic and not _repeats_title(fix, step):
                 yield _with_impact(fix)
@@ -148,7 +149,7 @@ def _shown_fix_of(problem: Problem) -> Fix:
 
 
 def _with_impact(fix: Fix) -> Fix:
-    """Add its impact to a fix that the step's heading does not speak of."""
+    """Return a fix with its impact in the text, for fixes whose impact the step's heading does not give."""
     if fix.effects.impact is None:
         return fix
     return fix._replace(text=f"{fix.text.removesuffix('.')} (impact: {fix.effects.describe_impact()}).")
@@ -173,14 +174,14 @@ def split_sentences(text: str) -> list[str]:
     return _SENTENCE_BREAK.split(printable(text)) if text else []
 
 
-def find_step_fix(step: Step, findings: Sequence[Problem], nodes: Sequence[Known]) -> Fix | None:
+def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[Known]) -> Fix | None:
     """Return the fix with stated effects that changes a step's field, if one of its rules has it."""
-    shown = {problem.clause: problem.remedy for problem in findings}
+    shown = {problem.clause: problem.remedy for problem in problems}
     failing_first = sorted(step.needed, key=lambda rule: rule.clause.id not in shown)
     for rule in failing_first:
         if step.field == SYSTEM and rule.clause.id in minor_release_rules():
             continue  # Its fix says how to update within a major release.
-        # A rule that only another step would break has no finding yet.
+        # A rule that only another step would break has no problem yet.
         fix = shown.get(rule.clause.id) or rule.clause.choose_fix(nodes)
         if fix.effects == NOT_STATED or placeholders_of(fix.text):
             continue
@@ -197,11 +198,11 @@ def find_step_fix(step: Step, findings: Sequence[Problem], nodes: Sequence[Known
     return None
 
 
-def list_own_fixes(step: Step, findings: Sequence[Problem]) -> list[Fix]:
+def list_own_fixes(step: Step, problems: Sequence[Problem]) -> list[Fix]:
     """Return the fixes of the rules that require a step: those that `check` shows, or else those of the rules that will fail."""
     clauses = {rule.clause.id for rule in step.needed}
-    problems = [problem for problem in findings if problem.clause in clauses]
-    fixes = [problem.remedy for problem in problems if problem.remedy]
+    step_problems = [problem for problem in problems if problem.clause in clauses]
+    fixes = [problem.remedy for problem in step_problems if problem.remedy]
     if not fixes:
         fixes = [rule.clause.general_fix for rule in step.needed]
     return [fix for fix in dict.fromkeys(fixes) if fix.text and not placeholders_of(fix.text)]

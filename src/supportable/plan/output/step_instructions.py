@@ -45,22 +45,24 @@ def join_checklists(*checklists: Checklist) -> Checklist:
 
 
 def place_cutover(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> ScheduledStep:
-    """Return a step on a new cluster with all that its phase says about moving the service, or else with none of it."""
+    """Return a step on a new cluster. The one that moves the service gets all of the phase's cutover notes, the others none."""
     if not scheduled.beside:
         return scheduled
-    own = (scheduled.procedure, scheduled.prerequisites)
+    own_procedure = (scheduled.procedure, scheduled.prerequisites)
     others = [(other.procedure, other.prerequisites) for other in phase if other.beside]
-    procedure, notes = with_cutover(own, others) if moves_services(scheduled, phase) else without_cutover(own)
+    procedure, notes = with_cutover(own_procedure, others) if moves_services(scheduled, phase) else without_cutover(own_procedure)
     return scheduled._replace(procedure=procedure, prerequisites=notes)
 
 
-def find_needed_parts(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], impact: Impact | None, *, machine: bool) -> Sequence[Part]:
-    """Return the parts that a step must have, even if no pack does. `impact` is that of the fix which it carries out."""
+def find_needed_parts(
+    scheduled: ScheduledStep, phase: Sequence[ScheduledStep], impact: Impact | None, *, is_single_machine: bool
+) -> Sequence[Part]:
+    """Return the parts that a step's checklist must have, even if no pack describes them. `impact` is that of the step's fix."""
     if scheduled.beside:
         return PARTS_OF_A_MOVE if moves_services(scheduled, phase) else ()
     interrupts_each_node = scheduled.per_node and (scheduled.procedure is not None or impact in (Impact.FAILOVER, Impact.NODE_RESTART))
     is_node_work = scheduled.changes_release and impact is not Impact.CLUSTER_STOP
-    return list_needed_parts(scheduled.procedure, is_cluster=not machine) if is_node_work or interrupts_each_node else ()
+    return list_needed_parts(scheduled.procedure, is_cluster=not is_single_machine) if is_node_work or interrupts_each_node else ()
 
 
 def prepare_cutover(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], programs: Sequence[str]) -> Checklist:
@@ -121,10 +123,10 @@ def ask_about_pair(scheduled: ScheduledStep, *, has_unknown_application: bool) -
     return Checklist()
 
 
-def list_backup(scheduled: ScheduledStep, *, machine: bool) -> Checklist:
+def list_backup(scheduled: ScheduledStep, *, is_single_machine: bool) -> Checklist:
     """Return what a change of release begins with. One backup precedes all work on a new cluster."""
     if scheduled.changes_release and (not scheduled.beside or scheduled.step.field == SYSTEM):
-        return Checklist(before=(BACK_UP_MACHINE if machine else BACK_UP,))
+        return Checklist(before=(BACK_UP_MACHINE if is_single_machine else BACK_UP,))
     return Checklist()
 
 
@@ -140,10 +142,10 @@ def describe_minimum(minimum: Minimum, scheduled: ScheduledStep) -> str:
     return printable(f"Make sure that {product} is at version {minimum.version} or later.")
 
 
-def add_own_work(scheduled: ScheduledStep, stated: Checklist) -> Checklist:
+def add_own_work(scheduled: ScheduledStep, checklist: Checklist) -> Checklist:
     """Add the reinstallation and the settings of a step. New machines get their settings before anything moves to them."""
     settings = [setting.how for setting in scheduled.settings]
     if needs := [f"{label(step.field)}: {done_words('{value}', step.field, step.values[0])}" for step in scheduled.needs]:
         settings.append(f"Use these settings ({'; '.join(dict.fromkeys(needs))}).")
-    work = (REINSTALL, *stated.do) if scheduled.reinstalls else stated.do
-    return stated._replace(do=(*settings, *work) if scheduled.builds else (*work, *settings))
+    work = (REINSTALL, *checklist.do) if scheduled.reinstalls else checklist.do
+    return checklist._replace(do=(*settings, *work) if scheduled.builds else (*work, *settings))

@@ -39,7 +39,7 @@ def ask_for_confirmation(
 
 def _name_vendor(scheduled: ScheduledStep, after: Answer) -> str:
     """Return the vendor of what a step installs."""
-    layers = (layer for start, layer in _LAYERS.items() if scheduled.step.field.startswith(start))
+    layers = (layer for prefix, layer in _LAYERS.items() if scheduled.step.field.startswith(prefix))
     layer = Layer.PLATFORM if scheduled.hosts else next(layers, None)
     rows = [row for row in after.stack if row.layer is layer and row.vendor and not row.program]
     if scheduled.program:
@@ -71,7 +71,7 @@ def cite_step(scheduled: ScheduledStep, procedure: Procedure | None, minimums: S
     requiring: list[Source] = []
     if procedure is None or not procedure.source.vendor:
         requiring = [source for rule in scheduled.step.needed for source in _find_document(rule.clause, rule.pack)][:1]
-    describing = [entry.source for entry in (scheduled.path, procedure, *scheduled.prerequisites, *scheduled.settings) if entry is not None]
+    describing = [part.source for part in (scheduled.path, procedure, *scheduled.prerequisites, *scheduled.settings) if part is not None]
     describing += [source for minimum in minimums for source in _find_document(minimum.clause, minimum.pack)]
     texts = [*(f"required by {_cite(source)}" for source in requiring), *map(_cite, describing)]
     return printable("; ".join(dict.fromkeys(texts))), tuple(dict.fromkeys((*requiring, *describing)))

@@ -41,7 +41,7 @@ class Part(NamedTuple):
 
 
 class StepSummary(NamedTuple):
-    """A step's title, instructions, estimate and resulting status (empty if a later step gives it).
+    """A step's title, its instructions (`how`), its estimate (`takes`) and the status `after` it, which a later step may give instead.
 
     `source` cites the procedure; if it is not `documented` by the vendor, `how` says whom to ask. `label` is the displayed number, or a
     letter for an alternative step.

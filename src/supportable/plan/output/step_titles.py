@@ -1,6 +1,6 @@
-"""Words the title of a step: the action, and the machines that it affects, as in "Upgrade n1 and n2 to Windows Server 2019".
+"""Writes the title of a step: the action, and the machines that it affects, as in "Upgrade n1 and n2 to Windows Server 2019".
 
-It depends on where the work is done: on a new cluster `beside` the old one, on the `hosts` of virtual machines, or on the nodes.
+It depends on where the work is done: on a new cluster beside the old one, on the hosts of virtual machines, or on the nodes.
 """
 
 from __future__ import annotations
@@ -59,18 +59,18 @@ class Machines(NamedTuple):
         return "the nodes" if len(items) == self.number else "the affected nodes"
 
 
-def write_title(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machines: Machines, cure: str) -> str:
-    """Return a step's title. `cure` is the first sentence of a fix, for a step that has no words of its own."""
+def write_title(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machines: Machines, fix_title: str) -> str:
+    """Return a step's title. `fix_title` is the first sentence of a fix, for a step that has no words of its own."""
     if scheduled.program:
         old, new = scheduled.program.old, scheduled.program.new
         other_machine = FIELDS[scheduled.step.field].runs_on
         subject = f"{other_machine} from {old.full_name}" if other_machine else old.full_name
         verb = "Migrate" if scheduled.builds else "Upgrade"
         return printable(f"{verb} {subject} to {new.name}{' on the new system' if scheduled.beside else ''}")
-    step, along = scheduled.step, _describe_along(scheduled.step, scheduled.along)
+    step, along = scheduled.step, _describe_accompanying(scheduled.step, scheduled.along)
     value = (printable(scheduled.name) or done_words("{value}", step.field, step.values[0])) + along
-    if cure:
-        action = cure
+    if fix_title:
+        action = fix_title
     elif step.values[0] is ABSENT and "{value}" in step.does:
         action = f"Stop using {label(step.field)}"
     else:
@@ -116,18 +116,18 @@ def _name_work(scheduled: ScheduledStep, machines: Machines, *, value: str, acti
     return f"On {targets}: {inside(action)}" if machines.name(items) else action
 
 
-def _describe_along(main: Step, along: Sequence[Step]) -> str:
+def _describe_accompanying(main: Step, along: Sequence[Step]) -> str:
     """Describe the changes that come with a step, as a suffix: an update as part of the name, the rest in brackets."""
     steps = [step for step in along if _belongs_in_title(step)]
     updates = "".join(_describe_update(main, step) for step in steps if step.field in UPDATES_OF)
-    words = {step.field: done_words("", step.field, step.values[0]) for step in steps}
+    names_by_field = {step.field: done_words("", step.field, step.values[0]) for step in steps}
     others = []
-    for field, name in words.items():
+    for field, name in names_by_field.items():
         if field not in UPDATES_OF and field != TOPOLOGY:
             others.append(f"{name} edition" if field.endswith(".edition") else name)
     others += [f"version {step.values[0]} or later" for step in along if step.field == VERSION]
     brackets = f" ({', '.join(dict.fromkeys(others))})" if others else ""
-    topology = f", configured as {words[TOPOLOGY]}" if TOPOLOGY in words else ""
+    topology = f", configured as {names_by_field[TOPOLOGY]}" if TOPOLOGY in names_by_field else ""
     return updates + brackets + topology
 
 
@@ -146,7 +146,7 @@ def _describe_update(main: Step, update: Step) -> str:
     if main.field == SYSTEM == UPDATES_OF[update.field]:
         # The vendor may number its service packs like minor releases.
         release = done_words("{value}", SYSTEM, main.values[0])
-        whole = release_name(update.field, {SYSTEM: main.values[0], update.field: value})
-        if whole.startswith(release):
-            return whole.removeprefix(release)
+        full_name = release_name(update.field, {SYSTEM: main.values[0], update.field: value})
+        if full_name.startswith(release):
+            return full_name.removeprefix(release)
     return f".{value}" if update.field == MINOR else f" {done_words('', update.field, value)}"

@@ -37,7 +37,7 @@ class StepWords:
 
     def __init__(self, planned: Planned, advice: Advice) -> None:
         deployment = planned.plan.deployment
-        self._before, self._model = advice.before, planned.model
+        self._initial_answer, self._model = advice.before, planned.model
         self._with_estimates = planned.has_own_prices
         self._has_unknown_application = _has_unknown_application(advice.last)
         self._names = [node.name for node in deployment.nodes]
@@ -47,37 +47,37 @@ class StepWords:
 
     def describe(self, scheduled: ScheduledStep, number: int, phase: Sequence[ScheduledStep], label: str = "") -> StepSummary:
         """Describe one step of a phase."""
-        machine = scheduled.program.is_alone if scheduled.program else self._machines.is_single
+        is_single_machine = scheduled.program.is_alone if scheduled.program else self._machines.is_single
         left_behind = _list_left_behind(scheduled, phase)
         # A program's step is no part of the main application's procedure, and the other way round.
         phase = [scheduled] if scheduled.program else [other for other in phase if not other.program]
         title = self.title(scheduled, phase)
-        place, effects = find_place(scheduled, machine=machine), self._fixes.find_effects(scheduled)
-        interruptions = list_interruptions(scheduled, phase, of_fix=effects, machine=machine)
-        needed = instructions.find_needed_parts(scheduled, phase, effects.impact, machine=machine)
-        leaves_nodes = Part.RETIRE in needed and not scheduled.hosts
+        place, effects = find_place(scheduled, is_single_machine=is_single_machine), self._fixes.find_effects(scheduled)
+        interruptions = list_interruptions(scheduled, phase, fix_effects=effects, is_single_machine=is_single_machine)
+        needed_parts = instructions.find_needed_parts(scheduled, phase, effects.impact, is_single_machine=is_single_machine)
+        leaves_nodes = Part.RETIRE in needed_parts and not scheduled.hosts
         cutover = instructions.prepare_cutover(scheduled, phase, left_behind) if leaves_nodes else Checklist()
         scheduled = instructions.place_cutover(scheduled, phase)
 
-        leading = _find_leading(scheduled, phase)
+        leading = _find_leading_step(scheduled, phase)
         procedure = scheduled.procedure or (leading.procedure if scheduled.step.field == SYSTEM else None)
         minimums = list(find_minimums(scheduled, phase, self._packs))
         source, cited = cite_step(scheduled, procedure, minimums)
 
-        stated = self._gather_stated(scheduled, needed)
+        from_packs = self._gather_from_packs(scheduled, needed_parts)
         # What to wait for between nodes is no procedure by itself.
         other_notes = tuple(note for note in scheduled.prerequisites if note.part is not Part.WAIT)
-        has_work = bool(self._gather_stated(scheduled._replace(prerequisites=other_notes), needed=()).do)
-        after = scheduled.after or phase[-1].after or self._before
+        has_work = bool(self._gather_from_packs(scheduled._replace(prerequisites=other_notes), needed_parts=()).do)
+        after = scheduled.after or phase[-1].after or self._initial_answer
         confirmation = ask_for_confirmation(scheduled, procedure, self._model, after, has_instructions=has_work)
         checklist = instructions.join_checklists(
             instructions.list_other_ways(scheduled, leading, self._names),
             instructions.ask_about_pair(scheduled, has_unknown_application=self._has_unknown_application),
             confirmation,
             instructions.ask_about_move(place),
-            instructions.list_backup(scheduled, machine=machine),
-            _list_minimums(minimums, scheduled, stated),
-            stated,
+            instructions.list_backup(scheduled, is_single_machine=is_single_machine),
+            _list_minimums(minimums, scheduled, from_packs),
+            from_packs,
             cutover,
             instructions.list_warnings(scheduled, self._model),
         )
@@ -107,10 +107,12 @@ class StepWords:
             place=place.value,
         )
 
-    def _gather_stated(self, scheduled: ScheduledStep, needed: Sequence[Part]) -> Checklist:
+    def _gather_from_packs(self, scheduled: ScheduledStep, needed_parts: Sequence[Part]) -> Checklist:
         """Return what the rules and the procedures of the packs say about a step."""
-        of_packs = _make_printable(make_checklist(scheduled.procedure, scheduled.prerequisites, needed))
-        return instructions.add_own_work(scheduled, instructions.join_checklists(self._fixes.list_instructions(scheduled), of_packs))
+        procedure_checklist = _make_printable(make_checklist(scheduled.procedure, scheduled.prerequisites, needed_parts))
+        return instructions.add_own_work(
+            scheduled, instructions.join_checklists(self._fixes.list_instructions(scheduled), procedure_checklist)
+        )
 
     def _estimate(self, scheduled: ScheduledStep) -> str:
         per = ""
@@ -149,14 +151,14 @@ class StepWords:
 
     def _describe_remaining_problem(self, answer: Answer) -> str:
         status, problem = label_of(answer.status, answer.findings).lower(), answer.findings[0].text
-        if answer.status != self._before.status:
+        if answer.status != self._initial_answer.status:
             return f"{status}: {problem}".rstrip(".")
-        if self._before.findings and problem == self._before.findings[0].text:
+        if self._initial_answer.findings and problem == self._initial_answer.findings[0].text:
             return f"still {status}"  # The headline has the reason.
         return f"still {status}: {problem}".rstrip(".")
 
 
-def _find_leading(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> ScheduledStep:
+def _find_leading_step(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> ScheduledStep:
     """Return the step whose procedure counts. A new cluster for a new release is built by the procedure for that release."""
     migrations = (other for other in phase if other.beside and other.step.field == RELEASE)
     return next(migrations, scheduled) if scheduled.beside else scheduled
@@ -173,15 +175,15 @@ def _make_printable(checklist: Checklist) -> Checklist:
     return Checklist(*(tuple(map(printable, part)) for part in checklist))
 
 
-def _list_minimums(minimums: Sequence[Minimum], scheduled: ScheduledStep, stated: Checklist) -> Checklist:
+def _list_minimums(minimums: Sequence[Minimum], scheduled: ScheduledStep, from_packs: Checklist) -> Checklist:
     """Return the minimums that no note of a pack gives already."""
-    notes = " ".join((*stated.warnings, *stated.before))
+    notes = " ".join((*from_packs.warnings, *from_packs.before))
     new = [minimum for minimum in minimums if str(minimum.version) not in notes]
     return Checklist(before=tuple(instructions.describe_minimum(minimum, scheduled) for minimum in new))
 
 
 def _list_unmet(scheduled: ScheduledStep) -> tuple[str, ...]:
-    contradicted = [entry for entry in scheduled.prerequisites if entry.state is State.CONTRADICTED]
+    contradicted = [prerequisite for prerequisite in scheduled.prerequisites if prerequisite.state is State.CONTRADICTED]
     return _make_printable(make_checklist(None, contradicted)).before
 
 
@@ -200,7 +202,7 @@ def _has_unknown_application(answer: Answer) -> bool:
 
 def _describe_way_back(scheduled: ScheduledStep) -> str:
     """Say whether a change of release can be undone. A change in place always gets an answer, since silence could pass for a yes."""
-    stated = [entry.says for entry in scheduled.prerequisites if entry.kind is NoteKind.WAY_BACK]
-    if stated:
-        return printable(" ".join(stated))
+    from_packs = [prerequisite.says for prerequisite in scheduled.prerequisites if prerequisite.kind is NoteKind.WAY_BACK]
+    if from_packs:
+        return printable(" ".join(from_packs))
     return WAY_BACK_UNKNOWN if scheduled.changes_release and scheduled.in_place else ""

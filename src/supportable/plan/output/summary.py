@@ -1,6 +1,6 @@
 """Builds the summary of a plan that every format shows: the steps, the resulting status, and what to check first.
 
-`Planned.plan` is the result of the search, and `Planned.advice` has its steps in phases, each with its deadline. The summary has the words
+The `plan` is the result of the search, and the `advice` has its steps in phases, each with its deadline. The summary has the words
 for both, such as the title "By 9 January 2029, when support for Windows Server 2019 ends" above the steps of one phase.
 
 All text is printable but not escaped. Everything that the plan relies on without evidence is listed as a question or an assumption.
@@ -59,8 +59,8 @@ class PhaseSummary(NamedTuple):
 class PlanSummary(NamedTuple):
     """The summary of a plan, in display order.
 
-    `answer` is the outcome. `order` has one line per rollout stage, if requested. `ask` has the questions for the vendor, and `notes`
-    further remarks on how long the result lasts. `stack` belongs to the headline: both are about the system before the plan.
+    `answer` is the outcome. `order` has one line per rollout stage, if requested. `vendor_questions` has the questions for the vendor, and
+    `notes` further remarks on how long the result lasts. `stack` belongs to the headline: both are about the system before the plan.
     """
 
     name: str
@@ -90,7 +90,7 @@ class PlanSummary(NamedTuple):
     near_offers: tuple[str, ...] = ()
     """Those of the `offers` that were bought, or begin within a year."""
     on_components: tuple[str, ...] = ()
-    """Those questions of `ask` that are about third-party components."""
+    """Those of the `vendor_questions` that are about third-party components."""
 
     @property
     def work(self) -> tuple[PhaseSummary, ...]:
@@ -121,12 +121,12 @@ class PlanSummary(NamedTuple):
 
 
 def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
-    """Return the summary of a plan. `on_a_page`, it names no option of the command."""
+    """Return the summary of a plan. With `on_a_page`, it names no option of the command."""
     advice, plan = planned.advice, planned.plan
     result = advice.last
-    order, on_the_way = _describe_rollout(planned, advice)
+    order, rollout_remarks = _describe_rollout(planned, advice)
     not_covered = [printable(text) for text in result.not_covered if text not in result.newer]
-    on_components = tuple(map(printable, ask_about_components(advice)))
+    component_questions = tuple(map(printable, ask_about_components(advice)))
     unasked = [printable(assumption.text) for assumption in result.assumed if not assumption.ask]
     asks_nothing = waits_for_end_dates(advice) or planned.is_unclear
     return PlanSummary(
@@ -137,12 +137,12 @@ def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
         phases=tuple(_describe_phases(advice.phases, planned, advice)),
         notes=tuple(list_notes(planned, advice, on_a_page=on_a_page)),
         order=order,
-        on_the_way=on_the_way,
+        on_the_way=rollout_remarks,
         obstacles=tuple(list_blockers(planned, advice)),
         offers=tuple(list_other_offers(advice)),
         near_offers=tuple(list_other_offers(advice, near=planned.as_of)),
-        ask=(*not_covered, *on_components),
-        on_components=on_components,
+        ask=(*not_covered, *component_questions),
+        on_components=component_questions,
         questions=() if asks_nothing else list_open_questions(planned, advice),
         assumptions=tuple(dict.fromkeys(unasked)),
         duties=tuple(_list_duties(planned, advice)),
@@ -161,7 +161,7 @@ def _describe_rollout(planned: Planned, advice: Advice) -> tuple[tuple[str, ...]
         return (), ""
     from supportable.plan.output.path_brief import order_of  # A plan without a rollout needs none of its many words.
 
-    return order_of(planned.path, advice.leading.steps, machine=advice.machine, has_problems=bool(advice.before.findings))
+    return order_of(planned.path, advice.leading.steps, is_single_machine=advice.machine, has_problems=bool(advice.before.findings))
 
 
 def _list_limits(planned: Planned, advice: Advice) -> Iterator[str]:
@@ -174,17 +174,17 @@ def _list_limits(planned: Planned, advice: Advice) -> Iterator[str]:
 def _describe_phases(phases: Sequence[Phase], planned: Planned, advice: Advice) -> Iterator[PhaseSummary]:
     """Steps are numbered through all phases, and alternatives lettered. Only work that is first or due soon is spelled out."""
     numbers = count(1)
-    words = StepWords(planned, advice)
+    describer = StepWords(planned, advice)
     soon = add_days(planned.as_of, IMMINENT_DAYS)
     letters = map(chr, count(ord("a")))
 
     def describe_alternative(steps: Sequence[ScheduledStep]) -> tuple[StepSummary, ...]:
-        described = (words.describe(scheduled, number, steps, next(letters)) for number, scheduled in enumerate(steps, 1))
+        described = (describer.describe(scheduled, number, steps, next(letters)) for number, scheduled in enumerate(steps, 1))
         return tuple(step._replace(is_spelled_out=False) for step in described)
 
     for phase in phases:
         is_due = phase is phases[0] or phase.by is None or phase.by <= soon
-        steps = [words.describe(scheduled, next(numbers), phase.steps) for scheduled in phase.steps]
+        steps = [describer.describe(scheduled, next(numbers), phase.steps) for scheduled in phase.steps]
         yield PhaseSummary(
             title=title_phase(phase, advice),
             steps=tuple(step._replace(is_spelled_out=is_due) for step in steps),

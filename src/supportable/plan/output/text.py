@@ -16,9 +16,9 @@ from supportable.plan.schedule.planned import Planned
 
 DUTIES_MAX = HOW_MAX = 3
 
-_TEXT = 5
+_TEXT_COLUMN = 5
 """Columns before the text of a step."""
-_LABEL = 9
+_LABEL_WIDTH = 9
 """Columns for the label of a step's part."""
 
 
@@ -87,7 +87,7 @@ def _phases(summary: PlanSummary, width: int, *, whole: bool) -> Iterator[str]:
 
 def _step(step: StepSummary, width: int) -> Iterator[str]:
     mark = f"{step.label}. "
-    yield from wrap_lines(f"{mark}{step.introduction}", width, _TEXT - len(mark), _TEXT)
+    yield from wrap_lines(f"{mark}{step.introduction}", width, _TEXT_COLUMN - len(mark), _TEXT_COLUMN)
     for part in step.parts:
         yield from _part(part, width)
 
@@ -95,10 +95,10 @@ def _step(step: StepSummary, width: int) -> Iterator[str]:
 def _part(part: Part, width: int) -> Iterator[str]:
     """Yield the texts beside their label. A dash begins each item of a list, so that no wrapped line looks like one."""
     label, dash = str(part.name), "- " if part.name.is_list else ""
-    indent = _TEXT + _LABEL + len(dash)
+    indent = _TEXT_COLUMN + _LABEL_WIDTH + len(dash)
     for text in part.texts:
         first, *rest = wrap_lines(unbroken_code(text, (width - indent - 1) * 3 // 2), max(width, indent + 1), indent, indent)
-        yield f"{'':{_TEXT}}{label:{_LABEL}}{dash}{first.lstrip()}"
+        yield f"{'':{_TEXT_COLUMN}}{label:{_LABEL_WIDTH}}{dash}{first.lstrip()}"
         yield from rest
         label = ""
 
@@ -107,7 +107,7 @@ def _order(summary: PlanSummary, width: int) -> Iterator[str]:
     if summary.on_the_way:
         yield "Rollout order"
         for number, text in enumerate(summary.order, 1):
-            yield from wrap_lines(f"{number}. {text}.", width, _TEXT - len(f"{number}. "), _TEXT)
+            yield from wrap_lines(f"{number}. {text}.", width, _TEXT_COLUMN - len(f"{number}. "), _TEXT_COLUMN)
         yield from wrap_lines(summary.on_the_way, width, 2, 2)
 
 

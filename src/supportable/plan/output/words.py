@@ -90,13 +90,13 @@ def expected_values(step: Step) -> str:
         if len(step.items) > 1:
             return "the same for all of these"
         return f"anything but {either(value for value in bad if value not in OTHER_TEXTS)}"
-    bound = _bound(field, good, bad)
+    bound = _describe_range(field, good, bad)
     if bound:
         return bound
     return f"anything but {either(bad)}" if len(bad) < len(good) else either(good)
 
 
-def _bound(field: Field, good: Sequence[Value | Absence], bad: Sequence[Value | Absence]) -> str:
+def _describe_range(field: Field, good: Sequence[Value | Absence], bad: Sequence[Value | Absence]) -> str:
     """Describe the good values as a range, or return nothing. Only for numbers, versions and dates, whose values are samples."""
     if field.kind not in ("integer", "version", "date") or len(good) < 2:
         return ""
@@ -107,7 +107,7 @@ def _bound(field: Field, good: Sequence[Value | Absence], bad: Sequence[Value | 
     first, last = is_good.index(True), len(is_good) - 1 - is_good[::-1].index(True)
     if not all(is_good[first : last + 1]):
         return ""
-    low, high = (value_words(ranked[at][2]) for at in (first, last))
+    low, high = (value_words(ranked[index][2]) for index in (first, last))
     none = " or none" if ABSENT in good else ""
     if first == 0:
         if last < len(is_good) - 1:
@@ -129,6 +129,6 @@ def of(items: Sequence[str]) -> str:
 
 def item_names(items: Sequence[str]) -> str:
     """List the first few items that have a name."""
-    known = named(items)
-    more = and_more(known, _ITEMS_MAX)
-    return ", ".join(known[:_ITEMS_MAX]) + more
+    names = named(items)
+    more = and_more(names, _ITEMS_MAX)
+    return ", ".join(names[:_ITEMS_MAX]) + more

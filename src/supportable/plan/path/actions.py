@@ -1,7 +1,8 @@
 """The values used by the rollout search: actions, their costs, recorded changes, and the sets of work tried together.
 
-`tasks.py` explains stations, progress and node states. An action is one move of the search, such as "upgrade these two nodes, one after
-the other". A route is a sequence of actions.
+A rollout does the work of a plan node by node. An action is one move of its search, such as "upgrade these two nodes, one after the other".
+A route is a sequence of actions. A task changes one field, and its stations are the values that it can reach, counted from 1. Progress is
+the station that each task has reached, or 0.
 """
 
 from __future__ import annotations
@@ -29,20 +30,23 @@ class Cost(NamedTuple):
 
 
 class Action(NamedTuple):
-    """The next thing to do. `whole` moves deployment-wide tasks to new stations; otherwise `many` nodes go from `old` to `new`.
+    """The next thing to do. Either deployment-wide tasks advance, or `node_count` nodes go from the state `old` to `new`.
 
-    `then` is the same work on nodes in other states. `inside` is done while the one node is offline. `together`: everything happens at
-    once, as in a cutover. `run_each`: validate after each node. An empty action is a validation run.
+    An empty action is a validation run.
     """
 
     whole: tuple[tuple[int, int], ...] = ()
+    """The position and the new station of each deployment-wide task that advances."""
     old: NodeState | None = None
     new: NodeState | None = None
     many: int = 0
     run_each: bool = False
     then: tuple[Action, ...] = ()
+    """The same work on nodes in other states."""
     inside: tuple[Action, ...] = ()
+    """What is done while the one node is offline."""
     together: bool = False
+    """Whether everything happens at once, as in a cutover."""
 
     @property
     def parts(self) -> tuple[Action, ...]:
@@ -56,7 +60,10 @@ class Action(NamedTuple):
 
 
 class Route(NamedTuple):
-    """Actions and their cost. `best`: no rolling order costs less. `broken`: compatibility rules that excluded some orders."""
+    """Actions and their cost.
+
+    `is_optimal` says that no rolling order costs less. `broken_rules` are the compatibility rules that excluded some orders.
+    """
 
     actions: tuple[Action, ...] | None
     cost: Cost
@@ -65,7 +72,7 @@ class Route(NamedTuple):
 
 
 class RolloutOptions(NamedTuple):
-    """What a rollout may use: pilot nodes, simultaneous deployment-wide changes, a second set of machines."""
+    """What a rollout may use: pilot nodes, several deployment-wide changes at once, and a second set of machines."""
 
     pilots: bool = False
     joint: bool = False

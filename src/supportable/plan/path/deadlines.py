@@ -83,27 +83,27 @@ class ExpiryFinder:
             unmet: list[Requirement] = []
             a_pack_stops_applying = False
             for pack, today in packs_by_day[day]:
-                then = pack.on(day).run(deployment.values, listings)
-                unmet += self._list_newly_unmet(pack, day, today, then)
-                if today.applies and not then.applies:
+                outcomes_on_day = pack.on(day).run(deployment.values, listings)
+                unmet += self._list_newly_unmet(pack, day, today, outcomes_on_day)
+                if today.applies and not outcomes_on_day.applies:
                     a_pack_stops_applying = True
             if only is not None:
                 unmet = [requirement for requirement in unmet if requirement.clause.id in only]
             unmet = [requirement for requirement in unmet if assumed.isdisjoint(requirement.fields)]
             if unmet:
                 return LastDay(add_days(day, -1), tuple(unmet))
-            if only is None and a_pack_stops_applying and self._is_silent(day, deployment, listings):
+            if only is None and a_pack_stops_applying and self._is_uncovered(day, deployment, listings):
                 return LastDay(add_days(day, -1))
         return LastDay(None)
 
-    def _list_newly_unmet(self, dated: PackDays, day: str, today: Outcomes, then: Outcomes) -> Iterator[Requirement]:
+    def _list_newly_unmet(self, dated: PackDays, day: str, today: Outcomes, outcomes_on_day: Outcomes) -> Iterator[Requirement]:
         """Yield the requirements that fail on a date but not today."""
         before, pack = dated.on(self.as_of).pack, dated.on(day).pack
-        if before.clauses is pack.clauses and today.outcomes == then.outcomes:
+        if before.clauses is pack.clauses and today.outcomes == outcomes_on_day.outcomes:
             return
         codes_today = zip(before.clauses, today.outcomes, strict=True)
         failing_today = {clause.id for clause, code in codes_today if code == CODE_FALSE}
-        for position, (clause, code) in enumerate(zip(pack.clauses, then.outcomes, strict=True)):
+        for position, (clause, code) in enumerate(zip(pack.clauses, outcomes_on_day.outcomes, strict=True)):
             is_new_failure = code == CODE_FALSE and clause.id not in failing_today
             if not is_new_failure or clause.kind != "requirement" or clause.id in minor_release_rules():
                 continue
@@ -111,8 +111,8 @@ class ExpiryFinder:
             if level_if_unmet < self.requirement_set.level:
                 yield Requirement(number=position, clause=clause, pack=pack, fields=tuple(fields_read(clause, pack.matrices)))
 
-    def _is_silent(self, day: str, deployment: Deployment, listings: Listings) -> bool:
-        """Whether on a date no requirement applies to the deployment, or none of a named issuer."""
+    def _is_uncovered(self, day: str, deployment: Deployment, listings: Listings) -> bool:
+        """Whether on a date no requirement applies to the deployment, or none of an issuer that the user named."""
         applicable = {pack.whole.issuer for pack in self._packs if pack.on(day).run(deployment.values, listings).applies}
         return not applicable or not applicable.issuperset(self.requirement_set.named)
 
@@ -218,8 +218,8 @@ def state_of(deployment: Deployment) -> Hashable:
         (name, listing.complete, listing.disputed, len(listing.ended), *map(_item_key, listing.items))
         for name, listing in deployment.listings.items()
     )
-    doubtful_words = [words for words in deployment.words if words.warning or not words.fields]
-    doubts = frozenset((words.words, words.field, words.warning) for words in doubtful_words)
+    doubtful_phrases = [phrase for phrase in deployment.words if phrase.warning or not phrase.fields]
+    doubts = frozenset((phrase.words, phrase.field, phrase.warning) for phrase in doubtful_phrases)
     return _item_key(Item("", deployment.facts, deployment.values)), doubts, deployment.programs, *listings
 
 

@@ -1,7 +1,7 @@
 """Adds intermediate values to a rollout, such as an operating system between two others, or a service pack before a new release.
 
 There are two kinds of detour. A task can pause at a value between the present one and its target: it gets more `stations`. Or a
-`passing` task is added, which updates a field that other work resets later. `tasks.py` explains tasks, slots and effects.
+temporary task is added, which updates a field that other work resets later. A task's effects are the values that it sets or resets.
 
 Only values that documents name are tried. Fields that an intermediate step resets are chosen greedily, one at a time, to leave the
 fewest requirements unmet.
@@ -50,7 +50,7 @@ def detours_of(tasks: Tasks, fields: frozenset[str]) -> list[tuple[Task, ...]]:
             extended = _with_stations(tasks, task)
             if extended != task:
                 variants.append(tuple(extended if other is task else other for other in tasks.units))
-    variants += [(*tasks.units, extra) for extra in _list_passing_tasks(tasks, len(tasks.units)) if extra.field in fields]
+    variants += [(*tasks.units, extra) for extra in _list_temporary_tasks(tasks, len(tasks.units)) if extra.field in fields]
     return variants
 
 
@@ -61,16 +61,16 @@ def _with_stations(tasks: Tasks, task: Task) -> Task:
     targets = {(field, item): value for (field, item), value in all_effects if field == task.field}
     stops = []
     for value in tasks.space.requirement_set.values(task.field):
-        if all(_is_between(tasks, slot, value, target) for slot, target in targets.items()):
+        if all(_is_between(tasks, fact_ref, value, target) for fact_ref, target in targets.items()):
             stops.append(_stop_at(tasks, task, list(targets), value))
     best_stops = _choose_stops(task.field, stops, STATIONS_MAX)
     return task._replace(stations=(*(stop.station for stop in best_stops), target_station))
 
 
-def _choose_stops(field: str, stops: Sequence[_Stop], most: int) -> list[_Stop]:
+def _choose_stops(field: str, stops: Sequence[_Stop], limit: int) -> list[_Stop]:
     """Return the stops with the fewest unmet requirements, in the order of their values."""
     positions = {stop.value: position for position, stop in enumerate(stops)}
-    best_stops = sorted(stops, key=lambda stop: stop.unmet)[:most]
+    best_stops = sorted(stops, key=lambda stop: stop.unmet)[:limit]
     return sorted(best_stops, key=lambda stop: _rank(field, stop.value, positions))
 
 
@@ -79,26 +79,26 @@ def _rank(field: str, value: Value | Absence, order: Mapping[Value | Absence, in
     return (key,) if key is not None else (order[value],)
 
 
-def _is_between(tasks: Tasks, slot: FactRef, value: Value | Absence, aim: Current) -> bool:
-    """Whether a value lies between a slot's current and target values, so that the work could pause there."""
-    field, now = slot[0], tasks.base_value(slot)
+def _is_between(tasks: Tasks, fact_ref: FactRef, value: Value | Absence, target: Current) -> bool:
+    """Whether a value lies between a fact's current and target values, so that the work could pause there."""
+    field, current = fact_ref[0], tasks.base_value(fact_ref)
     if field in LISTINGS or not FIELDS[field].comparable:
         return False
-    if aim is None or now is None or value in (now, aim, ABSENT):
+    if target is None or current is None or value in (current, target, ABSENT):
         return False
     move = tasks.space.move(field)
     if move is None or tasks.space.requirement_set.is_placeholder(field, value):
         return False
-    later = move._replace(later=True, to=None)
-    return reaches(later, now, value) and reaches(later, value, aim)
+    upgrade = move._replace(later=True, to=None)
+    return reaches(upgrade, current, value) and reaches(upgrade, value, target)
 
 
-def _stop_at(tasks: Tasks, task: Task, slots: list[FactRef], value: Value | Absence) -> _Stop:
-    """Return the stop that gives a task's slots this value, and the best values to the slots that they reset."""
-    reset_slots = group_by_field(other for slot in slots for other in tasks.reset_by(slot))
-    effects: dict[FactRef, Current] = dict.fromkeys(slots, value)
-    for field, others in reset_slots.items():
-        variants = [{**effects, **option} for option in _options(tasks, field, others)]
+def _stop_at(tasks: Tasks, task: Task, fact_refs: list[FactRef], value: Value | Absence) -> _Stop:
+    """Return the stop that gives a task's facts this value, and the best values to the facts that they reset."""
+    reset_fact_refs = group_by_field(other for fact_ref in fact_refs for other in tasks.reset_by(fact_ref))
+    effects: dict[FactRef, Current] = dict.fromkeys(fact_refs, value)
+    for field, others in reset_fact_refs.items():
+        variants = [{**effects, **option} for option in _list_values_to_try(tasks, field, others)]
         effects = min(variants, key=lambda variant: _unmet_count(tasks, variant))
     station = {node: _effects_on(node, effects) for node in task.stations[-1]}
     return _Stop(value, _unmet_count(tasks, effects), station)
@@ -111,25 +111,25 @@ def _effects_on(node: str | None, effects: Effects) -> Effects:
     return {(field, item): value for (field, item), value in effects.items() if item in (node, None)}
 
 
-def _options(tasks: Tasks, field: str, slots: list[FactRef]) -> Iterable[dict[FactRef, Current]]:
-    """Yield the values to try for the slots of a reset field: their targets, their present values, then each that documents name."""
-    yield {slot: tasks.choice.get(slot) for slot in slots}
-    yield {slot: tasks.base_value(slot) for slot in slots}
+def _list_values_to_try(tasks: Tasks, field: str, fact_refs: list[FactRef]) -> Iterable[dict[FactRef, Current]]:
+    """Yield the values to try for the facts of a reset field: their targets, their present values, then each that documents name."""
+    yield {fact_ref: tasks.choice.get(fact_ref) for fact_ref in fact_refs}
+    yield {fact_ref: tasks.base_value(fact_ref) for fact_ref in fact_refs}
     move = tasks.space.move(field)
     for value in tasks.space.requirement_set.values(field):
         is_allowed = move is None or move.to is None or value in move.to
         if is_allowed and not tasks.space.requirement_set.is_placeholder(field, value):
-            yield dict.fromkeys(slots, value)
+            yield dict.fromkeys(fact_refs, value)
 
 
 def _unmet_count(tasks: Tasks, effects: Mapping[FactRef, Current]) -> int:
-    """Count the unmet requirements with these slot values. A broken compatibility rule counts as 1000."""
+    """Count the unmet requirements with these fact values. A broken compatibility rule counts as 1000."""
     deployment = tasks.base_with(effects)
     numbers = tasks.space.blocking(deployment.values, listings_of(deployment))
     return sum(1000 if number in tasks.rules else 1 for number in numbers)
 
 
-def _list_passing_tasks(tasks: Tasks, number: int) -> Iterable[Task]:
+def _list_temporary_tasks(tasks: Tasks, number: int) -> Iterable[Task]:
     """Yield temporary tasks for fields that could be updated before other work resets them."""
     reset_by: dict[str, set[int]] = {}
     for task in tasks.units:
@@ -137,7 +137,7 @@ def _list_passing_tasks(tasks: Tasks, number: int) -> Iterable[Task]:
             field_move = tasks.space.move(field)
             if field_move is not None and FIELDS[field].comparable and tasks.space.requirement_set.values(field):
                 reset_by.setdefault(field, set()).add(task.number)
-    stops_by_field = {field: _passing_stops(tasks, field) for field in reset_by}
+    stops_by_field = {field: _temporary_stops(tasks, field) for field in reset_by}
     fewest_unmet = []
     for field, stops in stops_by_field.items():
         if stops:
@@ -161,30 +161,30 @@ def _list_passing_tasks(tasks: Tasks, number: int) -> Iterable[Task]:
         )
 
 
-def _passing_stops(tasks: Tasks, field: str) -> list[_Stop]:
+def _temporary_stops(tasks: Tasks, field: str) -> list[_Stop]:
     """Return the best values to which a field can be updated for the time being, wherever its present value is known."""
-    slots = [slot for slot in tasks.space.slots_of([field]) if tasks.base_value(slot) is not None]
+    fact_refs = [fact_ref for fact_ref in tasks.space.slots_of([field]) if tasks.base_value(fact_ref) is not None]
     on_nodes = FIELDS[field].listing == "nodes"
     stops = []
     for value in tasks.space.requirement_set.values(field):
         station: dict[str | None, dict[FactRef, Current]] = {}
-        for slot in slots:
-            if _can_update(tasks, slot, value):
-                _, item = slot
+        for fact_ref in fact_refs:
+            if _can_update(tasks, fact_ref, value):
+                _, item = fact_ref
                 effects = station.setdefault(item if on_nodes else None, {})
-                effects.update(tasks.reset_by(slot))
-                effects[slot] = value
+                effects.update(tasks.reset_by(fact_ref))
+                effects[fact_ref] = value
         if station:
-            all_effects = {slot: effect for effects in station.values() for slot, effect in effects.items()}
+            all_effects = {fact_ref: effect for effects in station.values() for fact_ref, effect in effects.items()}
             stops.append(_Stop(value, _unmet_count(tasks, all_effects), station))
     return _choose_stops(field, stops, PASSING_STATIONS_MAX)
 
 
-def _can_update(tasks: Tasks, slot: FactRef, value: Value | Absence) -> bool:
-    field, now = slot[0], tasks.base_value(slot)
+def _can_update(tasks: Tasks, fact_ref: FactRef, value: Value | Absence) -> bool:
+    field, current = fact_ref[0], tasks.base_value(fact_ref)
     move = tasks.space.move(field)
-    if move is None or value is ABSENT or value == now:
+    if move is None or value is ABSENT or value == current:
         return False
     if tasks.space.requirement_set.is_placeholder(field, value):
         return False
-    return reaches(move._replace(later=True), now, value)
+    return reaches(move._replace(later=True), current, value)

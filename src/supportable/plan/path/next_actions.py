@@ -6,12 +6,13 @@ Actions that break a compatibility rule are left out.
 
 The words, which `tasks.py` defines:
 
-- A *task* changes one field, for the `whole` deployment or `on_nodes`. Its `number` identifies it; its *position* is its place in one
+- A *task* changes one field, for the whole deployment or on nodes. Its `number` identifies it; its *position* is its place in one
   of those two lists.
-- Its *stations* are the values that it can reach, counted from 1. Its *progress* is the station reached, or 0. `aim` is the one to reach.
-- A *detour* is a `passing` task: it is not needed in the end, and only prepares the tasks that it is `overtaken_by`.
+- Its *stations* are the values that it can reach, counted from 1. Its *progress* is the station reached, or 0. Its *goal* is the one to
+reach.
+- A *detour* is a temporary task: it is not needed in the end, and only prepares other tasks, which make it obsolete.
 - A *node state* is the progress of each task on a node. A *point* has the progress of the whole, the number of nodes in each state,
-  and `records` of the changes so far, of which the `open` ones await a validation run.
+  and `records` of the changes so far, of which some await a validation run.
 """
 
 from __future__ import annotations
@@ -111,7 +112,9 @@ class NextActions:
 
     def _cutover(self, point: Point) -> Iterator[Candidate]:
         """Yield the action that does all remaining work at once."""
-        whole = tuple((position, aim) for position, aim in enumerate(self.whole_goal) if point.whole[position] < aim)
+        whole = tuple(
+            (position, goal_station) for position, goal_station in enumerate(self.whole_goal) if point.whole[position] < goal_station
+        )
         parts = [
             Action(old=state, new=NodeState(state.group, self.goals_by_group[state.group]), many=count)
             for state, count in point.nodes
@@ -119,7 +122,7 @@ class NextActions:
         ]
         if parts:
             outages = sum(part.many for part in parts if self.simulation.takes_out(part))
-            yield from self._try_single_step(point, _join(parts)._replace(whole=whole, together=True), outages)
+            yield from self._try_single_step(point, _merge_parts(parts)._replace(whole=whole, together=True), outages)
 
     def _try_single_step(self, point: Point, action: Action, outages: int) -> Iterator[Candidate]:
         after = self.simulation.after(point, action)
@@ -160,7 +163,7 @@ class NextActions:
         variants = [action]
         records = after_work(point.records, self.simulation.moved(action), self.tasks)
         if records.open and self.tasks.run is not None:
-            variants.append(_join([part._replace(run_each=True) for part in action.parts]))
+            variants.append(_merge_parts([part._replace(run_each=True) for part in action.parts]))
         for variant in variants:
             after, total = point, Cost()
             for part in variant.parts:
@@ -180,7 +183,7 @@ class NextActions:
         if on_leaving.broken:
             return
         nested_candidates = list(self._whole_changes(with_node_out, RolloutOptions()))
-        for setting in self._settings(with_node_out):
+        for setting in self._list_online_changes(with_node_out):
             variants = list(self._try_rolling(with_node_out, setting))
             nested_candidates += variants[:1]  # Validate after each node only if the change is not allowed without.
         for nested, after_nested, nested_cost in nested_candidates:
@@ -191,7 +194,7 @@ class NextActions:
                 cost_of_outage = _cost_of_step(on_leaving, outages=1).plus(_cost_of_step(on_rejoining))
                 yield action._replace(inside=(nested,)), after, nested_cost.plus(cost_of_outage)
 
-    def _settings(self, point: Point) -> Iterator[Action]:
+    def _list_online_changes(self, point: Point) -> Iterator[Action]:
         """Yield each task that needs no outage, on all nodes that need it, whatever their state."""
         for position, task in enumerate(self.tasks.on_nodes):
             if task.takes_out:
@@ -202,7 +205,7 @@ class NextActions:
                 if new in self._next_states(state):
                     parts.append(Action(old=state, new=new, many=count))
             if parts:
-                yield _join(parts)
+                yield _merge_parts(parts)
 
     def _actions_over_all_states(self, counts: dict[NodeState, int]) -> Iterator[Action]:
         """Yield each set of work that some node can get, as a rolling change over all nodes that can get it."""
@@ -219,7 +222,7 @@ class NextActions:
                 new = NodeState(state.group, progress)
                 if new in self._next_states(state):
                     parts.append(Action(old=state, new=new, many=count))
-            yield _join(parts)
+            yield _merge_parts(parts)
 
     # What one visit to a node can do.
 
@@ -248,30 +251,30 @@ class NextActions:
     def _fits_one_visit(self, state: NodeState, new: tuple[int, ...]) -> bool:
         """Whether one visit may take a node from a state to the progress `new`."""
         old, goal = state.progress, self.goals_by_group[state.group]
-        moved = [task for task, before, after in zip(self.tasks.on_nodes, old, new, strict=True) if before != after]
-        numbers = {task.number for task in moved}
+        advanced = [task for task, before, after in zip(self.tasks.on_nodes, old, new, strict=True) if before != after]
+        numbers = {task.number for task in advanced}
         # What must precede a task is done already, or in the same visit.
         stations = zip(self.tasks.on_nodes, new, goal, strict=True)
-        unfinished = {task.number for task, station, aim in stations if station < aim}
-        if any(not unfinished.isdisjoint(task.after) for task in moved):
+        unfinished = {task.number for task, station, goal_station in stations if station < goal_station}
+        if any(not unfinished.isdisjoint(task.after) for task in advanced):
             return False
         # Tasks are combined only to share an outage.
-        if len(moved) != 1 and not any(task.takes_out for task in moved):
+        if len(advanced) != 1 and not any(task.takes_out for task in advanced):
             return False
         # A detour is pointless in the same visit as the work that it prepares.
-        return all(numbers.isdisjoint(task.overtaken_by) for task in moved)
+        return all(numbers.isdisjoint(task.overtaken_by) for task in advanced)
 
 
 def _cost_of_step(violations: Violations, outages: int = 0) -> Cost:
-    """Return the cost of one step. It is `below` the target level if it leaves a requirement unmet."""
+    """Return the cost of one step. It is below the target level if it leaves a requirement unmet."""
     return Cost(below=int(bool(violations.blocking)), interruptions=outages, steps=1)
 
 
 def has_reached(progress: Sequence[int], goal: Sequence[int]) -> bool:
     """Whether every task is at its goal. A goal of 0 means that the task need not be done."""
-    return all(station == aim or not aim for station, aim in zip(progress, goal, strict=True))
+    return all(station == goal_station or not goal_station for station, goal_station in zip(progress, goal, strict=True))
 
 
-def _join(parts: Sequence[Action]) -> Action:
+def _merge_parts(parts: Sequence[Action]) -> Action:
     """Return one action that does the same work on nodes in several states."""
     return parts[0]._replace(then=tuple(parts[1:]))

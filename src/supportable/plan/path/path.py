@@ -1,7 +1,7 @@
 """Orders the changes of a plan into a rollout, and evaluates the deployment after every step.
 
 `routes.py` finds the order for kinds of nodes, such as "upgrade the two old nodes". This module replays it on the named nodes: n1 leaves,
-n1 rejoins upgraded, n2 leaves, n2 rejoins. These are four steps of one stage. The records of the result come first, then `path_to`.
+n1 rejoins upgraded, n2 leaves, n2 rejoins. These are four steps of one stage. The records of the result come first, then `plan_rollout`.
 
 A rollout has as few steps below the target level as rolling stages allow, which may be more than none. If no order is possible, the
 result has no stages and `blocked` gives the reason.
@@ -34,7 +34,7 @@ _BROKEN_RULE = 1 << 20
 
 
 class StepChange(NamedTuple):
-    """A value that a step sets: directly if `own`, as described by `does`, otherwise through a reset."""
+    """A value that a step sets. If it `is_direct`, `does` describes the work; otherwise the value comes from a reset."""
 
     field: str
     item: str | None
@@ -61,7 +61,7 @@ class UnmetRequirement(NamedTuple):
 
 
 class EvaluatedState(NamedTuple):
-    """An intermediate deployment with its evaluation. `last` is `None` if it is below the level or no dates were requested."""
+    """An intermediate deployment with its evaluation. `last_day` is `None` if it is below the level or no dates were requested."""
 
     deployment: Deployment
     levels_by_issuer: tuple[IssuerLevels, ...]
@@ -98,7 +98,7 @@ class StageKind(StrEnum):
 
 
 class PathStep(NamedTuple):
-    """One step, and the deployment after it. `out` are the nodes that are offline then."""
+    """One step, and the deployment after it. `offline_nodes` are the nodes that are offline then."""
 
     number: int
     kind: PathStepKind
@@ -122,7 +122,7 @@ class Stage(NamedTuple):
 
 
 class Block(NamedTuple):
-    """A compatibility rule that an order would break, and the work that would break it."""
+    """A compatibility rule that an order would break, with the fields and values of the work that would break it."""
 
     rule: Requirement
     by: tuple[tuple[str, Current], ...]
@@ -131,9 +131,9 @@ class Block(NamedTuple):
 class Path(NamedTuple):
     """A rollout.
 
-    `expected_facts` are unknown facts that it relies on. `best`: no rolling order has fewer steps below the level, outages and steps.
-    `detours` are the fields that pass through an intermediate value. If `blocked` is not empty, no order is possible. `beside` is the
-    rollout with a second set of machines, if that has fewer steps below the level.
+    `expected_facts` are unknown facts that it relies on. `is_optimal` says that no rolling order has fewer steps below the level, outages
+    and steps. `detours` are the fields that pass through an intermediate value. If `blocked` is not empty, no order is possible.
+    `with_second_machines` is the rollout with a second set of machines, if that has fewer steps below the level.
     """
 
     level: Level
@@ -165,25 +165,29 @@ class Path(NamedTuple):
         return self.steps[-1].after if self.stages else self.start
 
 
-def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, days: LastDayOf | None = None) -> Path:
+def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, find_last_day: LastDayOf | None = None) -> Path:
     """Return the rollout from a search space's deployment to a choice of values.
 
-    `out_at_once` is the most nodes offline at a time; by default an eighth, and at least one. With `days`, every intermediate deployment
-    at the level gets its end date.
+    `out_at_once` is the most nodes offline at a time; by default an eighth, and at least one. With `find_last_day`, every intermediate
+    deployment at the level gets its end date.
     """
-    routed = route_of(Tasks(space, choice))
-    path = _path(routed, days, out_at_once)
+    chosen_route = route_of(Tasks(space, choice))
+    path = _build_rollout(chosen_route, find_last_day, out_at_once)
     if not path.cost.below:
         return path
     # A cutover to a second set of machines may have fewer steps below the level.
-    beside = routed.search.best(RolloutOptions(beside=True), path.cost.below)
-    return path if beside.actions is None else path._replace(beside=_path(routed._replace(route=beside), days, out_at_once))
+    cutover = chosen_route.search.best(RolloutOptions(beside=True), path.cost.below)
+    return (
+        path
+        if cutover.actions is None
+        else path._replace(beside=_build_rollout(chosen_route._replace(route=cutover), find_last_day, out_at_once))
+    )
 
 
-def _path(routed: Routed, days: LastDayOf | None, out_at_once: int | None) -> Path:
-    tasks, simulation, route = routed.tasks, routed.search.simulation, routed.route
-    replay = _Replay(tasks, simulation, days, out_at_once)
-    start = replay.here()
+def _build_rollout(chosen_route: Routed, find_last_day: LastDayOf | None, out_at_once: int | None) -> Path:
+    tasks, simulation, route = chosen_route.tasks, chosen_route.search.simulation, chosen_route.route
+    replay = _Replay(tasks, simulation, find_last_day, out_at_once)
+    start = replay.evaluate_state()
     stages = tuple(replay.stages(route.actions or ()))
     broken = route.broken if route.actions is None else ()
     return Path(
@@ -193,12 +197,12 @@ def _path(routed: Routed, days: LastDayOf | None, out_at_once: int | None) -> Pa
         stages=stages,
         cost=replay.cost,
         best=route.best,
-        detours=routed.detours,
-        blocked=tuple(_block(tasks, simulation, number, action) for number, action in broken),
+        detours=chosen_route.detours,
+        blocked=tuple(_build_blocker(tasks, simulation, number, action) for number, action in broken),
     )
 
 
-def _block(tasks: Tasks, simulation: Simulation, rule_number: int, action: Action) -> Block:
+def _build_blocker(tasks: Tasks, simulation: Simulation, rule_number: int, action: Action) -> Block:
     work = [tasks.whole[number] for number, _ in action.whole]
     if not work and action.old is not None:
         work = simulation.moved(action)
@@ -223,24 +227,24 @@ def _stage_kind(action: Action) -> StageKind:
 class _Replay:
     """Replays a route on the named nodes, and evaluates every intermediate deployment.
 
-    `whole`, `nodes`, `out` and `records` are the present state, which each step changes before `_step` records it and adds to `cost`.
-    Call `here` once before `stages`: a step reads its old values from the deployment that `here` built last.
+    `whole`, `nodes`, `offline` and `records` are the present state, which each step changes before `_step` records it and adds to `cost`.
+    Call `evaluate_state` once before `stages`: a step reads its old values from the deployment that `evaluate_state` built last.
     """
 
-    def __init__(self, tasks: Tasks, simulation: Simulation, days: LastDayOf | None, out_at_once: int | None) -> None:
-        self.tasks, self.simulation, self.days = tasks, simulation, days
+    def __init__(self, tasks: Tasks, simulation: Simulation, find_last_day: LastDayOf | None, out_at_once: int | None) -> None:
+        self.tasks, self.simulation, self.find_last_day = tasks, simulation, find_last_day
         self.whole = tasks.start.whole
         self.records = Records()
-        none = (0,) * len(tasks.on_nodes)
-        self.group = {name: number for number, names in enumerate(tasks.groups) for name in names}
-        self.nodes = {item.name: none for item in tasks.base.nodes}
-        self.out: tuple[str, ...] = ()
+        no_progress = (0,) * len(tasks.on_nodes)
+        self.group_by_node = {name: number for number, names in enumerate(tasks.groups) for name in names}
+        self.nodes = {item.name: no_progress for item in tasks.base.nodes}
+        self.offline: tuple[str, ...] = ()
         self.at_once = max(1, out_at_once if out_at_once is not None else len(self.nodes) // 8)
         self.cost = Cost()
-        self._judged: dict[object, tuple[tuple[IssuerLevels, ...], tuple[UnmetRequirement, ...], bool]] = {}
+        self._evaluations: dict[object, tuple[tuple[IssuerLevels, ...], tuple[UnmetRequirement, ...], bool]] = {}
         self._last_days: dict[object, LastDay] = {}
         self._items: dict[str, Item] = {}
-        self._now: Deployment
+        self._deployment: Deployment
 
     def stages(self, actions: Sequence[Action]) -> Iterable[Stage]:
         """Return the stages, merging consecutive rolling changes of the same work."""
@@ -295,7 +299,7 @@ class _Replay:
                 changes += self._node_changes(name, self.nodes[name], part.new.progress)
                 self.nodes[name] = part.new.progress
                 nodes.append(name)
-                self.cost = self.cost.plus(Cost(0, int(self.simulation.takes_out(part)), 0))
+                self.cost = self.cost.plus(Cost(interruptions=int(self.simulation.takes_out(part))))
         self.whole, self.records = after.whole, after.records
         is_change = changes and (action.whole or nodes)
         kind = PathStepKind.CHANGE if is_change else PathStepKind.VALIDATE
@@ -304,31 +308,31 @@ class _Replay:
     def _rolling_steps(self, action: Action, batch: int) -> Iterable[PathStep]:
         """Carry out an action on `batch` nodes at a time."""
         assert action.old is not None and action.new is not None
-        staying = (name for name in self.nodes if name not in self.out)
+        staying = (name for name in self.nodes if name not in self.offline)
         names = [name for name in staying if self._state_of(name) == action.old][: action.many]
-        out = self.simulation.takes_out(action)
+        takes_out = self.simulation.takes_out(action)
         while names:
             batch_nodes, names = names[:batch], names[batch:]
-            if out:
+            if takes_out:
                 for name in batch_nodes:
-                    self.out = (*self.out, name)
-                    self.cost = self.cost.plus(Cost(0, 1, 0))
-                    yield self._step(PathStepKind.LEAVE, (name,), ())
+                    self.offline = (*self.offline, name)
+                    self.cost = self.cost.plus(Cost(interruptions=1))
+                    yield self._step(PathStepKind.LEAVE, (name,), changes=())
             for inside in action.inside:
                 for part in inside.parts:
-                    yield from self._steps(part, 1)
+                    yield from self._steps(part, batch=1)
             for name in batch_nodes:
                 changes = tuple(self._node_changes(name, self.nodes[name], action.new.progress))
                 self.nodes[name] = action.new.progress
-                self.out = tuple(other for other in self.out if other != name)
+                self.offline = tuple(other for other in self.offline if other != name)
                 self.records = after_work(self.records, self.simulation.moved(action), self.tasks)
-                yield self._step(PathStepKind.REJOIN if out else PathStepKind.CHANGE, (name,), changes)
+                yield self._step(PathStepKind.REJOIN if takes_out else PathStepKind.CHANGE, (name,), changes)
             if action.run_each:
                 before, self.records = self.records, run_of(self.records)
-                yield self._step(PathStepKind.VALIDATE, (), self._validation_changes(before))
+                yield self._step(PathStepKind.VALIDATE, nodes=(), changes=self._validation_changes(before))
 
     def _state_of(self, node: str) -> NodeState:
-        return NodeState(self.group[node], self.nodes[node])
+        return NodeState(self.group_by_node[node], self.nodes[node])
 
     def _point(self) -> Point:
         counts = Counter(map(self._state_of, self.nodes))
@@ -338,8 +342,8 @@ class _Replay:
         """Return the largest allowed batch size that has no more steps below the level than one node at a time."""
         if not self.simulation.takes_out(action) or self.at_once == 1 or action.run_each:
             return 1
-        alone = self._count_steps_below(action, 1)
-        return next((size for size in range(self.at_once, 1, -1) if self._count_steps_below(action, size) <= alone), 1)
+        one_at_a_time = self._count_steps_below(action, batch=1)
+        return next((size for size in range(self.at_once, 1, -1) if self._count_steps_below(action, size) <= one_at_a_time), 1)
 
     def _count_steps_below(self, action: Action, batch: int) -> int:
         """Count the steps of a rolling change that are below the level. A broken compatibility rule outweighs all others."""
@@ -350,25 +354,25 @@ class _Replay:
         while left:
             size = min(batch, left)
             # The nodes of a batch leave one by one, and then rejoin one by one.
-            out = 0
+            offline_count = 0
             for leaves in [True] * size + [False] * size:
                 if leaves:
-                    out += 1
+                    offline_count += 1
                     counts[old] -= 1
                 else:
-                    out -= 1
+                    offline_count -= 1
                     counts[new] = counts.get(new, 0) + 1
                     records = after_work(records, self.simulation.moved(action), self.tasks)
                 present = frozenset(state for state, count in counts.items() if count)
-                violations = self.tasks.evaluate(self.whole, present, all_nodes - out, records)
+                violations = self.tasks.evaluate(self.whole, present, all_nodes - offline_count, records)
                 below += _BROKEN_RULE if violations.broken else int(bool(violations.blocking))
             left -= size
         return below
 
     def _step(self, kind: PathStepKind, nodes: tuple[str, ...], changes: tuple[StepChange, ...]) -> PathStep:
-        after = self.here()
-        self.cost = self.cost.plus(Cost(int(not after.met), 0, 1))
-        return PathStep(number=self.cost.steps, kind=kind, nodes=nodes, changes=changes, out=self.out, after=after)
+        after = self.evaluate_state()
+        self.cost = self.cost.plus(Cost(below=int(not after.met), steps=1))
+        return PathStep(number=self.cost.steps, kind=kind, nodes=nodes, changes=changes, out=self.offline, after=after)
 
     # What a step sets.
 
@@ -379,7 +383,7 @@ class _Replay:
 
     def _list_changes(self, task: Task, effects: Effects, station: int) -> Iterable[StepChange]:
         """Yield the changes of a task's own field, then those of the fields that it resets."""
-        for field, item in sorted(effects, key=lambda slot: slot[0] != task.field):
+        for field, item in sorted(effects, key=lambda fact_ref: fact_ref[0] != task.field):
             value = effects[field, item]
             is_direct = field == task.field
             old = self._value_now((field, item))
@@ -395,13 +399,15 @@ class _Replay:
                 detour=is_direct and station != task.aim,
             )
 
-    def _value_now(self, slot: FactRef) -> Current:
-        field, item = slot
+    def _value_now(self, fact_ref: FactRef) -> Current:
+        field, item = fact_ref
         if item is None:
-            return self._now.values.get(field)
+            return self._deployment.values.get(field)
         if item in self._items:
             return self._items[item].values.get(field)
-        return next((owner.values.get(field) for owner in self._now.listing(field.partition(".")[0]).items if owner.name == item), None)
+        return next(
+            (owner.values.get(field) for owner in self._deployment.listing(field.partition(".")[0]).items if owner.name == item), None
+        )
 
     def _validation_changes(self, before: Records) -> tuple[StepChange, ...]:
         move = self.tasks.space.model.moves.get(RUN)
@@ -410,26 +416,26 @@ class _Replay:
 
     # The current deployment.
 
-    def here(self) -> EvaluatedState:
+    def evaluate_state(self) -> EvaluatedState:
         """Return the current deployment with its evaluation."""
         tasks = self.tasks
-        deployment = tasks.deployment(self.whole, self.nodes, self.out, self.records)
-        self._now = deployment
+        deployment = tasks.deployment(self.whole, self.nodes, self.offline, self.records)
+        self._deployment = deployment
         self._items.update({item.name: item for item in deployment.nodes})
-        present = frozenset(self._state_of(name) for name in self.nodes if name not in self.out)
-        number = len(self.nodes) - len(self.out)
-        key = (self.whole, present, number, self.records)
-        if key not in self._judged:
+        present = frozenset(self._state_of(name) for name in self.nodes if name not in self.offline)
+        online_count = len(self.nodes) - len(self.offline)
+        key = (self.whole, present, online_count, self.records)
+        if key not in self._evaluations:
             levels_by_issuer = tuple(
                 IssuerLevels(verdict.issuer, verdict.worst, verdict.best)
                 for verdict in judge(deployment, tasks.space.requirement_set.packs)
             )
-            numbers = tasks.evaluate(self.whole, present, number, self.records).blocking
+            numbers = tasks.evaluate(self.whole, present, online_count, self.records).blocking
             failing = _find_failing(tasks.space, deployment)
             unmet = tuple(UnmetRequirement(rule, rule.number in failing) for rule in tasks.space.requirements(numbers))
-            self._judged[key] = (levels_by_issuer, unmet, NO_POLICY_APPLIES in numbers)
-        state = EvaluatedState(deployment, *self._judged[key], last=None)
-        return state._replace(last=self._last_day(deployment)) if self.days is not None and state.met else state
+            self._evaluations[key] = (levels_by_issuer, unmet, NO_POLICY_APPLIES in numbers)
+        state = EvaluatedState(deployment, *self._evaluations[key], last=None)
+        return state._replace(last=self._last_day(deployment)) if self.find_last_day is not None and state.met else state
 
     def _last_day(self, deployment: Deployment) -> LastDay:
         # Nodes of one group may differ in a value that a table reads only at a later date, so the key has all their values.
@@ -437,8 +443,8 @@ class _Replay:
         signature = frozenset(frozenset(entry[1:]) for entry in items)
         key = (frozenset(deployment.values.items()), signature, len(items))
         if key not in self._last_days:
-            assert self.days is not None
-            self._last_days[key] = self.days(deployment)
+            assert self.find_last_day is not None
+            self._last_days[key] = self.find_last_day(deployment)
         return self._last_days[key]
 
 
@@ -446,7 +452,7 @@ def _find_failing(space: SearchSpace, deployment: Deployment) -> frozenset[int]:
     """Return the numbers of the requirements that definitely fail."""
     listings = listings_of(deployment)
     failing: set[int] = set()
-    for compiled, places in zip(space.requirement_set.packs, space.requirement_set.by_pack, strict=True):
+    for compiled, numbered in zip(space.requirement_set.packs, space.requirement_set.by_pack, strict=True):
         codes = compiled.run(deployment.values, listings).outcomes
-        failing.update(number for place, number in places if codes[place] == CODE_FALSE)
+        failing.update(number for position, number in numbered if codes[position] == CODE_FALSE)
     return frozenset(failing)

@@ -1,6 +1,7 @@
-"""Chooses the best route: plain rolling stages first, and more options only if those drop below the level.
+"""Chooses the best route, which is the order of a rollout's actions.
 
-Further options (restoring reset values, pilot nodes, intermediate values) are used only if they improve the route.
+Plain rolling stages are tried first. If they drop below the level of support, further options are used where they improve the route:
+restoring reset values, pilot nodes, and intermediate values.
 """
 
 from __future__ import annotations
@@ -35,65 +36,65 @@ class Routed(NamedTuple):
 def route_of(tasks: Tasks) -> Routed:
     """Return the best route. Its actions are `None` if the compatibility rules exclude every order."""
     search = Search(tasks)
-    routed = Routed(tasks, search, search.best())
-    if routed.route.actions is None:
+    chosen = Routed(tasks, search, search.best())
+    if chosen.route.actions is None:
         for options in (RolloutOptions(joint=True), RolloutOptions(joint=True, beside=True)):
             route = search.best(options)
             if route.actions is not None:
-                return routed._replace(route=route)
-        return routed
-    if routed.route.cost.below:
-        routed = _with_restored_values(routed)
-    if not routed.route.best:
-        return routed
-    routed = _with_pilots(routed)
-    return _with_detours(routed) if routed.route.cost.below else routed
+                return chosen._replace(route=route)
+        return chosen
+    if chosen.route.cost.below:
+        chosen = _with_restored_values(chosen)
+    if not chosen.route.best:
+        return chosen
+    chosen = _with_pilots(chosen)
+    return _with_detours(chosen) if chosen.route.cost.below else chosen
 
 
-def _with_restored_values(routed: Routed) -> Routed:
+def _with_restored_values(chosen: Routed) -> Routed:
     """Restore reset fields to their old values where unmet clauses need it, in as few fields as possible."""
-    tasks = routed.tasks
-    fields = _relevant_fields(routed)
-    restored = {slot: value for slot, value in tasks.unset().items() if slot[0] in fields}
+    tasks = chosen.tasks
+    fields = _relevant_fields(chosen)
+    restored = {fact_ref: value for fact_ref, value in tasks.unset().items() if fact_ref[0] in fields}
     if not restored:
-        return routed
+        return chosen
     # Restoring all fields must improve the route. After that, each field is left out again if the route gets no worse.
     for left_out in (None, *dict.fromkeys(field for field, _ in restored)):
-        fewer = {slot: value for slot, value in restored.items() if slot[0] != left_out}
-        other = Tasks(tasks.space, {**tasks.choice, **fewer})
-        search = Search(other)
-        bound = routed.route.cost.below + (0 if left_out is None else 1)
+        fewer = {fact_ref: value for fact_ref, value in restored.items() if fact_ref[0] != left_out}
+        restoring_tasks = Tasks(tasks.space, {**tasks.choice, **fewer})
+        search = Search(restoring_tasks)
+        bound = chosen.route.cost.below + (0 if left_out is None else 1)
         route = search.best(RolloutOptions(), bound)
         if route.actions is not None:
-            restored, routed = fewer, Routed(other, search, route)
+            restored, chosen = fewer, Routed(restoring_tasks, search, route)
         elif left_out is None:
             break
-    return routed
+    return chosen
 
 
-def _with_pilots(routed: Routed) -> Routed:
-    route = routed.search.best(RolloutOptions(pilots=True), routed.route.cost.below + 1, PILOTS_MAX)
-    return routed if route.actions is None or route.cost >= routed.route.cost else routed._replace(route=route)
+def _with_pilots(chosen: Routed) -> Routed:
+    route = chosen.search.best(RolloutOptions(pilots=True), chosen.route.cost.below + 1, PILOTS_MAX)
+    return chosen if route.actions is None or route.cost >= chosen.route.cost else chosen._replace(route=route)
 
 
-def _with_detours(routed: Routed) -> Routed:
-    direct = routed.tasks
-    for variant in detours_of(direct, _relevant_fields(routed))[:DETOURS_MAX]:
+def _with_detours(chosen: Routed) -> Routed:
+    direct = chosen.tasks
+    for variant in detours_of(direct, _relevant_fields(chosen))[:DETOURS_MAX]:
         tasks = Tasks(direct.space, direct.choice, variant)
         search = Search(tasks)
-        route = search.best(RolloutOptions(), routed.route.cost.below, DETOUR_MAX)
+        route = search.best(RolloutOptions(), chosen.route.cost.below, DETOUR_MAX)
         if route.actions is not None:
             better = _with_pilots(Routed(tasks, search, route))
             assert better.route.actions is not None
-            routed = better._replace(detours=_fields_with_detour(tasks, better.route.actions))
-    return routed
+            chosen = better._replace(detours=_fields_with_detour(tasks, better.route.actions))
+    return chosen
 
 
-def _relevant_fields(routed: Routed) -> frozenset[str]:
+def _relevant_fields(chosen: Routed) -> frozenset[str]:
     """Return the fields read by the clauses that are unmet along a route."""
-    assert routed.route.actions is not None
-    numbers = routed.search.simulation.unmet_along(routed.route.actions)
-    requirements = routed.tasks.space.requirement_set.requirements
+    assert chosen.route.actions is not None
+    numbers = chosen.search.simulation.unmet_along(chosen.route.actions)
+    requirements = chosen.tasks.space.requirement_set.requirements
     return frozenset(field for number in numbers if number >= 0 for field in requirements[number].fields)
 
 

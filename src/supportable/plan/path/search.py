@@ -32,7 +32,7 @@ NO_BOUND = 1 << 40
 
 
 class Search:
-    """Searches the orders of one set of tasks. Several calls of `best` share their caches, and the list of broken rules."""
+    """Searches the orders of one set of tasks. Several calls of `find_best` share their caches, and the list of broken rules."""
 
     def __init__(self, tasks: Tasks) -> None:
         self.tasks = tasks
@@ -93,17 +93,21 @@ class Search:
 
     def _least_remaining_cost(self, point: Point) -> Cost:
         """Return a lower bound. A node that needs an outage takes at least two steps: it leaves, and rejoins with all its work done."""
-        steps = sum(1 for station, aim in zip(point.whole, self._actions.whole_goal, strict=True) if station < aim)
+        steps = sum(1 for station, goal_station in zip(point.whole, self._actions.whole_goal, strict=True) if station < goal_station)
         interruptions = 0
         for state, count in point.nodes:
             goal = self._actions.goals_by_group[state.group]
-            remaining = [task for task, station, aim in zip(self.tasks.on_nodes, state.progress, goal, strict=True) if station < aim]
+            remaining = [
+                task
+                for task, station, goal_station in zip(self.tasks.on_nodes, state.progress, goal, strict=True)
+                if station < goal_station
+            ]
             if any(task.takes_out for task in remaining):
                 interruptions += count
                 steps += 2 * count
             else:
                 steps += len(remaining) * count
-        return Cost(0, interruptions, steps)
+        return Cost(interruptions=interruptions, steps=steps)
 
     def _complete_greedily(self, actions: tuple[Action, ...], point: Point, cost: Cost) -> Route:
         """Complete the actions that led to a point, once the search has reached its limit."""

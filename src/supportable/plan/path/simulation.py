@@ -4,7 +4,7 @@ Upgrading two nodes in turn has four steps: each node leaves and rejoins. It cos
 each of the four deployments in which a requirement is unmet. If one of them breaks a compatibility rule, the action is impossible.
 
 The cost of a rolling change follows from at most six deployments, whatever the number of nodes, because clauses ask only "every", "some",
-"the same" and "how many". `tasks.py` explains points, progress and node states.
+"the same" and "how many". A point is a state of the rollout: how far each task has come, and on how many nodes.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from supportable.plan.path.tasks import NodeState, Point, Records, Task, Tasks, 
 
 
 class Simulation:
-    """Tries actions on one set of tasks. `broken` collects each compatibility rule that an attempt broke, with the first such action."""
+    """Tries actions on one set of tasks. `broken_rules` has each compatibility rule that an attempt broke, with its first action."""
 
     def __init__(self, tasks: Tasks) -> None:
         self.tasks = tasks
@@ -67,8 +67,8 @@ class Simulation:
         assert action.old is not None and action.new is not None
         key = (action.old.progress, action.new.progress)
         if key not in self._work_cache:
-            moved = [task for task, before, after in zip(self.tasks.on_nodes, *key, strict=True) if before != after]
-            self._work_cache[key] = (moved, any(task.takes_out for task in moved))
+            advanced = [task for task, before, after in zip(self.tasks.on_nodes, *key, strict=True) if before != after]
+            self._work_cache[key] = (advanced, any(task.takes_out for task in advanced))
         return self._work_cache[key]
 
     # The cost of a rolling change.
@@ -89,7 +89,7 @@ class Simulation:
     def _add_up_nodes(self, point: Point, action: Action, others: frozenset[NodeState], counts: dict[NodeState, int]) -> Cost | None:
         """Return the sum of the costs of each node. `others` are the states of the nodes that the action neither leaves nor reaches."""
         assert action.old is not None and action.new is not None
-        moved = self.moved(action)
+        advanced = self.moved(action)
         records, total = point.records, Cost()
         costs: dict[tuple[bool, bool, Records], Cost | None] = {}
         for nodes_done in range(action.many):
@@ -107,7 +107,7 @@ class Simulation:
             if cost is None:
                 return None
             total = total.plus(cost)
-            records = after_work(records, moved, self.tasks)
+            records = after_work(records, advanced, self.tasks)
             if action.run_each:
                 records = run_of(records)
         return total
@@ -134,7 +134,7 @@ class Simulation:
     def unmet_along(self, actions: Iterable[Action]) -> frozenset[int]:
         """Return the requirements that are unmet anywhere on a route.
 
-        The results of the evaluations here are not used directly: `Tasks.evaluate` adds each to `Tasks.watched`.
+        The results of the evaluations here are not used directly: `RolloutTasks.evaluate` adds each to `RolloutTasks.unmet_seen`.
         """
         point = self.tasks.start
         self.tasks.watched = set(self.evaluate(point).blocking)
@@ -142,11 +142,11 @@ class Simulation:
             if not action.inside:
                 point = self._evaluate_each_step(point, action)
                 continue
-            with_node_out = moved_to(point, action.old, None)
+            with_node_out = moved_to(point, old=action.old, new=None)
             self.evaluate(with_node_out)
             for nested in action.inside:
                 with_node_out = self._evaluate_each_step(with_node_out, nested)
-            point = self.after(moved_to(with_node_out, None, action.old), action)
+            point = self.after(moved_to(with_node_out, old=None, new=action.old), action)
             self.evaluate(point)
         unmet, self.tasks.watched = frozenset(self.tasks.watched), None
         return unmet

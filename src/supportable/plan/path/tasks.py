@@ -1,11 +1,10 @@
 """Splits the values that a plan has chosen into tasks, and evaluates any deployment on the way to them.
 
-A slot is a field with the item that it is about, such as `("nodes.os.release", "n1")`, and a choice gives slots their target values. If
-n1 and n2 go to Windows Server 2019, that is one task, done node by node. The cost model's `Move` for the field says which other slots the
+A `FactRef` is a field with its item, such as `("nodes.os.release", "n1")`, and a choice gives facts their target values. If
+n1 and n2 go to Windows Server 2019, that is one task, done node by node. The cost model's `Move` for the field says which other facts the
 work resets. An unknown fact that the plan only checks is assumed to have the expected value from the first step.
 
 A task's stations are the values that it can reach. Its progress is a number: 0 before any work, and otherwise the station, counted from 1.
-`whole` is always about the deployment-wide tasks, and `on_nodes` about the others.
 
 Clauses test nodes only with "every", "some", "same" and "count". A deployment is therefore determined by its kinds of nodes and their
 total number, and sixteen nodes cost no more to evaluate than three.
@@ -28,36 +27,36 @@ from supportable.policy.engine.compile import Listings, listings_of
 from supportable.verdict.deciding import FactRef
 
 Effects = Mapping[FactRef, Current]
+"""The values that some work sets; `None` for those that it resets to unknown."""
 
 CHANGE, RUN = "changes.change", "changes.validated_by"
 """The fields by which rules ask which kind of change was made, and which validation run followed it."""
 
 
 class NodeState(NamedTuple):
-    """The number of a node's group in `Tasks.groups`, and the progress of each per-node task on it."""
+    """The number of a node's group in `RolloutTasks.groups`, and the progress of each per-node task on it."""
 
     group: int
     progress: tuple[int, ...]
 
 
 class Task(NamedTuple):
-    """One task: changing a deployment-wide field, or a field node by node.
-
-    `stations` are the values that it can reach, each with its effects by node (`None`: deployment-wide). The last is the target; the
-    others are detours. `nodes` are those that need it. A `passing` task is only a detour, obsolete once one of `overtaken_by` is done.
-    The tasks in `after` must be done first. `takes_out`: the node goes offline. `runs`: the work is itself a validation run.
-    """
+    """One task: changing a deployment-wide field, or a field on the `nodes` that need it."""
 
     number: int
     field: str
     move: Move
     nodes: tuple[str, ...]
     stations: tuple[Mapping[str | None, Effects], ...]
+    """The values that it can reach, each with its effects by node (`None`: deployment-wide). The last is the target."""
     takes_out: bool = False
+    """Whether the node goes offline."""
     runs: bool = False
     passing: bool = False
+    """Whether it is only a detour, which is obsolete once one of the tasks in `obsolete_after` is done."""
     overtaken_by: frozenset[int] = frozenset()
     after: frozenset[int] = frozenset()
+    """The numbers of the tasks that must be done first."""
 
     @property
     def aim(self) -> int:
@@ -66,7 +65,7 @@ class Task(NamedTuple):
 
 
 class Records(NamedTuple):
-    """The kinds of change made so far: `open` ones are not yet validated, `run` ones are."""
+    """The kinds of change that were made so far, which rules may want to be followed by a validation run."""
 
     open: frozenset[str] = frozenset()
     run: frozenset[str] = frozenset()
@@ -94,15 +93,15 @@ class Violations(NamedTuple):
 class Tasks:
     """The tasks between a deployment and a choice, and the intermediate deployments that they lead to.
 
-    `evaluate` caches its results, and counts the new ones in `judged`. While `watched` is a set, it also adds the unmet requirements to it.
-    `rules` are the numbers of the cost model's compatibility rules, which no intermediate deployment may break.
+    `evaluate` caches its results, and counts the new ones in `evaluation_count`. While `unmet_seen` is a set, it also adds the unmet
+    requirements to it. `rule_numbers` are the numbers of the cost model's compatibility rules, which no intermediate deployment may break.
     """
 
     def __init__(self, space: SearchSpace, choice: Choice, variant: tuple[Task, ...] = ()) -> None:
         """A `variant` of the tasks, such as one with detours, replaces those that lead directly to the choice."""
         self.space = space
         self.choice = dict(choice)
-        self.expected_facts = {slot: value for slot, value in choice.items() if self._is_only_checked(slot)}
+        self.expected_facts = {fact_ref: value for fact_ref, value in choice.items() if self._is_only_checked(fact_ref)}
         self.base = changed(space.deployment, self.expected_facts) if self.expected_facts else space.deployment
         requirement_set = space.requirement_set
         self.full_requirement_set = requirement_set
@@ -111,6 +110,7 @@ class Tasks:
         self.rules = requirement_set.rule_numbers
         self.recording = CHANGE in requirement_set.fields
         self.run = _first_value_of(space.model.moves.get(RUN))
+        """The kind of validation run that a rollout can make, if any."""
         self._violations: dict[object, Violations] = {}
         self._whole_values_cache: dict[object, dict[str, Value | Absence]] = {}
         self._node_values_cache: dict[object, Mapping[str, Value | Absence]] = {}
@@ -121,61 +121,61 @@ class Tasks:
         self.whole = [task for task in self.units if not task.nodes]
         self.on_nodes = [task for task in self.units if task.nodes]
         self.groups = self._group_nodes()
-        none = (0,) * len(self.on_nodes)
-        nodes = tuple((NodeState(number, none), len(names)) for number, names in enumerate(self.groups))
+        no_progress = (0,) * len(self.on_nodes)
+        nodes = tuple((NodeState(number, no_progress), len(names)) for number, names in enumerate(self.groups))
         self.start = Point((0,) * len(self.whole), nodes, Records())
 
     # The tasks.
 
-    def _is_only_checked(self, slot: FactRef) -> bool:
-        """Whether a slot is unknown, and is changed neither directly nor by a reset."""
-        if self.space.current_value(slot) is not None:
+    def _is_only_checked(self, fact_ref: FactRef) -> bool:
+        """Whether a fact is unknown, and is changed neither directly nor by a reset."""
+        if self.space.current_value(fact_ref) is not None:
             return False
-        field, _ = slot
-        return field in LISTINGS or not (self.space.is_set_by_plan(slot) or self._is_reset(slot))
+        field, _ = fact_ref
+        return field in LISTINGS or not (self.space.is_set_by_plan(fact_ref) or self._is_reset(fact_ref))
 
-    def _is_reset(self, slot: FactRef) -> bool:
-        """Whether the change of another slot of the choice resets this one."""
+    def _is_reset(self, fact_ref: FactRef) -> bool:
+        """Whether the change of another fact of the choice resets this one."""
         for other in self.choice:
-            if other != slot and self._resets(other, slot) and self._has_own_work(other):
+            if other != fact_ref and self._resets(other, fact_ref) and self._has_own_work(other):
                 return True
         return False
 
-    def _resets(self, by: FactRef, slot: FactRef) -> bool:
-        changed_field, changed_item = by
-        field, item = slot
+    def _resets(self, changed_fact: FactRef, fact_ref: FactRef) -> bool:
+        changed_field, changed_item = changed_fact
+        field, item = fact_ref
         move = self.space.model.moves.get(changed_field)
-        if move is None or field not in move.resets or self.space.exceptions.usual.get(slot):
+        if move is None or field not in move.resets or self.space.exceptions.usual.get(fact_ref):
             return False
         if changed_item is None or item is None:
             return True
         # A change to one node resets nothing on another.
         return changed_item == item or FIELDS[changed_field].listing != FIELDS[field].listing
 
-    def _has_own_work(self, slot: FactRef) -> bool:
-        """Whether a slot gets its value by work of its own, and not by a check or a reset."""
-        field, _ = slot
-        if field in LISTINGS or (self.space.current_value(slot) is None and not self.space.is_set_by_plan(slot)):
+    def _has_own_work(self, fact_ref: FactRef) -> bool:
+        """Whether a fact gets its value by work of its own, and not by a check or a reset."""
+        field, _ = fact_ref
+        if field in LISTINGS or (self.space.current_value(fact_ref) is None and not self.space.is_set_by_plan(fact_ref)):
             return False
-        return not self._is_reset(slot)
+        return not self._is_reset(fact_ref)
 
     def _make_tasks(self) -> Iterable[Task]:
         by_task: dict[tuple[str, object], list[FactRef]] = {}
-        for slot, value in self.choice.items():
-            if self._has_own_work(slot) and self.space.current_value(slot) != value:
-                field, _ = slot
+        for fact_ref, value in self.choice.items():
+            if self._has_own_work(fact_ref) and self.space.current_value(fact_ref) != value:
+                field, _ = fact_ref
                 # Outside the nodes, one task covers all items that get the same value.
                 shared_value = None if FIELDS[field].listing == "nodes" else value
-                by_task.setdefault((field, shared_value), []).append(slot)
+                by_task.setdefault((field, shared_value), []).append(fact_ref)
         fields = [field for field, _ in by_task]
-        run = self.space.model.moves.get(RUN)
-        for number, slots in enumerate(by_task.values()):
+        validation_move = self.space.model.moves.get(RUN)
+        for number, fact_refs in enumerate(by_task.values()):
             field = fields[number]
             move = self.space.move(field) or Move(field, "allowed")
-            effects = self._effects_by_node(slots)
+            effects = self._effects_by_node(fact_refs)
             nodes = tuple(name for name in effects if name is not None)
             earlier_fields = set(move.after) - {field}
-            earlier = [place for place, other in enumerate(fields) if other in earlier_fields]
+            earlier = [position for position, other in enumerate(fields) if other in earlier_fields]
             yield Task(
                 number=number,
                 field=field,
@@ -183,41 +183,41 @@ class Tasks:
                 nodes=nodes,
                 stations=(effects,),
                 takes_out=self.space.model.work[move.work].takes_node_out,
-                runs=run is not None and move.work == run.work,
+                runs=validation_move is not None and move.work == validation_move.work,
                 after=frozenset(earlier),
             )
 
-    def _effects_by_node(self, slots: Iterable[FactRef]) -> Mapping[str | None, Effects]:
+    def _effects_by_node(self, fact_refs: Iterable[FactRef]) -> Mapping[str | None, Effects]:
         by_node: dict[str | None, dict[FactRef, Current]] = {}
-        for slot in slots:
-            field, item = slot
+        for fact_ref in fact_refs:
+            field, item = fact_ref
             node = item if FIELDS[field].listing == "nodes" else None
             effects = by_node.setdefault(node, {})
-            effects.update(self.reset_by(slot))
-            effects[slot] = self.choice[slot]
+            effects.update(self.reset_by(fact_ref))
+            effects[fact_ref] = self.choice[fact_ref]
         return by_node
 
     def unset(self) -> dict[FactRef, Value | Absence]:
         """Return the known values that the work resets and the choice leaves open. They may be restored."""
-        slots = []
+        fact_refs = []
         for task in self.units:
             for effects in task.stations[-1].values():
-                slots += [slot for slot, value in effects.items() if value is None]
-        base_values = {slot: self.base_value(slot) for slot in slots if slot[0] in self.space.requirement_set.fields}
-        return {slot: value for slot, value in base_values.items() if value is not None}
+                fact_refs += [fact_ref for fact_ref, value in effects.items() if value is None]
+        base_values = {fact_ref: self.base_value(fact_ref) for fact_ref in fact_refs if fact_ref[0] in self.space.requirement_set.fields}
+        return {fact_ref: value for fact_ref, value in base_values.items() if value is not None}
 
-    def base_value(self, slot: FactRef) -> Current:
-        """Return a slot's initial value, including the values expected from checks."""
-        return self.expected_facts[slot] if slot in self.expected_facts else self.space.current_value(slot)
+    def base_value(self, fact_ref: FactRef) -> Current:
+        """Return a fact's initial value, including the values expected from checks."""
+        return self.expected_facts[fact_ref] if fact_ref in self.expected_facts else self.space.current_value(fact_ref)
 
-    def reset_by(self, slot: FactRef) -> dict[FactRef, Current]:
-        """Return the slots that changing a slot resets, with their chosen values or `None`."""
-        move = self.space.model.moves.get(slot[0])
+    def reset_by(self, fact_ref: FactRef) -> dict[FactRef, Current]:
+        """Return the facts that changing a fact resets, with their chosen values or `None`."""
+        move = self.space.model.moves.get(fact_ref[0])
         if move is None:
             return {}
         values = {}
         for other in self.space.slots_of(move.resets):
-            if other != slot and self._resets(slot, other) and not self._has_own_work(other):
+            if other != fact_ref and self._resets(fact_ref, other) and not self._has_own_work(other):
                 values[other] = self.choice.get(other)
         return values
 
@@ -250,29 +250,33 @@ class Tasks:
         """Return the values that a task sets at a station (counted from 1)."""
         return task.stations[station - 1].get(name, {}) if station else {}
 
-    def _effects_in_order(self, whole: tuple[int, ...], node_progress: tuple[int, ...], name: str | None) -> Iterable[Effects]:
+    def _effects_in_order(
+        self, deployment_progress: tuple[int, ...], node_progress: tuple[int, ...], name: str | None
+    ) -> Iterable[Effects]:
         """Yield the effects of the completed tasks. Temporary ones come first, so that later resets override them."""
-        progress = zip((*self.whole, *self.on_nodes), whole + node_progress, strict=True)
+        progress = zip((*self.whole, *self.on_nodes), deployment_progress + node_progress, strict=True)
         done = [(task, station) for task, station in progress if station]
         done.sort(key=lambda entry: (not entry[0].passing, entry[0].number))
         for task, station in done:
             yield self.effects(task, station, name if task.nodes else None)
 
-    def _node_values(self, state: NodeState, whole: tuple[int, ...]) -> Mapping[str, Value | Absence]:
-        key = (state, whole)
+    def _node_values(self, state: NodeState, deployment_progress: tuple[int, ...]) -> Mapping[str, Value | Absence]:
+        key = (state, deployment_progress)
         if key not in self._node_values_cache:
             group, progress = state
             name = self.groups[group][0]
             item = next(item for item in self.base.nodes if item.name == name)
-            self._node_values_cache[key] = _apply_effects(item.values, self._effects_in_order(whole, progress, name), name)
+            self._node_values_cache[key] = _apply_effects(item.values, self._effects_in_order(deployment_progress, progress, name), name)
         return self._node_values_cache[key]
 
-    def evaluate(self, whole: tuple[int, ...], present: frozenset[NodeState], number: int, records: Records) -> Violations:
-        """Evaluate a deployment with `number` nodes in these states."""
-        key = (whole, present, number, records)
+    def evaluate(
+        self, deployment_progress: tuple[int, ...], present: frozenset[NodeState], node_count: int, records: Records
+    ) -> Violations:
+        """Evaluate a deployment with `node_count` nodes in these states."""
+        key = (deployment_progress, present, node_count, records)
         violations = self._violations.get(key)
         if violations is None:
-            unmet = self.space.blocking(*self._inputs(whole, present, number, records))
+            unmet = self.space.blocking(*self._build_pack_inputs(deployment_progress, present, node_count, records))
             blocking = tuple(rule for rule in unmet if rule not in self.rules)
             broken = tuple(rule for rule in unmet if rule in self.rules)
             violations = self._violations[key] = Violations(blocking, broken)
@@ -281,21 +285,24 @@ class Tasks:
             self.watched.update(violations.blocking)
         return violations
 
-    def _inputs(
-        self, whole: tuple[int, ...], present: frozenset[NodeState], number: int, records: Records
+    def _build_pack_inputs(
+        self, deployment_progress: tuple[int, ...], present: frozenset[NodeState], node_count: int, records: Records
     ) -> tuple[Mapping[str, Value | Absence], Listings]:
         """Return an intermediate deployment in the form that compiled packs read."""
         states = sorted(present)
         furthest = self._furthest_stations([progress for _, progress in states])
-        key = (whole, furthest)
+        key = (deployment_progress, furthest)
         if key not in self._whole_values_cache:
-            self._whole_values_cache[key] = dict(_apply_effects(self.base.values, self._effects_beyond_nodes(whole, furthest), None))
+            self._whole_values_cache[key] = dict(
+                _apply_effects(self.base.values, self._effects_beyond_nodes(deployment_progress, furthest), None)
+            )
         listings = {name: listing for name, listing in listings_of(self.base).items() if name != "nodes"}
         for name in listings:
             items, complete = listings[name]
             names = [item.name for item in self.base.listing(name).items]
             item_values = (
-                _apply_effects(values, self._effects_beyond_nodes(whole, furthest), item) for item, values in zip(names, items, strict=True)
+                _apply_effects(values, self._effects_beyond_nodes(deployment_progress, furthest), item)
+                for item, values in zip(names, items, strict=True)
             )
             listings[name] = (tuple(item_values), complete)
         if records != Records():
@@ -303,9 +310,9 @@ class Tasks:
             recorded = [values for _, values in self.recorded(records)]
             listings["changes"] = ((*items, *recorded), complete)
         if "nodes" in self.base.listings:
-            nodes = [self._node_values(state, whole) for state in states]
+            nodes = [self._node_values(state, deployment_progress) for state in states]
             # Only their number matters, so copies of the first stand for all further nodes.
-            nodes += nodes[:1] * (number - len(nodes))
+            nodes += nodes[:1] * (node_count - len(nodes))
             listings["nodes"] = (tuple(nodes), self.base.node_list.complete)
         return self._whole_values_cache[key], listings
 
@@ -315,9 +322,9 @@ class Tasks:
             return (0,) * len(self.on_nodes)
         return tuple(max(stations) for stations in zip(*progress_of_nodes, strict=True))
 
-    def _effects_beyond_nodes(self, whole: tuple[int, ...], furthest: tuple[int, ...]) -> Iterable[Effects]:
+    def _effects_beyond_nodes(self, deployment_progress: tuple[int, ...], furthest: tuple[int, ...]) -> Iterable[Effects]:
         """Yield the effects that may change something other than a node."""
-        yield from self._effects_in_order(whole, (0,) * len(furthest), None)
+        yield from self._effects_in_order(deployment_progress, (0,) * len(furthest), None)
         for task, station in zip(self.on_nodes, furthest, strict=True):
             if station:
                 yield from task.stations[station - 1].values()
@@ -332,15 +339,17 @@ class Tasks:
                 items.append((f"{kind}, during the rollout", {CHANGE: kind, RUN: ABSENT}))
         return items
 
-    def deployment(self, whole: tuple[int, ...], nodes: Mapping[str, tuple[int, ...]], out: Iterable[str], records: Records) -> Deployment:
+    def deployment(
+        self, deployment_progress: tuple[int, ...], nodes: Mapping[str, tuple[int, ...]], out: Iterable[str], records: Records
+    ) -> Deployment:
         """Return an intermediate deployment in the form that the reference evaluator reads."""
         new_values: dict[FactRef, Current] = {}
         offline = set(out)
         furthest = self._furthest_stations([stations for name, stations in nodes.items() if name not in offline])
-        for effects in self._effects_beyond_nodes(whole, furthest):
+        for effects in self._effects_beyond_nodes(deployment_progress, furthest):
             new_values.update({(field, item): value for (field, item), value in effects.items() if item not in nodes})
         for name, stations in nodes.items():
-            for effects in self._effects_in_order(whole, stations, name):
+            for effects in self._effects_in_order(deployment_progress, stations, name):
                 new_values.update({(field, item): value for (field, item), value in effects.items() if item == name})
         # During a rollout, a node keeps its own release until its turn.
         on_nodes = self.base_with({(field, item): value for (field, item), value in new_values.items() if item in nodes})
@@ -355,8 +364,8 @@ class Tasks:
 
     def base_with(self, new_values: Mapping[FactRef, Current]) -> Deployment:
         """Return the initial deployment with other values, where `None` is unknown."""
-        chosen = {slot: value for slot, value in new_values.items() if value is not None}
-        return changed(self.base, chosen, [slot for slot in new_values if slot not in chosen])
+        chosen = {fact_ref: value for fact_ref, value in new_values.items() if value is not None}
+        return changed(self.base, chosen, [fact_ref for fact_ref in new_values if fact_ref not in chosen])
 
 
 def _first_value_of(move: Move | None) -> Value | None:

@@ -24,28 +24,28 @@ from supportable.plan.rewrite.values import Made, in_block, in_flow, literal, qu
 def replace_aliases(text: str, file: str) -> str | None:
     """Return a deployment file with the usual keys and the usual form of its nodes; `None` if it would then state other facts."""
     try:
-        usual = opened(_respell_keys(_respell_nodes(text, file), file), file)
-        before, after = contents_of(locate(text, file)), contents_of(usual)
+        respelled = opened(_respell_keys(_respell_nodes(text, file), file), file)
+        before, after = contents_of(locate(text, file)), contents_of(respelled)
     except DeploymentFileError:
         return None
-    return usual.text if (before.values, before.nodes) == (after.values, after.nodes) else None
+    return respelled.text if (before.values, before.nodes) == (after.values, after.nodes) else None
 
 
 def _respell_nodes(text: str, file: str) -> str:
     tree = _read_tree(text, file)
-    written, aliases = locate(text, file), dict(with_usual_keys(tree).aliases)
+    located, aliases = locate(text, file), dict(with_usual_keys(tree).aliases)
     edits: list[Edit] = []
-    for (key, value), (_, node) in zip(written.root.pairs, tree.pairs, strict=True):
+    for (key, value), (_, node) in zip(located.root.pairs, tree.pairs, strict=True):
         if aliases.get(key.text, key.text) == NODES:
-            edits += _respell_node_pair(written, key, value, node)
+            edits += _respell_node_pair(located, key, value, node)
     return edited(text, edits)
 
 
 def _respell_keys(text: str, file: str) -> str:
-    understood = with_usual_keys(_read_tree(text, file))
-    written = locate(text, file)
-    speller = _Speller(written, dict(understood.aliases), {value.place: value.text for value in _list_values(understood.tree)})
-    return edited(text, list(speller.respell(written.root, "")))
+    with_usual = with_usual_keys(_read_tree(text, file))
+    located = locate(text, file)
+    rewriter = _KeyRewriter(located, dict(with_usual.aliases), {value.place: value.text for value in _list_values(with_usual.tree)})
+    return edited(text, list(rewriter.respell(located.root, "")))
 
 
 def _read_tree(text: str, file: str) -> Table:
@@ -64,45 +64,45 @@ def _list_values(node: Node) -> Iterator[Scalar]:
         yield from _list_values(inner)
 
 
-class _Speller:
-    """Makes the edits for one file. `read` has the text that the reader took each value for, by its place."""
+class _KeyRewriter:
+    """Makes the edits for one file. `read_texts` has the text that the reader took each value for, by its place."""
 
-    def __init__(self, written: LocatedFile, aliases: dict[str, str], read: dict[Place, str]) -> None:
-        self._written, self._aliases, self._read = written, aliases, read
+    def __init__(self, located: LocatedFile, aliases: dict[str, str], read_texts: dict[Place, str]) -> None:
+        self._located, self._aliases, self._read_texts = located, aliases, read_texts
 
     def respell(self, table: Span, prefix: str) -> Iterator[Edit]:
         """Yield the edits for a mapping and those within it."""
         joined = {value: text for _, value in table.pairs if (text := self._find_joined(value))}
         previous = None
         for key, value in table.pairs:
-            is_gone = value.kind == "scalar" and self._written.place(value) not in self._read
+            is_gone = value.kind == "scalar" and self._located.place(value) not in self._read_texts
             if is_gone and value.text and any(value.text in text for text in joined.values()):
                 yield from self._remove(key, value, previous if table.flow else None)
             else:
                 yield from self._respell_pair(key, value, prefix)
             if value in joined:
-                yield from replaced(self._written, value, joined[value])
+                yield from replaced(self._located, value, joined[value])
             previous = value
 
     def _find_joined(self, value: Span) -> str:
         """Return the text of a value together with the lines that were joined to it; empty if none were."""
-        text = self._read.get(self._written.place(value), "") if value.kind == "scalar" else ""
+        text = self._read_texts.get(self._located.place(value), "") if value.kind == "scalar" else ""
         return text if text != value.text and value.text in text else ""
 
     def _respell_pair(self, key: Span, value: Span, prefix: str) -> Iterator[Edit]:
-        usual = self._aliases.get(key.text, "")
-        is_node_name = usual == "name" and prefix == f"{NODES}."
+        usual_key = self._aliases.get(key.text, "")
+        is_node_name = usual_key == "name" and prefix == f"{NODES}."
         # An alias holds only in its own group: `name` stands for `deployment` at the top, and not in a node.
-        if usual and (usual.startswith(prefix) or is_node_name):
-            yield Edit(key.start, key.end, f"{key.style}{usual.removeprefix(prefix)}{key.style}")
-        name = usual or full_name(prefix, key.text)
+        if usual_key and (usual_key.startswith(prefix) or is_node_name):
+            yield Edit(key.start, key.end, f"{key.style}{usual_key.removeprefix(prefix)}{key.style}")
+        name = usual_key or full_name(prefix, key.text)
         for inner in value.below if value.kind == "items" else [value]:
             if inner.kind == "table":
                 yield from self.respell(inner, f"{name}.")
 
     def _remove(self, key: Span, value: Span, previous_in_flow: Span | None) -> Iterator[Edit]:
         """Yield the edit that removes a pair and keeps its comment; none if the pair opens a list item or brackets."""
-        text = self._written.text
+        text = self._located.text
         start = line_start(text, key.start)
         if previous_in_flow is not None:
             yield Edit(previous_in_flow.end, value.end, "")
@@ -111,22 +111,22 @@ class _Speller:
             yield Edit(start, line_end.end(), "") if line_end else Edit(key.start, value.end, "")
 
 
-def _respell_node_pair(written: LocatedFile, key: Span, value: Span, nodes: Node) -> list[Edit]:
+def _respell_node_pair(located: LocatedFile, key: Span, value: Span, nodes: Node) -> list[Edit]:
     """Return the edits for the pair that gives the nodes. What it says of all nodes follows it, and its comments precede it."""
     lists, shared = split_nodes(nodes)
     if not lists or (lists == [nodes] and not shared):
         return []
-    pairs = {key.text: _spell_nodes(choose_list(lists, [])[0], json=written.json)}
-    pairs |= {name.text: _spell(node, json=written.json) for name, node in shared}
-    lines = [*comments(written.text, key.start, value.end), *_list_lines(written, pairs)]
-    next_line = newline(written.text, key.start) + margin(written.text, key.start)
+    pairs = {key.text: _spell_nodes(choose_list(lists, [])[0], json=located.json)}
+    pairs |= {name.text: _spell(node, json=located.json) for name, node in shared}
+    lines = [*comments(located.text, key.start, value.end), *_list_lines(located, pairs)]
+    next_line = newline(located.text, key.start) + margin(located.text, key.start)
     return [Edit(key.start, value.end, next_line.join(lines))]
 
 
-def _list_lines(written: LocatedFile, pairs: Mapping[str, Made]) -> list[str]:
-    if written.root.flow:
-        return [in_flow(pairs, written.json)[1:-1]]
-    return [line for name, made in pairs.items() for line in in_block(name, made, quote=False)]
+def _list_lines(located: LocatedFile, pairs: Mapping[str, Made]) -> list[str]:
+    if located.root.flow:
+        return [in_flow(pairs, located.json)[1:-1]]
+    return [line for name, structure in pairs.items() for line in in_block(name, structure, quote=False)]
 
 
 def _spell_nodes(nodes: Node, *, json: bool) -> Made:

@@ -20,30 +20,34 @@ from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
 def list_fields_in_name(text: str, file: str) -> set[str]:
     """Return the fields of the main application that change with its name; none if no single value is that name."""
     located = opened(text, file)
-    found = contents_of(located).observations
-    names = {entry.written for entry in found if entry.field == RELEASE and _find_value(located, entry.written or "", entry.source.line)}
-    stated_apart = {entry.field for entry in found if entry.written not in names}
+    observations = contents_of(located).observations
+    names = {
+        observation.written
+        for observation in observations
+        if observation.field == RELEASE and _find_value(located, observation.written or "", observation.source.line)
+    }
+    stated_apart = {observation.field for observation in observations if observation.written not in names}
     return set(OF_A_RELEASE) - stated_apart if names else set()
 
 
-def with_new_names(text: str, file: str, programs: Sequence[Program], steps: Sequence[ScheduledStep], main: Known) -> str:
-    """Return the text with its programs as they are after some steps. `main` has the facts of any new name of the main application."""
+def with_new_names(text: str, file: str, programs: Sequence[Program], steps: Sequence[ScheduledStep], main_facts: Known) -> str:
+    """Return the text with its programs as they are after some steps. `main_facts` give the main application a new name."""
     observations = contents_of(opened(text, file)).observations
     for program in programs:
         located, after = opened(text, file), follow_steps(program, steps)
         # A program may also be known from evidence.
         if after != program and _find_value(located, program.name, program.source.line):
             text = _rename(located, program.full_name, after.name, program.source.line)
-    for entry in observations if main else ():
-        if entry.field == RELEASE:
-            text = _rename(opened(text, file), entry.written or "", name_application(main), entry.source.line)
+    for observation in observations if main_facts else ():
+        if observation.field == RELEASE:
+            text = _rename(opened(text, file), observation.written or "", name_application(main_facts), observation.source.line)
     return text
 
 
 def _rename(located: LocatedFile, old: str, new: str, line: int | None) -> str:
     value = _find_value(located, old, line)
     if value is None:
-        located.refuse(BY_HAND, None, f"change `{old}` to `{new}` by hand")
+        located.refuse(BY_HAND, span=None, hint=f"change `{old}` to `{new}` by hand")
     return edited(located.text, replaced(located, value, _compile_name(old).sub(lambda _: new, value.text, count=1)))
 
 

@@ -62,14 +62,14 @@ class LocatedFile(NamedTuple):
     root: Span
     json: bool
 
-    def place(self, spot: Span) -> Place:
+    def place(self, span: Span) -> Place:
         """Return the line and column of a span."""
-        column = spot.start - line_start(self.text, spot.start) + 1
-        return Place(self.file, 1 + len(BREAK.findall(self.text, 0, spot.start)), column)
+        column = span.start - line_start(self.text, span.start) + 1
+        return Place(self.file, 1 + len(BREAK.findall(self.text, 0, span.start)), column)
 
-    def refuse(self, message: str, spot: Span | None, hint: str) -> NoReturn:
+    def refuse(self, message: str, span: Span | None, hint: str) -> NoReturn:
         """Raise `DeploymentFileError` for a location in this file."""
-        raise DeploymentFileError([ErrorDetail(message, self.place(spot) if spot is not None else Place(self.file), hint)])
+        raise DeploymentFileError([ErrorDetail(message, self.place(span) if span is not None else Place(self.file), hint)])
 
     def with_edits(self, edits: list[Edit]) -> LocatedFile:
         """Return the file after some edits, or raise `DeploymentFileError` if it is then no deployment file."""
@@ -101,7 +101,7 @@ class LocatedFile(NamedTuple):
         key, value = pair
         table, complete = self.root, True
         if value.kind == "table":
-            inner = {name.text: (name, spot) for name, spot in value.pairs}
+            inner = {name.text: (name, span) for name, span in value.pairs}
             if "items" not in inner or inner["items"][1].kind != "items":
                 self.refuse(
                     f"`{listing}` must be a list, or `partial: true` with `items:`",
@@ -128,14 +128,14 @@ class LocatedFile(NamedTuple):
 
     def entry(self, listing: str, item: str) -> Entry:
         """Return the item with this name. It is an error if there is none, or more than one."""
-        found_list = self.list_of(listing)
-        entries = found_list.entries if found_list else ()
+        item_list = self.list_of(listing)
+        entries = item_list.entries if item_list else ()
         matching = [entry for entry in entries if item_key(listing, entry.name) == item_key(listing, item)]
         if not matching:
             names = ", ".join(f"`{entry.name}`" for entry in entries)
             self.refuse(
                 f"`{item}` is not in `{listing}`",
-                found_list.value if found_list else None,
+                item_list.value if item_list else None,
                 f"the file lists {names or 'none'}; add the item, or specify one of these",
             )
         if len(matching) > 1:

@@ -17,13 +17,13 @@ import yaml
 
 BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
 """The line breaks of YAML 1.1."""
-_HALVES = re.compile(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}")
+_SURROGATE_ESCAPES = re.compile(r"\\u[dD][89a-fA-F][0-9a-fA-F]{2}")
 """Surrogate escapes in JSON. `files/strict_yaml` joins them; here they only need to keep their length."""
 BLOCK_HEADER = re.compile(r"[|>][0-9+-]*")
 
 
 class Span(NamedTuple):
-    """A value and its offsets. A scalar has `text` and `style` (a quotation mark, `|`, `>` or empty); a collection has `below`."""
+    """A value and its offsets. A scalar has `text` and `style` (a quotation mark, `|`, `>` or empty), a collection `children`."""
 
     kind: str
     start: int
@@ -60,36 +60,36 @@ def spots(text: str) -> Span:
     """
     # Tabs are replaced one for one, as in `files/strict_yaml`.
     looks_like_json = text.lstrip()[:1] in ("{", "[")
-    data = _HALVES.sub(r"\\u003f", text.replace("\t", " ")) if looks_like_json else text
+    data = _SURROGATE_ESCAPES.sub(r"\\u003f", text.replace("\t", " ")) if looks_like_json else text
     parser = getattr(yaml, "CLoader", yaml.Loader)(data)
-    opened: list[tuple[yaml.SequenceStartEvent | yaml.MappingStartEvent, list[Span]]] = []
-    whole: list[Span] = []
+    open_collections: list[tuple[yaml.SequenceStartEvent | yaml.MappingStartEvent, list[Span]]] = []
+    roots: list[Span] = []
     while parser.check_event():
         event = parser.get_event()
         if isinstance(event, yaml.SequenceStartEvent | yaml.MappingStartEvent):
-            opened.append((event, []))
+            open_collections.append((event, []))
             continue
         if isinstance(event, yaml.ScalarEvent):
             span = _scalar(text, event)
         elif isinstance(event, yaml.SequenceEndEvent | yaml.MappingEndEvent):
-            begun, below = opened.pop()
-            start, end = _between(begun, event)
+            start_event, children = open_collections.pop()
+            start, end = _offsets_of(start_event, event)
             kind = "items" if isinstance(event, yaml.SequenceEndEvent) else "table"
-            flow = bool(getattr(begun, "flow_style", False))
-            span = Span(kind, start, end if flow else below[-1].end, flow=flow, below=tuple(below))
+            flow = bool(getattr(start_event, "flow_style", False))
+            span = Span(kind, start, end if flow else children[-1].end, flow=flow, below=tuple(children))
         else:
             continue
-        (opened[-1][1] if opened else whole).append(span)
-    return whole[0] if whole else Span("scalar", 0, 0)
+        (open_collections[-1][1] if open_collections else roots).append(span)
+    return roots[0] if roots else Span("scalar", 0, 0)
 
 
-def _between(first: yaml.Event, last: yaml.Event) -> tuple[int, int]:
+def _offsets_of(first: yaml.Event, last: yaml.Event) -> tuple[int, int]:
     assert first.start_mark is not None and last.end_mark is not None, "events parsed from text always have positions"
     return first.start_mark.index, last.end_mark.index
 
 
 def _scalar(text: str, event: yaml.ScalarEvent) -> Span:
-    start, end = _between(event, event)
+    start, end = _offsets_of(event, event)
     style = event.style or ""
     if style in ("|", ">"):
         header = BLOCK_HEADER.match(text, start)
@@ -108,19 +108,19 @@ def comments(text: str, start: int = 0, end: int | None = None) -> list[str]:
     end = len(text) if end is None else end
     covered = [scalar for scalar in _scalars(spots(text)) if scalar.end > start and scalar.start < end]
     comments: list[str] = []
-    place = start
+    offset = start
     for scalar in covered:
-        comments += _comments_between(text, place, min(scalar.start, end))
-        place = scalar.end
+        comments += _comments_between(text, offset, min(scalar.start, end))
+        offset = scalar.end
         if scalar.style in ("|", ">"):
             comments += _comments_between(text, scalar.start, line_end(text, scalar.start))
-    return comments + _comments_between(text, place, end)
+    return comments + _comments_between(text, offset, end)
 
 
-def _scalars(spot: Span) -> Iterator[Span]:
-    if spot.kind == "scalar":
-        yield spot
-    for child in spot.below:
+def _scalars(span: Span) -> Iterator[Span]:
+    if span.kind == "scalar":
+        yield span
+    for child in span.below:
         yield from _scalars(child)
 
 
@@ -132,49 +132,49 @@ def _comments_between(text: str, start: int, end: int) -> list[str]:
     return comments
 
 
-def line_start(text: str, place: int) -> int:
+def line_start(text: str, offset: int) -> int:
     """Return the start of the line that contains an offset."""
-    return max((match.end() for match in BREAK.finditer(text, 0, place)), default=0)
+    return max((match.end() for match in BREAK.finditer(text, 0, offset)), default=0)
 
 
-def line_end(text: str, place: int) -> int:
+def line_end(text: str, offset: int) -> int:
     """Return the offset at which a line ends, before its line break."""
-    line_break = BREAK.search(text, place)
+    line_break = BREAK.search(text, offset)
     return line_break.start() if line_break else len(text)
 
 
-def margin(text: str, place: int) -> str:
+def margin(text: str, offset: int) -> str:
     """Return the white space that aligns text with an offset. Tabs stay tabs.
 
     >>> margin("  - a: b", 4)
     '    '
     """
-    return re.sub(r"\S", " ", text[line_start(text, place) : place])
+    return re.sub(r"\S", " ", text[line_start(text, offset) : offset])
 
 
-def newline(text: str, place: int) -> str:
+def newline(text: str, offset: int) -> str:
     """Return the line break of an offset's line, else that of the line above, else a line feed."""
-    if line_break := BREAK.search(text, place):
+    if line_break := BREAK.search(text, offset):
         return line_break.group()
-    above = list(BREAK.finditer(text, 0, place))
+    above = list(BREAK.finditer(text, 0, offset))
     return above[-1].group() if above else "\n"
 
 
-def below(text: str, place: int, lines: list[str]) -> Edit:
+def below(text: str, offset: int, lines: list[str]) -> Edit:
     """Return the edit that inserts lines below an offset's line, without adding a missing final line break."""
-    end, turn = line_end(text, place), newline(text, place)
-    if place and BREAK.fullmatch(text[place - 1]):
-        return Edit(place, place, "".join(line + turn for line in lines))
+    end, line_break = line_end(text, offset), newline(text, offset)
+    if offset and BREAK.fullmatch(text[offset - 1]):
+        return Edit(offset, offset, "".join(line + line_break for line in lines))
     if end == len(text):
-        return Edit(end, end, "".join(turn + line for line in lines))
-    after = end + len(turn)
-    return Edit(after, after, "".join(line + turn for line in lines))
+        return Edit(end, end, "".join(line_break + line for line in lines))
+    after = end + len(line_break)
+    return Edit(after, after, "".join(line + line_break for line in lines))
 
 
 def edited(text: str, edits: list[Edit]) -> str:
     """Apply edits that do not overlap. Edits at the same offset keep their order."""
-    parts, place = [], 0
+    parts, offset = [], 0
     for edit in sorted(edits, key=lambda edit: (edit.start, edit.end)):
-        parts += [text[place : edit.start], edit.text]
-        place = edit.end
-    return "".join([*parts, text[place:]])
+        parts += [text[offset : edit.start], edit.text]
+        offset = edit.end
+    return "".join([*parts, text[offset:]])

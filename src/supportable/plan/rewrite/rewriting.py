@@ -47,7 +47,7 @@ def rewritten(text: str, file: str, changes: Sequence[Change], new_nodes: Sequen
     cluster: {service: mscs, version: "5.2"}  # since 2003
     """
     located = opened(text, file)
-    _refuse_unfit(changes, new_nodes)
+    _refuse_invalid(changes, new_nodes)
     wanted = {_key(change.field, change.item): change.value for change in changes}
     current = located
     for name in new_nodes:
@@ -56,7 +56,7 @@ def rewritten(text: str, file: str, changes: Sequence[Change], new_nodes: Sequen
         current = _apply(current, _set_field_edits(current, change, wanted))
     lost_comments = Counter(comments(text)) - Counter(comments(current.text))
     if lost_comments or _comparable(current.meaning()) != _comparable(_expected(located.meaning(), wanted, new_nodes)):
-        located.refuse(BY_HAND, None, "make the changes by hand")
+        located.refuse(BY_HAND, span=None, hint="make the changes by hand")
     return current.text
 
 
@@ -97,7 +97,7 @@ def _apply(before: LocatedFile, edits: list[Edit]) -> LocatedFile:
     try:
         return before.with_edits(edits)
     except DeploymentFileError:
-        before.refuse(BY_HAND, None, "make the changes by hand")
+        before.refuse(BY_HAND, span=None, hint="make the changes by hand")
 
 
 def _key(field: str, item: str | None) -> tuple[str, str | None]:
@@ -105,35 +105,35 @@ def _key(field: str, item: str | None) -> tuple[str, str | None]:
     return field, None if item is None else item_key(field.partition(".")[0], item)
 
 
-def _refuse_unfit(changes: Sequence[Change], new_nodes: Sequence[str]) -> None:
+def _refuse_invalid(changes: Sequence[Change], new_nodes: Sequence[str]) -> None:
     """Raise `UsageError` for changes that a deployment file cannot express, or that contradict each other."""
     if not all(name and name.isprintable() for name in new_nodes):
-        raise UsageError(f"an item of `{NODES}` needs a name", None, "specify the item to be added")
+        raise UsageError(f"an item of `{NODES}` needs a name", hint="specify the item to be added")
     seen: _TargetValues = {}
     for change in changes:
         shown = f"`{change.field}`" + (f" of `{change.item}`" if change.item is not None else "")
         _refuse_field(change, shown)
         first = seen.setdefault(_key(change.field, change.item), change.value)
-        if not _same(first, change.value):
-            raise UsageError(f"{shown} is changed twice", None, "keep one of the two changes")
+        if not _is_same_value(first, change.value):
+            raise UsageError(f"{shown} is changed twice", hint="keep one of the two changes")
 
 
 def _refuse_field(change: Change, shown: str) -> None:
     field, value = FIELDS.get(change.field), change.value
     if field is None:
         if change.field in LISTINGS:
-            raise UsageError(f"{shown} is a list, not a field", None, "specify the item to add or remove")
+            raise UsageError(f"{shown} is a list, not a field", hint="specify the item to add or remove")
         raise unknown_word(change.field, FIELDS, "field")
     if field.listing is not None and change.item is None:
-        raise UsageError(f"{shown} belongs to each of the {field.listing}", None, f"specify one of the {field.listing}")
+        raise UsageError(f"{shown} belongs to each of the {field.listing}", hint=f"specify one of the {field.listing}")
     if field.listing is None and change.item is not None:
-        raise UsageError(f"{shown} belongs to the whole deployment", None, "do not specify an item")
+        raise UsageError(f"{shown} belongs to the whole deployment", hint="do not specify an item")
     if not writable(change.field, value):
         text = "none" if value is ABSENT else str(value)
-        raise UsageError(f"{shown} cannot be `{text}` in a deployment file", None, f"it takes {', '.join(field.values) or field.kind}")
+        raise UsageError(f"{shown} cannot be `{text}` in a deployment file", hint=f"it takes {', '.join(field.values) or field.kind}")
 
 
-def _same(first: object, other: object) -> bool:
+def _is_same_value(first: object, other: object) -> bool:
     # Python treats 1 and `True` as equal.
     return type(first) is type(other) and first == other
 
@@ -152,7 +152,7 @@ def _set_field_edits(located: LocatedFile, change: Change, wanted: _TargetValues
     location = locations[0]
     if location.value.kind != "scalar":
         located.refuse(f"`{change.field}` takes one value", location.value, FIELDS[change.field].meaning)
-    if _same(value_of(location), value):
+    if _is_same_value(value_of(location), value):
         return []
     if location.group:
         return into_group(located, location, _spell_out_group(located, location, change, wanted))
@@ -191,9 +191,9 @@ def _insert_field_edits(located: LocatedFile, owner: Span, prefix: str, field: s
     dotted_pairs = [(other, span) for other, span in table.pairs if other.text.startswith(group + ".")]
     if dotted_pairs:
         return put(located, table, key, text, dotted_pairs[-1])
-    head, *below = key.split(".")
+    head, *inner_keys = key.split(".")
     inserted: Made = text
-    for part in reversed(below):
+    for part in reversed(inner_keys):
         inserted = {part: inserted}
     return put(located, table, head, inserted)
 

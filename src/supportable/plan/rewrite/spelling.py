@@ -3,9 +3,9 @@
 Free text is expanded where it changes: `os: RHEL 9.4` becomes `os: {release: rhel-9, minor_release: 6}`. A value that the file states once
 for all nodes stays there, unless the nodes differ afterwards.
 
-A slot is a field with the item that it is about, such as `("nodes.os.release", "db1")`. A statement is one written value, which may fill
-several slots. The statements of the changed slots are rewritten first, then the values that are still missing are added. If the result
-does not read back as intended, the file is refused.
+A `FactRef` is a field with the item that it is about, such as `("nodes.os.release", "db1")`. A statement is one written value, which may
+state several facts. The statements of the changed facts are rewritten first, then the values that are still missing are added. If the
+result does not read back as intended, the file is refused.
 """
 
 from __future__ import annotations
@@ -38,13 +38,13 @@ def with_values(text: str, file: str, new: Values) -> str:
     original = opened(text, file)
     before = contents_of(original)
     old = before.values
-    changed = {slot: value for slot, value in _as_named_in(before, new).items() if value != old.get(slot)}
+    changed = {fact_ref: value for fact_ref, value in _as_named_in(before, new).items() if value != old.get(fact_ref)}
     wanted = {**old, **changed}
 
     located = original if original.has_short_nodes else with_node_mappings(original)
     edits: list[Edit] = []
     for statement in statements_of(located, before):
-        if any(_affects(slot, statement) for slot in changed):
+        if any(_affects(fact_ref, statement) for fact_ref in changed):
             edits += _rewrite_statement(located, statement, wanted)
     located = _with_missing_values(located.with_edits(edits), wanted)
 
@@ -52,15 +52,15 @@ def with_values(text: str, file: str, new: Values) -> str:
     has_wanted_values = _has_values(after.values, wanted, changed)
     lost_comments = Counter(comments(text)) - Counter(comments(located.text))
     if not has_wanted_values or lost_comments or not _keeps_unrecognised_words(before, after, changed):
-        original.refuse(BY_HAND, None, "make the changes by hand")
+        original.refuse(BY_HAND, span=None, hint="make the changes by hand")
     return located.text
 
 
 def _has_values(actual: Values, wanted: Values, changed: Values) -> bool:
-    """Whether every slot has its wanted value. An unchanged slot that was `none` is not compared."""
-    for slot, value in wanted.items():
-        is_compared = slot in changed or value is not ABSENT
-        if is_compared and actual.get(slot) != value:
+    """Whether every fact has its wanted value. An unchanged fact that was `none` is not compared."""
+    for fact_ref, value in wanted.items():
+        is_compared = fact_ref in changed or value is not ABSENT
+        if is_compared and actual.get(fact_ref) != value:
             return False
     return True
 
@@ -69,7 +69,7 @@ def _keeps_unrecognised_words(before: Contents, after: Contents, changed: Values
     """Whether the words that the reader does not recognise are the same as before, except those that a new value has replaced."""
     old = before.values
     filled_fields = {field for field, owner in changed if (field, owner) not in old}
-    to_keep = {words for words, field in before.unrecognised.items() if field not in filled_fields}
+    to_keep = {typed for typed, field in before.unrecognised.items() if field not in filled_fields}
     return to_keep <= after.unrecognised.keys() <= before.unrecognised.keys()
 
 
@@ -86,10 +86,10 @@ def _as_named_in(contents: Contents, new: Values) -> Values:
     return renamed
 
 
-def _affects(slot: FactRef, statement: Statement) -> bool:
+def _affects(fact_ref: FactRef, statement: Statement) -> bool:
     """Whether a statement has a fact, or is free text in the place of the fact's group."""
-    field, owner = slot
-    return slot in statement.slots or (field.startswith(f"{statement.name}.") and statement.node in (None, owner))
+    field, owner = fact_ref
+    return fact_ref in statement.slots or (field.startswith(f"{statement.name}.") and statement.node in (None, owner))
 
 
 def _rewrite_statement(located: LocatedFile, statement: Statement, wanted: Values) -> list[Edit]:
@@ -108,9 +108,9 @@ def _rewrite_statement(located: LocatedFile, statement: Statement, wanted: Value
     return [Edit(span.start, span.end, in_flow(group, located.json))]
 
 
-def _common_value(slots: Sequence[FactRef], wanted: Values) -> Current:
-    """Return the value that all these slots are to have; `None` if they differ."""
-    values = {wanted.get(slot) for slot in slots}
+def _common_value(fact_refs: Sequence[FactRef], wanted: Values) -> Current:
+    """Return the value that all these facts are to have; `None` if they differ."""
+    values = {wanted.get(fact_ref) for fact_ref in fact_refs}
     return values.pop() if len(values) == 1 else None
 
 
@@ -119,17 +119,17 @@ def _with_missing_values(located: LocatedFile, wanted: Values) -> LocatedFile:
     contents = contents_of(located)
     stated = contents.values
     missing = []
-    for slot, value in wanted.items():
-        if value is not None and stated.get(slot) != value:
-            missing.append(Change(*slot, value))
+    for fact_ref, value in wanted.items():
+        if value is not None and stated.get(fact_ref) != value:
+            missing.append(Change(*fact_ref, value))
     nodes = contents.nodes or [THIS_MACHINE]
     if located.has_short_nodes or not contents.nodes:
         for field in dict.fromkeys(change.field for change in missing):
-            slots = [(field, node) for node in nodes]
-            value = _common_value(slots, wanted)
+            fact_refs = [(field, node) for node in nodes]
+            value = _common_value(fact_refs, wanted)
             if value is not None:
                 located = located.with_edits(_state_for_all_nodes(located, field, value))
-                missing = [change for change in missing if (change.field, change.item) not in slots]
+                missing = [change for change in missing if (change.field, change.item) not in fact_refs]
     if any(FIELDS[change.field].listing == NODES for change in missing):
         located = with_node_mappings(located)
     return opened(rewritten(located.text, located.file, missing), located.file)

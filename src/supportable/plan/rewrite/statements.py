@@ -42,10 +42,10 @@ class Statement(NamedTuple):
     slots: tuple[FactRef, ...] = ()
 
 
-def contents_of(written: LocatedFile) -> Contents:
+def contents_of(located: LocatedFile) -> Contents:
     """Read a file as `check` does."""
     contents = Contents([], [], {})
-    for entry in deployment_file.read(Evidence(written.file, written.text)):
+    for entry in deployment_file.read(Evidence(located.file, located.text)):
         if isinstance(entry, Interpretation) and not entry.fields:
             contents.unrecognised[entry.words] = entry.field
         elif isinstance(entry, Observation) and entry.field == NODES:
@@ -55,26 +55,26 @@ def contents_of(written: LocatedFile) -> Contents:
     return contents
 
 
-def statements_of(written: LocatedFile, contents: Contents) -> Iterator[Statement]:
+def statements_of(located: LocatedFile, contents: Contents) -> Iterator[Statement]:
     """Yield the values about the deployment and its nodes."""
-    statements = list(_below(written.root, "", None))
-    nodes = None if written.has_short_nodes else written.list_of(NODES)
+    statements = list(_list_statements(located.root, "", None))
+    nodes = None if located.has_short_nodes else located.list_of(NODES)
     for entry in nodes.entries if nodes is not None else ():
-        statements += _below(entry.spot, f"{NODES}.", entry.name)
+        statements += _list_statements(entry.spot, f"{NODES}.", entry.name)
     for statement in statements:
-        first_line = written.place(statement.value).line or 0
-        last_line = written.place(statement.value._replace(start=statement.value.end)).line or 0
-        nearby = [found for found in contents.observations if first_line <= (found.source.line or 0) <= last_line]
-        slots = tuple((found.field, found.item) for found in nearby if _states(statement, found))
-        yield statement._replace(slots=slots)
+        first_line = located.place(statement.value).line or 0
+        last_line = located.place(statement.value._replace(start=statement.value.end)).line or 0
+        nearby = [observation for observation in contents.observations if first_line <= (observation.source.line or 0) <= last_line]
+        fact_refs = tuple((observation.field, observation.item) for observation in nearby if _is_source_of(statement, observation))
+        yield statement._replace(slots=fact_refs)
 
 
-def _below(table: Span, prefix: str, node: str | None) -> Iterator[Statement]:
+def _list_statements(table: Span, prefix: str, node: str | None) -> Iterator[Statement]:
     for key, value in table.pairs:
         name = full_name(prefix, key.text)
         is_group = name in field_groups() and name not in LISTINGS and not value.is_none
         if is_group and name not in FIELDS and value.kind == "table" and not _repeats_a_field(name, value):
-            yield from _below(value, f"{name}.", node)
+            yield from _list_statements(value, f"{name}.", node)
         elif is_group or name in FIELDS:
             yield Statement(name, node, value)
 
@@ -85,7 +85,7 @@ def _repeats_a_field(group: str, table: Span) -> bool:
     return len(set(fields)) < len(fields)
 
 
-def _states(statement: Statement, observation: Observation) -> bool:
+def _is_source_of(statement: Statement, observation: Observation) -> bool:
     """Whether an observation on the lines of a statement comes from it."""
     if statement.node is not None and observation.item not in (None, statement.node):
         return False

@@ -27,7 +27,7 @@ _ESCAPED = re.compile('[\x00-\x1f"\\\\\x7f-\xa0\u2028\u2029\ud800-\udfff\ufeff\u
 
 
 def literal(value: Value | Absence, style: str = "", plain: bool = False, json: bool = False) -> str:
-    """Format a value. `style` is the quotation mark of the value that it replaces; `plain`: that value had none.
+    """Format a value. `style` is the quotation mark of the value that it replaces; `plain` says that it had none.
 
     >>> [literal("2007"), literal("2007", plain=True), literal("it's", "'"), literal(True, json=True), literal(ABSENT, json=True)]
     ['"2007"', '2007', "'it''s'", 'true', '"none"']
@@ -71,38 +71,38 @@ def writable(field: str, value: Value | Absence) -> bool:
         text = str(value).lower() if isinstance(value, bool) else str(value)
         # A lone surrogate cannot be written to a file.
         text.encode()
-        read = definition.parse(text)
+        parsed = definition.parse(text)
     except ValueError:
         return False
-    return type(read) is type(value) and read == value
+    return type(parsed) is type(value) and parsed == value
 
 
-def in_flow(made: Made, quote: bool) -> str:
+def in_flow(structure: Made, quote: bool) -> str:
     """Format a structure in flow style.
 
     >>> in_flow({"partial": "true", "items": [{"name": "a"}]}, False)
     '{partial: true, items: [{name: a}]}'
     """
-    if isinstance(made, str):
-        return made
-    if isinstance(made, Mapping):
-        return "{" + ", ".join(f"{key_text(key, quote)}: {in_flow(part, quote)}" for key, part in made.items()) + "}"
-    return "[" + ", ".join(in_flow(part, quote) for part in made) + "]"
+    if isinstance(structure, str):
+        return structure
+    if isinstance(structure, Mapping):
+        return "{" + ", ".join(f"{key_text(key, quote)}: {in_flow(part, quote)}" for key, part in structure.items()) + "}"
+    return "[" + ", ".join(in_flow(part, quote) for part in structure) + "]"
 
 
-def in_block(key: str, made: Made, quote: bool, indent: str = "  ") -> list[str]:
+def in_block(key: str, structure: Made, quote: bool, indent: str = "  ") -> list[str]:
     """Format a key and its value as lines in block style.
 
     >>> in_block("nodes", [{"name": "a", "os": {"release": "rhel-9"}}], False)
     ['nodes:', '  - name: a', '    os:', '      release: rhel-9']
     """
     head = f"{key_text(key, quote)}:"
-    if isinstance(made, str):
-        return [f"{head} {made}"]
-    if isinstance(made, Mapping):
-        body = [line for name, part in made.items() for line in in_block(name, part, quote, indent)]
+    if isinstance(structure, str):
+        return [f"{head} {structure}"]
+    if isinstance(structure, Mapping):
+        body = [line for name, part in structure.items() for line in in_block(name, part, quote, indent)]
     else:
-        items = [part for part in made if isinstance(part, Mapping)]
+        items = [part for part in structure if isinstance(part, Mapping)]
         body = [line for item in items for line in block_item(item, quote, "- ", indent)]
     return [head, *(indent + line for line in body)]
 

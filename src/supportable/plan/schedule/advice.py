@@ -1,7 +1,7 @@
 """Turns a plan into advice: what to fix now, what is due later, and the extended support that can be bought meanwhile.
 
 For SQL Server 2016 on Windows Server 2016 in December 2026, the advice is one move to a new cluster, with an offer of security updates
-for each of the two. `timetable.py` makes the phases. `way` is always the solution that the search found, and `None` if there is none.
+for each of the two. `timetable.py` makes the phases. A `solution` is what the search found, and `None` if there is none.
 """
 
 from __future__ import annotations
@@ -93,7 +93,7 @@ class Advice(NamedTuple):
     def leading(self) -> Phase | None:
         """The first phase with a required step, without its optional updates and the steps of programs."""
         for phase in self.phases:
-            required = tuple(done for done in phase.steps if not done.optional and not done.program)
+            required = tuple(scheduled for scheduled in phase.steps if not scheduled.optional and not scheduled.program)
             if required:
                 return phase._replace(steps=required)
         return None
@@ -104,11 +104,11 @@ class Advice(NamedTuple):
         leading = self.leading
         if leading is None:
             return ()
-        return tuple(done.step for done in leading.steps)
+        return tuple(scheduled.step for scheduled in leading.steps)
 
     @property
     def last(self) -> Answer:
-        """The answer after all phases."""
+        """The answer of `check` after all phases."""
         return self.phases[-1].after if self.phases else self.before
 
 
@@ -121,26 +121,26 @@ class Order(NamedTuple):
     hazards: tuple[Hazard, ...] = ()
 
 
-def advice_of(way: Alternative | None, order: Order, planner: Planner, answers: ResultEvaluator, *, before: Answer) -> Advice:
+def advice_of(solution: Alternative | None, order: Order, planner: Planner, evaluator: ResultEvaluator, *, before: Answer) -> Advice:
     """Return the advice for a plan, or for the unchanged deployment if there is none."""
-    ends_of_kept = {end.day for end in answers.end_dates(answers.read) if end.field in planner.space.keep}
-    phases = _bring_deadlines_forward(order.phases, before, ignoring=ends_of_kept)
-    short_time = find_short_time(phases or order.meanwhile, answers)
-    offers = tuple(offer for offer in order.offers if _is_of_use(offer, phases, before, short_time))
-    is_one_server = is_machine(answers.known) or is_single_server(answers.read)
-    works_on_a_cluster = any(implies_cluster(done.step.field) for done in _steps_of(phases))
+    end_days_of_kept = {end.day for end in evaluator.end_dates(evaluator.read) if end.field in planner.space.keep}
+    phases = _bring_deadlines_forward(order.phases, before, ignoring=end_days_of_kept)
+    missed_deadline = find_short_time(phases or order.meanwhile, evaluator)
+    offers = tuple(offer for offer in order.offers if _is_worth_offering(offer, phases, before, missed_deadline))
+    is_one_server = is_machine(evaluator.known) or is_single_server(evaluator.read)
+    works_on_a_cluster = any(implies_cluster(scheduled.step.field) for scheduled in _steps_of(phases))
     return Advice(
-        start=answers.read,
+        start=evaluator.read,
         before=before,
         phases=phases,
         offers=offers,
-        settled=_find_settled_fields(way, planner, answers),
-        expires=phases[-1].expires if phases else first_deadline({}, planner, answers),
+        settled=_find_settled_fields(solution, planner, evaluator),
+        expires=phases[-1].expires if phases else first_deadline({}, planner, evaluator),
         machine=is_one_server and not works_on_a_cluster,
-        newer=_find_newer_release(way, planner),
+        newer=_find_newer_release(solution, planner),
         hazards=order.hazards,
         meanwhile=order.meanwhile,
-        short_time=short_time,
+        short_time=missed_deadline,
     )
 
 
@@ -166,23 +166,23 @@ def _bring_deadlines_forward(phases: Sequence[Phase], before: Answer, *, ignorin
     return tuple(moved)
 
 
-def find_short_time(phases: Sequence[Phase], answers: ResultEvaluator) -> ShortTime | None:
+def find_short_time(phases: Sequence[Phase], evaluator: ResultEvaluator) -> ShortTime | None:
     """Return the first deadline that cannot be kept if the work begins today, and the day on which the last late phase is finished."""
     late = []
     for count, phase in enumerate(phases, 1):
         deadline = Deadline(phase.ends or phase.by, phase.because) if phase.by else phase.at_latest
-        finished = _estimate_finish(_steps_of(phases[:count]), node_count=len(answers.known.nodes), start=answers.as_of)
+        finished = _estimate_finish(_steps_of(phases[:count]), node_count=len(evaluator.known.nodes), start=evaluator.as_of)
         if deadline is not None and deadline.day < finished:
             late.append(ShortTime(deadline, finished))
     return ShortTime(late[0].deadline, late[-1].finished) if late else None
 
 
-def _is_of_use(offer: Offer, phases: Sequence[Phase], before: Answer, short_time: ShortTime | None) -> bool:
+def _is_worth_offering(offer: Offer, phases: Sequence[Phase], before: Answer, missed_deadline: ShortTime | None) -> bool:
     """Return whether extended support is worth naming beside these phases."""
     regular_end = offer.ends
     if offer.bought or regular_end is None:
         return True  # The customer has it, or regular support has already ended.
-    if short_time and short_time.needs(offer):
+    if missed_deadline and missed_deadline.needs(offer):
         return True
     is_all_due_now = bool(phases) and all(phase.by is None for phase in phases)
     if before.status == NOT_SUPPORTED and is_all_due_now:
@@ -192,30 +192,30 @@ def _is_of_use(offer: Offer, phases: Sequence[Phase], before: Answer, short_time
     return not any(offer.is_replaced_in(phase.result) for phase in earlier_phases)
 
 
-def _find_newer_release(way: Alternative | None, planner: Planner) -> Value | None:
+def _find_newer_release(solution: Alternative | None, planner: Planner) -> Value | None:
     """Return the newest release of the application that would do too, if the plan chooses an earlier one."""
-    slot = (RELEASE, None)
-    if way is None or slot not in planner.direct_changes(way.choice) or RELEASE in planner.space.allow:
+    fact_ref = (RELEASE, None)
+    if solution is None or fact_ref not in planner.direct_changes(solution.choice) or RELEASE in planner.space.allow:
         return None
     for release in reversed(FIELDS[RELEASE].values):
-        if not is_later(RELEASE, way.choice[slot], release) or release in planner.space.avoided(slot):
+        if not is_later(RELEASE, solution.choice[fact_ref], release) or release in planner.space.avoided(fact_ref):
             continue
         if release in planner.space.not_yet(RELEASE) or planner.space.requirement_set.is_placeholder(RELEASE, release):
             continue
-        if settled(planner, {**way.choice, slot: release}) is not None:
+        if settled(planner, {**solution.choice, fact_ref: release}) is not None:
             return release
     return None
 
 
-def _find_settled_fields(way: Alternative | None, planner: Planner, answers: ResultEvaluator) -> frozenset[str]:
+def _find_settled_fields(solution: Alternative | None, planner: Planner, evaluator: ResultEvaluator) -> frozenset[str]:
     """Return the fields that are known of the system or of every node, and those that the work sets or resets."""
-    fields = set(answers.known.values)
-    of_nodes = [set(node.values) for node in answers.known.nodes]
-    if of_nodes:
-        fields |= set.intersection(*of_nodes)
-    if way is not None:
+    fields = set(evaluator.known.values)
+    fields_by_node = [set(node.values) for node in evaluator.known.nodes]
+    if fields_by_node:
+        fields |= set.intersection(*fields_by_node)
+    if solution is not None:
         moves = planner.space.model.moves
-        for field, _ in planner.direct_changes(way.choice):
+        for field, _ in planner.direct_changes(solution.choice):
             fields.add(field)
             if field in moves:
                 fields.update(moves[field].resets)
@@ -223,92 +223,92 @@ def _find_settled_fields(way: Alternative | None, planner: Planner, answers: Res
 
 
 def list_offers(
-    way: Alternative | None,
+    solution: Alternative | None,
     planner: Planner,
-    answers: ResultEvaluator,
-    later: Callable[[str], ResultEvaluator],
+    evaluator: ResultEvaluator,
+    evaluator_on: Callable[[str], ResultEvaluator],
     until: str,
     *,
     before: Answer,
 ) -> list[Offer]:
     """Return the extended support for what has ended, for what ends next, and for what a migration replaces.
 
-    `later` gives the answers on another day. What ends on or after `until` is left out.
+    `evaluator_on` gives the evaluator for another day. What ends on or after `until` is left out.
     """
-    ends = answers.end_dates(answers.read)
+    ends = evaluator.end_dates(evaluator.read)
     days = {end.bought_ahead.regular_end for end in ends if end.bought_ahead}
-    days |= {end.day for end in ends if end.day <= add_days(answers.as_of, IMMINENT_DAYS)}
+    days |= {end.day for end in ends if end.day <= add_days(evaluator.as_of, IMMINENT_DAYS)}
     if before.until:
         days.add(before.until)
-    if way is not None:
-        for step in list_migration_steps(way.steps):
-            if deadline := deadline_of(step, {}, planner, answers):
+    if solution is not None:
+        for step in list_migration_steps(solution.steps):
+            if deadline := deadline_of(step, {}, planner, evaluator):
                 days.add(deadline.day)
-    offers = {(offer.name, offer.product): offer for offer in offers_of(answers)}
+    offers = {(offer.name, offer.product): offer for offer in offers_of(evaluator)}
     for day in sorted(day for day in days if day < until):
-        for offer in offers_of(later(next_date(day)), ends=day):
+        for offer in offers_of(evaluator_on(next_date(day)), ends=day):
             offers.setdefault((offer.name, offer.product), offer)
-    worthwhile_from = add_days(answers.as_of, OFFER_DAYS_MIN)
+    worthwhile_from = add_days(evaluator.as_of, OFFER_DAYS_MIN)
     return [offer for offer in offers.values() if offer.bought or offer.until is None or offer.until >= worthwhile_from]
 
 
-def make_safe(order: Order, way: Alternative, planner: Planner, answers: ResultEvaluator, route: Route) -> Order:
+def make_safe(order: Order, solution: Alternative, planner: Planner, evaluator: ResultEvaluator, route: Route) -> Order:
     """Check the state after each step. If one cannot run, use new machines; if that does not help, name the hazards."""
-    hazards = tuple(find_hazards(_steps_of(order.phases), answers))
+    hazards = tuple(find_hazards(_steps_of(order.phases), evaluator))
     if hazards and not route.in_place:
         rebuilding = ON_NEW_MACHINES._replace(easiest=route.easiest)
-        phases = tuple(schedule_phases(way, planner, answers=answers, route=rebuilding, offers=order.offers))
-        if not any(find_hazards(_steps_of(phases), answers)):
+        phases = tuple(schedule_phases(solution, planner, evaluator=evaluator, route=rebuilding, offers=order.offers))
+        if not any(find_hazards(_steps_of(phases), evaluator)):
             return order._replace(phases=phases)
     return order._replace(hazards=hazards)
 
 
-def stopgap_of(advice: Advice, now: TargetResult, *, answers: ResultEvaluator) -> Phase | None:
+def stopgap_of(advice: Advice, fix_for_today: TargetResult, *, evaluator: ResultEvaluator) -> Phase | None:
     """Return the cheapest fix for today, if it needs no migration and the plan begins with one."""
     if advice.leading is None or advice.leading.by is not None:
         return None
     begins_with_migration = any(step.field in MIGRATION_FIELDS for step in advice.first)
-    needs_migration_today = any(field in MIGRATION_FIELDS for field, _ in now.choice)
+    needs_migration_today = any(field in MIGRATION_FIELDS for field, _ in fix_for_today.choice)
     if not begins_with_migration or needs_migration_today:
         return None
-    return next(phases_for(now, answers), None)
+    return next(phases_for(fix_for_today, evaluator), None)
 
 
-def phases_for(result: TargetResult, answers: ResultEvaluator, route: Route = NO_ROUTE) -> Iterator[Phase]:
+def phases_for(result: TargetResult, evaluator: ResultEvaluator, route: Route = NO_ROUTE) -> Iterator[Phase]:
     """Yield the phases of a search result; none if it changes nothing."""
     planner = result.planner
     if result.choice:
-        way = alternative_of(planner, simplified(planner, result.choice), answers.packs, ())
-        order = Order(tuple(schedule_phases(way, planner, answers=answers, route=route)))
-        yield from make_safe(order, way, planner, answers, route).phases
+        solution = alternative_of(planner, simplified(planner, result.choice), evaluator.packs, issuers=())
+        order = Order(tuple(schedule_phases(solution, planner, evaluator=evaluator, route=route)))
+        yield from make_safe(order, solution, planner, evaluator, route).phases
 
 
-def as_advised(way: Alternative, advice: Advice) -> Alternative:
-    """Return a plan with its changes sorted into the order of the advice."""
-    slots = [slot for done in _steps_of(advice.phases) for slot in slots_of(done.step)]
-    places = {slot: at for at, slot in enumerate(slots)}
+def as_advised(solution: Alternative, advice: Advice) -> Alternative:
+    """Return the solution with its steps sorted into the order of the advice."""
+    fact_refs = [fact_ref for scheduled in _steps_of(advice.phases) for fact_ref in slots_of(scheduled.step)]
+    positions = {fact_ref: position for position, fact_ref in enumerate(fact_refs)}
 
     def rank(step: Step) -> tuple[bool, int]:
         # Checks come first, and steps that the advice leaves out come last.
-        place = places.get(slots_of(step)[0], len(slots))
-        return step.kind is not StepKind.CHECK, place
+        position = positions.get(slots_of(step)[0], len(fact_refs))
+        return step.kind is not StepKind.CHECK, position
 
-    return way._replace(steps=tuple(sorted(way.steps, key=rank)))
+    return solution._replace(steps=tuple(sorted(solution.steps, key=rank)))
 
 
 def _steps_of(phases: Sequence[Phase]) -> list[ScheduledStep]:
-    return [done for phase in phases for done in phase.steps]
+    return [scheduled for phase in phases for scheduled in phase.steps]
 
 
 def _estimate_finish(steps: Sequence[ScheduledStep], *, node_count: int, start: str) -> str:
     """Return the day on which some steps can be finished, one after the other."""
     hours = lead_days = 0
-    for done in steps:
-        times = (len(done.step.items) or node_count) if done.per_node else 1
-        hours += done.price.effort * times
-        if done.builds:
+    for scheduled in steps:
+        times = (len(scheduled.step.items) or node_count) if scheduled.per_node else 1
+        hours += scheduled.price.effort * times
+        if scheduled.builds:
             lead_days = BUILD_LEAD_DAYS
-        elif done.hosts or done.step.field in (*MIGRATION_FIELDS, SYSTEM_SERVICE_PACK):
+        elif scheduled.hosts or scheduled.step.field in (*MIGRATION_FIELDS, SYSTEM_SERVICE_PACK):
             lead_days = max(lead_days, UPGRADE_LEAD_DAYS)
     working_days = hours // HOURS_A_DAY
     return add_days(start, lead_days + working_days * 7 // 5)

@@ -62,7 +62,7 @@ class ResultEvaluator:
 
     def __init__(
         self,
-        read: Deployment,
+        deployment: Deployment,
         packs: Sequence[Compiled],
         as_of: str,
         published: str,
@@ -71,50 +71,50 @@ class ResultEvaluator:
         shared: SharedAnswers | None = None,
         available: Sequence[Compiled] = (),
     ) -> None:
-        self.read, self.packs, self.as_of, self.published, self.waivers = read, packs, as_of, published, waivers
-        self.known = fill_missing_nodes(read).deployment
+        self.read, self.packs, self.as_of, self.published, self.waivers = deployment, packs, as_of, published, waivers
+        self.known = fill_missing_nodes(deployment).deployment
         """The deployment in which a node without evidence is like the others."""
         self.documents: tuple[str, ...] = ()
         """The documents that the user restricted the plan to. They need not answer every required question."""
         self.days: ExpiryFinder | None = None
         """Finds the dates on which the rules themselves change."""
-        self._available = available or packs
+        self._available_packs = available or packs
         """All selected packs. Those of vendors that are not involved give an answer its warnings."""
-        self._shared = shared or SharedAnswers()
-        self._shared.make_room()
+        self._cache = shared or SharedAnswers()
+        self._cache.make_room()
         self._issuers = frozenset(compiled.pack.issuer for compiled in packs)
-        self._is_brief = self._shared.brief and not waivers
+        self._is_brief = self._cache.brief and not waivers
         self._assessments: dict[Hashable, Assessment] = {}
 
     def failures(self, deployment: Deployment) -> tuple[Failure, ...]:
-        """Return the answer's list of failures."""
-        key, failures = self._key(deployment), self._shared.failures
+        """Return the rules that a deployment fails."""
+        key, failures = self._key(deployment), self._cache.failures
         if key not in failures:
-            failures[key] = self._assessment(deployment, key).failures
+            failures[key] = self._assess(deployment, key).failures
         return failures[key]
 
     def end_dates(self, deployment: Deployment) -> tuple[EndDate, ...]:
-        """Return the answer's list of end dates."""
-        key, end_dates = self._key(deployment), self._shared.end_dates
+        """Return the ends of support that lie ahead for a deployment."""
+        key, end_dates = self._key(deployment), self._cache.end_dates
         if key not in end_dates:
-            end_dates[key] = self._assessment(deployment, key).end_dates
+            end_dates[key] = self._assess(deployment, key).end_dates
         return end_dates[key]
 
     def list_programs(self, deployment: Deployment) -> tuple[JudgedProgram, ...]:
         """Return the programs that have end dates."""
-        return self._assessment(deployment, self._key(deployment)).programs
+        return self._assess(deployment, self._key(deployment)).programs
 
     def list_further_programs(self, deployment: Deployment) -> tuple[JudgedProgram, ...]:
-        """Return them without the main application, which is among them if it is a distribution's package."""
-        assessment = self._assessment(deployment, self._key(deployment))
+        """Return the programs without the main application, which counts as one if it is a distribution's package."""
+        assessment = self._assess(deployment, self._key(deployment))
         dated = assessment.dated_programs
         return (*assessment.ruled_programs, *(dated[1:] if assessment.normalised.main_package else dated))
 
     def stream_end(self, deployment: Deployment) -> EndDate | None:
-        """Return the first of the answer's deadlines that an update of the minor release removes."""
+        """Return the first day on which the nodes' minor release stops getting fixes that a later one still gets."""
         if all(MINOR not in node.values for node in deployment.nodes):
             return None
-        deadlines = self._assessment(deployment, self._key(deployment)).list_deadlines(self.as_of)
+        deadlines = self._assess(deployment, self._key(deployment)).list_deadlines(self.as_of)
         return next((end for end in deadlines if end.kind is EndKind.STREAM), None)
 
     def find_last_day(self, deployment: Deployment) -> LastDay:
@@ -127,47 +127,47 @@ class ResultEvaluator:
         return LastDay(stream.day, (rule,)) if rule.level < self.days.requirement_set.level else last
 
     def update_outlasting(self, deployment: Deployment, day: str) -> Target | None:
-        """Return the minor release that the answer advises for a deadline."""
-        context = self._assessment(deployment, self._key(deployment)).context
+        """Return the minor release that `check` advises for lasting beyond a day."""
+        context = self._assess(deployment, self._key(deployment)).context
         return choose_update(context, as_of=self.as_of, outlasting=day)
 
-    def answer_for(self, deployment: Deployment, ready: Answer | None = None) -> Answer:
-        """Return the answer for a deployment. Pass `ready` if it is already known."""
-        key, answers = self._key(deployment), self._shared.answers
+    def answer_for(self, deployment: Deployment, known_answer: Answer | None = None) -> Answer:
+        """Return the answer for a deployment. Pass `known_answer` if it is already known."""
+        key, answers = self._key(deployment), self._cache.answers
         if key not in answers:
-            answers[key] = ready or self._answered(deployment, self._assessment(deployment, key))
+            answers[key] = known_answer or self._build_answer(deployment, self._assess(deployment, key))
         return answers[key]
 
     def _key(self, deployment: Deployment) -> Hashable:
         return self._issuers, self.documents, state_of(deployment)
 
-    def _assessment(self, deployment: Deployment, key: Hashable) -> Assessment:
+    def _assess(self, deployment: Deployment, key: Hashable) -> Assessment:
         if key not in self._assessments:
-            judgement = None if self._is_brief else self._judged(deployment)
+            judgement = None if self._is_brief else self._judge(deployment)
             in_effect = with_active_contracts(deployment, self.as_of)
             sharing = self._issuers if self._is_brief and deployment.programs else None
             self._assessments[key] = assess(in_effect, partial(self._context_for, judgement=judgement), sharing)
         return self._assessments[key]
 
     def _context_for(self, deployment: Deployment, judgement: Judgement | None) -> Context:
-        memory = self._shared.memory
+        memory = self._cache.memory
         if judgement is None:
             context = context_among_many(deployment, self.packs, memory)
         else:
             context = context_of(judgement._replace(deployment=deployment))
-        return context._replace(memory=memory, available=self._available, as_of=self.as_of)
+        return context._replace(memory=memory, available=self._available_packs, as_of=self.as_of)
 
-    def _judged(self, deployment: Deployment) -> Judgement:
+    def _judge(self, deployment: Deployment) -> Judgement:
         return make_judgement(deployment, self.packs, as_of=self.as_of, known=self.published, waivers=self.waivers)
 
-    def _answered(self, deployment: Deployment, assessment: Assessment) -> Answer:
+    def _build_answer(self, deployment: Deployment, assessment: Assessment) -> Answer:
         decision = decide(assessment, as_of=self.as_of)
         if not self._is_brief:
-            decision = add_details(decision, assessment, self._judged(deployment))
+            decision = add_details(decision, assessment, self._judge(deployment))
         if not self.documents or decision.status != NOT_COVERED:
             return put_into_words(decision)
-        supposed = {field for assumed in decision.assumed for field in assumed.fields}
-        if any(supposed.isdisjoint(question.fields) for question in decision.questions):
+        assumed_fields = {field for assumed in decision.assumed for field in assumed.fields}
+        if any(assumed_fields.isdisjoint(question.fields) for question in decision.questions):
             status, headline = OPEN, f"More information needed to apply {joined(self.documents)}"
         else:
             status, headline = SUPPORTED, f"No rule of {joined(self.documents)} fails"

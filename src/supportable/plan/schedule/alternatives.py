@@ -31,20 +31,20 @@ def alternative_in_place(at_start: Schedule, due: DueWork, planned: Sequence[Sch
     """Return the upgrades in place that can replace the steps of a phase that need new machines, if `--in-place` can plan them."""
     upgrades = _find_upgrades_in_place(at_start, due, planned)
     today = at_start.planner.space.deployment
-    system_steps = [done.step for done in upgrades if done.step.field == SYSTEM]
-    if any(_is_barred_today(step, today) for step in system_steps):
+    os_steps = [scheduled.step for scheduled in upgrades if scheduled.step.field == SYSTEM]
+    if any(_is_barred_today(step, today) for step in os_steps):
         return ()
     return upgrades
 
 
 def _is_barred_today(step: Step, today: Deployment) -> bool:
-    """Whether `--in-place` rules a step out. It judges the nodes as they are: with GFS2, even if an earlier step would remove that."""
+    """Whether `--in-place` rules a step out. Nodes count as they are today: with GFS2, say, even if an earlier step would remove it."""
     upgraded = today.with_nodes(node for node in today.nodes if node.name in step.items)
     return find_barrier(upgraded.node_views(), step.field, new_value(step)) is not None
 
 
 def _find_upgrades_in_place(at_start: Schedule, due: DueWork, planned: Sequence[ScheduledStep]) -> tuple[ScheduledStep, ...]:
-    rebuilt_fields = {done.step.field for done in planned if done.builds}
+    rebuilt_fields = {scheduled.step.field for scheduled in planned if scheduled.builds}
     if not rebuilt_fields or SERVICE in rebuilt_fields:
         return ()
     route = at_start.route._replace(rebuilds=False)
@@ -54,8 +54,8 @@ def _find_upgrades_in_place(at_start: Schedule, due: DueWork, planned: Sequence[
     replaced = [step for step in due.steps if step.field in rebuilt_fields]
     migration = list_migration_steps(replaced)
     if [step.field for step in migration] == [SYSTEM]:
-        (system_step,) = migration
-        if rolling := rolling_upgrade(schedule.fork(), system_step, due.by):
+        (os_step,) = migration
+        if rolling := rolling_upgrade(schedule.fork(), os_step, due.by):
             return rolling
     upgrades = upgrades_of_check(schedule, replaced)
     return upgrades if upgrades and _can_migration_wait(schedule, migration, due.by) else ()
@@ -63,32 +63,32 @@ def _find_upgrades_in_place(at_start: Schedule, due: DueWork, planned: Sequence[
 
 def alternative_on_new_cluster(at_start: Schedule, due: DueWork, planned: Sequence[ScheduledStep]) -> tuple[ScheduledStep, ...]:
     """Return the move that can replace a phase's upgrade of all nodes' operating system in place, if the vendor documents one."""
-    final_steps = [done.step for done in planned if not done.interim]
-    system_steps = [step for step in final_steps if step.field == SYSTEM]
-    if len(system_steps) != 1 or any(done.builds for done in planned):
+    final_steps = [scheduled.step for scheduled in planned if not scheduled.interim]
+    os_steps = [step for step in final_steps if step.field == SYSTEM]
+    if len(os_steps) != 1 or any(scheduled.builds for scheduled in planned):
         return ()
     if not at_start.route.offers_new_cluster or is_single_server(at_start.answers.read):
         return ()
-    (system_step,) = system_steps
-    procedure = at_start.way_to(new_values([system_step]), system_step.items, beside=True).procedure
+    (os_step,) = os_steps
+    procedure = at_start.way_to(new_values([os_step]), os_step.items, beside=True).procedure
     is_documented = procedure is not None and procedure.source.vendor
-    if not is_documented or len(system_step.items) < len(at_start.planner.space.deployment.nodes):
+    if not is_documented or len(os_step.items) < len(at_start.planner.space.deployment.nodes):
         return ()
     schedule = _fork_after_other_steps(at_start, due, planned, without={SYSTEM}).fork(ON_NEW_MACHINES)
-    return tuple(schedule.judge(done) for done in carry_out(schedule, [system_step]))
+    return tuple(schedule.judge(scheduled) for scheduled in carry_out(schedule, [os_step]))
 
 
 def _fork_after_other_steps(schedule: Schedule, due: DueWork, planned: Sequence[ScheduledStep], *, without: set[str]) -> Schedule:
     """Return a copy in which the planned steps are done, except those for some fields."""
-    fields = {done.step.field for done in planned if not done.interim} - without
+    fields = {scheduled.step.field for scheduled in planned if not scheduled.interim} - without
     return fork_after(schedule, [step for step in due.steps if step.field in fields])
 
 
 def _can_migration_wait(schedule: Schedule, migration: Sequence[Step], by: str | None) -> bool:
     """Return whether all that a migration replaces is now supported well beyond its deadline."""
-    answers = schedule.answers
-    ended = {dated_field(failure.judged) for failure in answers.failures(schedule.result()) if not failure.bought}
+    evaluator = schedule.answers
+    ended = {dated_field(failure.judged) for failure in evaluator.failures(schedule.result()) if not failure.bought}
     if any(step.field in ended for step in migration):
         return False
-    end = end_of_replaced(migration, schedule.choice(), schedule.planner, answers)
-    return end is None or end.day >= add_days(by or answers.as_of, GAIN_DAYS)
+    end = end_of_replaced(migration, schedule.choice(), schedule.planner, evaluator)
+    return end is None or end.day >= add_days(by or evaluator.as_of, GAIN_DAYS)

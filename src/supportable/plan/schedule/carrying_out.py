@@ -1,4 +1,4 @@
-"""Carries out the steps of one phase on a `Schedule`, with the stops that the vendor's way needs.
+"""Carries out the steps of one phase on a `Schedule`, with the stops that the vendor's upgrade path needs.
 
 SQL Server 2014 SP2 on Windows Server 2012 R2 shows why the order matters. In place, it first gets SP3, then Windows Server 2016, and
 only then SQL Server 2022. A function that yields steps advances the schedule: a step counts as done once it is yielded.
@@ -55,7 +55,7 @@ def fork_after(schedule: Schedule, steps: Sequence[Step]) -> Schedule:
 
 
 def fork_until(schedule: Schedule, day: str, steps: Sequence[Step]) -> Schedule:
-    """Return a copy in which these steps are done as far as they must be on a day: only to their first stop, if that lasts so long."""
+    """Return a copy of a schedule in which these steps are done. A step goes only to its first stop, if that lasts until `day`."""
     stops = [(step, schedule.route.first_stop(step.field, day)) for step in steps]
     fork = fork_after(schedule, [step for step, stop in stops if not stop])
     for step, stop in stops:
@@ -67,15 +67,15 @@ def fork_until(schedule: Schedule, day: str, steps: Sequence[Step]) -> Schedule:
 
 def needs_new_cluster(schedule: Schedule, phase: Sequence[Step]) -> bool:
     """Return whether the steps of a phase replace the cluster."""
-    system_steps = [step for step in phase if step.field == SYSTEM]
-    if not system_steps or schedule.route.in_place:
+    os_steps = [step for step in phase if step.field == SYSTEM]
+    if not os_steps or schedule.route.in_place:
         return False
-    if schedule.route.rebuilds or any(has_step_for(ARCHITECTURE, schedule.changed_along(step)) for step in system_steps):
+    if schedule.route.rebuilds or any(has_step_for(ARCHITECTURE, schedule.changed_along(step)) for step in os_steps):
         return True
-    methods = [schedule.way_of(step, phase).method for step in system_steps]
-    nodes_ahead = schedule.nodes.count_having(SYSTEM, new_value(system_steps[0]))
+    methods = [schedule.way_of(step, phase).method for step in os_steps]
+    nodes_ahead = schedule.nodes.count_having(SYSTEM, new_value(os_steps[0]))
     if nodes_ahead:
-        # A majority that has the new system already keeps the cluster running, while the other nodes are installed anew.
+        # A majority that has the new operating system already keeps the cluster running, while the other nodes are installed anew.
         is_majority_ahead = 2 * nodes_ahead > len(schedule.nodes.views)
         return Method.NEW_CLUSTER in methods and not is_majority_ahead
     return Method.NEW_CLUSTER in methods or migrates_application(phase)
@@ -106,7 +106,7 @@ def _arrange_move(schedule: Schedule, phase: Sequence[Step]) -> tuple[list[Step]
 def _prepare_old_cluster(schedule: Schedule, on_new_cluster: Sequence[Step], phase: Sequence[Step]) -> Iterator[ScheduledStep]:
     """Yield what the old cluster needs before the new one is built, as Exchange 2016 needs CU23 before a migration to Exchange SE."""
     for step in on_new_cluster:
-        if _is_cured_at_first_stop(schedule, step):
+        if _is_fixed_at_first_stop(schedule, step):
             yield from go_to_first_stop(schedule, step)
         for hop in schedule.way_of(step, phase, beside=True).through:
             yield schedule.on_the_way(hop, step)
@@ -116,7 +116,7 @@ def _prepare_in_place(schedule: Schedule, step: Step, phase: Sequence[Step]) -> 
     """Yield all that comes before the last hop of a step on the present machines."""
     yield from _catch_up(schedule, step)
     if schedule.route.in_place and step.field == RELEASE:
-        yield from _upgrade_system_for(schedule, step, phase)
+        yield from _upgrade_os_for(schedule, step, phase)
     yield from go_to_first_stop(schedule, step)
     for hop in schedule.way_of(step, phase).through:
         yield schedule.on_the_way(hop, step)
@@ -151,39 +151,39 @@ def _hops_to_first_stop(schedule: Schedule, step: Step) -> tuple[Hop, ...]:
     if not lies_between:
         return ()
     if any(hop.change == stop for hop in schedule.way_of(step).through):
-        return ()  # The vendor's way stops there anyway.
+        return ()  # The vendor's upgrade path stops there anyway.
     return schedule.way_to(stop, step.items).hops
 
 
-def _is_cured_at_first_stop(schedule: Schedule, step: Step) -> bool:
+def _is_fixed_at_first_stop(schedule: Schedule, step: Step) -> bool:
     """Return whether a step has a first stop that leaves no problem, so that a new cluster can wait."""
     trial = schedule.fork()
     hops = list(go_to_first_stop(trial, step))
     return bool(hops) and not trial.answer().findings
 
 
-def _upgrade_system_for(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
+def _upgrade_os_for(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
     """Upgrade the operating system until the new release of the application runs on it."""
     if _hops_to_first_stop(schedule, release_step):
-        return  # `check` has tried the application's first stop on the present system.
-    system_steps = [step for step in schedule.left_of(phase) if step.field == SYSTEM]
-    for system_step in system_steps:
-        yield from _catch_up(schedule, system_step)
+        return  # `check` has tried the application's first stop on the present operating system.
+    os_steps = [step for step in schedule.left_of(phase) if step.field == SYSTEM]
+    for os_step in os_steps:
+        yield from _catch_up(schedule, os_step)
         if not schedule.runs_on_system(release_step):
             yield from _update_application(schedule, release_step, phase)
         while not schedule.runs_on_system(release_step):
-            hop = _next_system_hop(schedule, system_step)
+            hop = _next_os_hop(schedule, os_step)
             if hop is None:
                 break
-            is_last_hop = hop.change.get(SYSTEM) == new_value(system_step) and not schedule.way_of(system_step).through
+            is_last_hop = hop.change.get(SYSTEM) == new_value(os_step) and not schedule.way_of(os_step).through
             if is_last_hop:
-                yield from schedule.finish(system_step)
+                yield from schedule.finish(os_step)
             else:
-                yield schedule.on_the_way(hop, system_step)
+                yield schedule.on_the_way(hop, os_step)
 
 
 def _update_application(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
-    """Install the updates with which the way to a release begins. Without them, the present release may run on no later system."""
+    """Install the updates that begin the upgrade path to a release. Without them, the present one may run on no later OS."""
     for hop in schedule.way_of(release_step, phase).through:
         is_update = UPDATES_OF.get(changed_field(hop.change)) == RELEASE
         if not is_update or not _runs_after(schedule, hop, release_step):
@@ -191,16 +191,16 @@ def _update_application(schedule: Schedule, release_step: Step, phase: Sequence[
         yield schedule.on_the_way(hop, release_step)
 
 
-def _next_system_hop(schedule: Schedule, system_step: Step) -> Hop | None:
+def _next_os_hop(schedule: Schedule, os_step: Step) -> Hop | None:
     """Return the next hop of an upgrade, if one is left. It skips no more releases than the present application allows."""
-    hops = schedule.way_of(system_step).hops
-    if not hops or not schedule.left_of([system_step]):
+    hops = schedule.way_of(os_step).hops
+    if not hops or not schedule.left_of([os_step]):
         return None
     longest = hops[0]
-    skipped = releases_between(SYSTEM, schedule.facts(system_step.items), longest.change.get(SYSTEM, ABSENT))
-    shorter = [schedule.way_to({SYSTEM: release}, system_step.items).hops[0] for release in reversed(skipped)]
+    skipped = releases_between(SYSTEM, schedule.facts(os_step.items), longest.change.get(SYSTEM, ABSENT))
+    shorter = [schedule.way_to({SYSTEM: release}, os_step.items).hops[0] for release in reversed(skipped)]
     for hop in (longest, *shorter):
-        if hop.is_in_place and _runs_after(schedule, hop, system_step):
+        if hop.is_in_place and _runs_after(schedule, hop, os_step):
             return hop
     return longest
 
@@ -219,14 +219,14 @@ def move_together(steps: Sequence[Step], *, new_cluster: bool = False) -> list[S
     """
     merged: list[Step] = []
     for step in steps:
-        for place, other in enumerate(merged):
+        for position, other in enumerate(merged):
             if step.field not in RELEASES_OF_A_NODE or (step.field, step.values) != (other.field, other.values):
                 continue
             if _is_older(step, other):
-                merged[place] = _join(step, other)
+                merged[position] = _merge_steps(step, other)
                 break
             if _is_older(other, step) or (new_cluster and step.field == SYSTEM):
-                merged[place] = _join(other, step)
+                merged[position] = _merge_steps(other, step)
                 break
         else:
             merged.append(step)
@@ -234,11 +234,11 @@ def move_together(steps: Sequence[Step], *, new_cluster: bool = False) -> list[S
 
 
 def _is_older(step: Step, other: Step) -> bool:
-    (_, own), (_, others) = step.old[0], other.old[0]
-    return isinstance(own, Known) and isinstance(others, Known) and is_later(step.field, own.value, others.value)
+    (_, old_fact), (_, other_old_fact) = step.old[0], other.old[0]
+    return isinstance(old_fact, Known) and isinstance(other_old_fact, Known) and is_later(step.field, old_fact.value, other_old_fact.value)
 
 
-def _join(first: Step, second: Step) -> Step:
+def _merge_steps(first: Step, second: Step) -> Step:
     needed = {rule.number: rule for rule in (*first.needed, *second.needed)}
     return first._replace(
         items=first.items + second.items,

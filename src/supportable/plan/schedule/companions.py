@@ -24,12 +24,12 @@ from supportable.upgrades.releases import UPDATES_OF, is_later
 
 def list_chosen_with(step: Step, solution: Alternative, space: SearchSpace) -> list[Step]:
     """Return the choices for the fields that a step resets."""
-    changed = set(slots_of(step))
+    changed_facts = set(slots_of(step))
     choices = []
     for other in solution.steps:
         if other.kind is not StepKind.CHOOSE or is_left_open(other, solution):
             continue
-        if any(not changed.isdisjoint(space.resetters(slot)) for slot in slots_of(other)):
+        if any(not changed_facts.isdisjoint(space.resetters(fact_ref)) for fact_ref in slots_of(other)):
             choices.append(other)
     return choices
 
@@ -39,27 +39,27 @@ def list_changed_along(step: Step, solution: Alternative, space: SearchSpace, no
     along = []
     if step.field == RELEASE:
         along = [other for other in solution.steps if other.field == TOPOLOGY and other.kind is StepKind.CHANGE]
-    for chosen in list_chosen_with(step, solution, space):
-        value = new_value(chosen)
-        nodes_have_it = all(view.get(chosen.field) == value for view in nodes.views_of(chosen.items))
-        if nodes_have_it and carries_over(chosen.field, step.field):
+    for choice_step in list_chosen_with(step, solution, space):
+        value = new_value(choice_step)
+        nodes_have_it = all(view.get(choice_step.field) == value for view in nodes.views_of(choice_step.items))
+        if nodes_have_it and carries_over(choice_step.field, step.field):
             continue  # It came with an intermediate release.
-        replaces_known_value = any(space.current_value(slot) not in (None, value) for slot in slots_of(chosen))
-        if chosen.field in UPDATES_OF or replaces_known_value:
-            along.append(chosen)
+        replaces_known_value = any(space.current_value(fact_ref) not in (None, value) for fact_ref in slots_of(choice_step))
+        if choice_step.field in UPDATES_OF or replaces_known_value:
+            along.append(choice_step)
     return along
 
 
-def is_relied_on(chosen: Step, space: SearchSpace) -> bool:
+def is_relied_on(choice_step: Step, space: SearchSpace) -> bool:
     """Return whether the result relies on a choice for a field whose present value is neither known nor assumed."""
-    is_yes_for_each_node = bool(chosen.items) and new_value(chosen) is True
-    if is_yes_for_each_node or chosen.field == NODE_RELEASE:
+    is_yes_for_each_node = bool(choice_step.items) and new_value(choice_step) is True
+    if is_yes_for_each_node or choice_step.field == NODE_RELEASE:
         return False  # That only restates what the work achieves.
-    return any(space.current_value(slot) is None and slot not in space.exceptions.usual for slot in slots_of(chosen))
+    return any(space.current_value(fact_ref) is None and fact_ref not in space.exceptions.usual for fact_ref in slots_of(choice_step))
 
 
 def is_left_open(step: Step, solution: Alternative) -> bool:
-    """Return whether a step's value is no fact of the result: a check may find another, or it is a version of an earlier release."""
+    """Return whether a step's value must not be taken as a fact afterwards: it is only checked, or is an earlier release's version."""
     if step.kind is StepKind.CHECK:
         return True
     if step.kind is not StepKind.CHOOSE or step.field != VERSION:

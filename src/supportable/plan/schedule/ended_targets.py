@@ -22,38 +22,38 @@ class EndedTarget(NamedTuple):
     text: str
 
 
-def find_ended_targets(want: Allowed, answers: ResultEvaluator) -> tuple[EndedTarget, ...]:
+def find_ended_targets(want: Allowed, evaluator: ResultEvaluator) -> tuple[EndedTarget, ...]:
     """Return each field whose wanted releases have all ended. To want the installed one is to keep it."""
     ended: list[EndedTarget] = []
     for field in (RELEASE, SYSTEM, *sorted(host_fields()), *UPDATES_OF):
         if field not in without_ended(want, ended):
             continue
         parent = HYPERVISOR if field in host_fields() else UPDATES_OF.get(field, "")
-        of_parent = {parent: want[parent][-1]} if parent in want else {}
-        ends = [_describe_end(field, {**of_parent, field: value}, answers) for value in want[field]]
+        wanted_parent = {parent: want[parent][-1]} if parent in want else {}
+        ends = [_describe_end(field, {**wanted_parent, field: value}, evaluator) for value in want[field]]
         if ends and all(ends):
             ended.append(EndedTarget(field, ends[-1]))
     return tuple(ended)
 
 
 def without_ended(want: Allowed, ended: Sequence[EndedTarget]) -> Allowed:
-    """Return the other wishes. An update goes with its release."""
+    """Return the `--want` values without the ended releases and their updates."""
     fields = {target.field for target in ended}
     return {field: values for field, values in want.items() if fields.isdisjoint((field, UPDATES_OF.get(field)))}
 
 
-def _describe_end(field: str, target: Known, answers: ResultEvaluator) -> str:
+def _describe_end(field: str, target: Known, evaluator: ResultEvaluator) -> str:
     """Return the sentence of `check` on the end of a target's release; empty if it has not ended, or all nodes have it already."""
-    if all(target.items() <= node.items() for node in answers.known.node_views()):
+    if all(target.items() <= node.items() for node in evaluator.known.node_views()):
         return ""
-    there = moved(answers.known, target)
+    on_target = moved(evaluator.known, target)
     clauses = set()
-    for failure in answers.failures(there):
+    for failure in evaluator.failures(on_target):
         rule = failure.judged
         if not rule.clause.life_cycle or failure.bought:
             continue
         requires_later_update = field in UPDATES_OF and field in rule.required
         if field == dated_field(rule) or requires_later_update:
             clauses.add(rule.clause.id)
-    problems = (problem for problem in answers.answer_for(there).findings if problem.clause in clauses)
+    problems = (problem for problem in evaluator.answer_for(on_target).findings if problem.clause in clauses)
     return next((problem.without_nodes or problem.text for problem in problems), "")

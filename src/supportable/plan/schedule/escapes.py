@@ -1,6 +1,6 @@
 """Keeps a plan from escaping a rule instead of meeting it: by other software, by another setting than the fix, or without a feature.
 
-A *slot* is a field with the node or item that it is about. A result's `choice` gives slots their new values; 0 turns a feature off.
+A result's `choice` has the new value of each fact; 0 turns a feature off.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ CORRECTIONS = ("setting", "cluster-setting", "offline-setting")
 
 
 def find_escapes(result: TargetResult) -> tuple[FactRef, ...]:
-    """Return the slots of the software that a plan replaces although it is not the problem, only so that a rule no longer applies."""
+    """Return the facts of the software that a plan replaces although it is not the problem, only so that a rule no longer applies."""
     space = result.planner.space
     replaced = result.changed_fields.intersection((*MIGRATION_FIELDS, HYPERVISOR)).difference(space.allow)
     return space.slots_of(field for field in sorted(replaced) if _only_escapes(field, result))
@@ -47,16 +47,16 @@ def _only_escapes(field: str, result: TargetResult) -> bool:
     # No release makes machines with different processors alike.
     if any(isinstance(rule.clause.requires, Same) and rule.clause.requires.field == ARCHITECTURE for rule in rules):
         return True
-    # A later release is a cure if it replaces what is wrong, or if one of its rules accepts that.
-    cured = _accepted_fields(result).union(resets)
-    return all(fault.isdisjoint(cured) for fault in faults)
+    # A later release is a fix if it replaces what is wrong, or if one of its rules accepts that.
+    resolved_fields = _accepted_fields(result).union(resets)
+    return all(fault.isdisjoint(resolved_fields) for fault in faults)
 
 
-def _objects_to_platform(rule: Requirement, of_platform: Collection[str]) -> bool:
+def _objects_to_platform(rule: Requirement, platform_fields: Collection[str]) -> bool:
     if rule.clause.life_cycle or isinstance(rule.clause.requires, Always):
         return True
     # A rule on a setting may name the platform only to exempt other nodes.
-    return not rule.clause.effects.sets and any(field in of_platform for field in fields_required(rule.clause, rule.pack))
+    return not rule.clause.effects.sets and any(field in platform_fields for field in fields_required(rule.clause, rule.pack))
 
 
 def _accepted_fields(result: TargetResult) -> set[str]:
@@ -74,24 +74,24 @@ def _accepted_fields(result: TargetResult) -> set[str]:
 
 def follow_fixes(search: TargetSearch, result: TargetResult) -> TargetResult:
     """Prefer the settings that the fixes name to cheaper ones with which the rules merely no longer fail. Later searches do so too."""
-    excluded, following = search.excluded, result
-    while others := [field for field in following.changed_fields if _replaces_a_fix(field, following)]:
-        slots = following.planner.space.slots_of(others)
-        search.excluded = search.excluded | {(slot, CHECKED) for slot in slots}
-        following = search.cheapest(opened=result.opened)
-    more_work = following.changed_fields - result.changed_fields
-    if following.exists and more_work.issubset(result.planner.space.exceptions.fixed):
-        return following
+    excluded_before, with_fixes = search.excluded, result
+    while substitute_fields := [field for field in with_fixes.changed_fields if _replaces_a_fix(field, with_fixes)]:
+        fact_refs = with_fixes.planner.space.slots_of(substitute_fields)
+        search.excluded = search.excluded | {(fact_ref, CHECKED) for fact_ref in fact_refs}
+        with_fixes = search.cheapest(inconclusive=result.opened)
+    more_work = with_fixes.changed_fields - result.changed_fields
+    if with_fixes.exists and more_work.issubset(result.planner.space.exceptions.fixed):
+        return with_fixes
     # The user's options, or another rule, stand against the fix.
-    search.excluded = excluded
+    search.excluded = excluded_before
     return result
 
 
 def _replaces_a_fix(field: str, result: TargetResult) -> bool:
     """Return whether a setting is changed only for rules whose fixes set other fields."""
     space = result.planner.space
-    move, fixed = space.move(field), space.exceptions.fixed
-    if not fixed or field in fixed or field in space.allow:
+    move, values_from_fixes = space.move(field), space.exceptions.fixed
+    if not values_from_fixes or field in values_from_fixes or field in space.allow:
         return False
     if move is None or field in PLATFORMS:
         return False
@@ -112,14 +112,14 @@ def keep_features(search: TargetSearch, result: TargetResult) -> TargetResult:
 
     Those features stay in `search.excluded`, so that later searches keep them too.
     """
-    for slot in list(result.choice):
-        features = _find_features_at_stake(slot, result)
+    for fact_ref in list(result.choice):
+        features = _find_features_at_stake(fact_ref, result)
         if not features:
             continue
         excluded_before = search.excluded
-        # To exclude `CHECKED` for a slot takes away all its options, so the feature stays as it is.
+        # Excluding `CHECK_ONLY` for a fact takes away all its options, so the feature stays as it is.
         search.excluded = excluded_before | {(feature, CHECKED) for feature in features}
-        with_features = search.cheapest(opened=result.opened)
+        with_features = search.cheapest(inconclusive=result.opened)
         if with_features.exists and _adds_only_settings(with_features, result):
             result = with_features
         else:
@@ -133,28 +133,28 @@ def _adds_only_settings(plan: TargetResult, compared_to: TargetResult) -> bool:
     return all(move is not None and move.work in CORRECTIONS for move in further_moves)
 
 
-def _find_features_at_stake(slot: FactRef, result: TargetResult) -> list[FactRef]:
+def _find_features_at_stake(fact_ref: FactRef, result: TargetResult) -> list[FactRef]:
     """If a plan turns this feature off only so that some rules no longer apply, return all features that make them apply.
 
     They are kept together, or the next search could evade the same rules by turning off another of them.
     """
     space = result.planner.space
-    is_turned_off = result.choice.get(slot) == 0
-    if not is_turned_off or not _is_used_feature(slot, space):
+    is_turned_off = result.choice.get(fact_ref) == 0
+    if not is_turned_off or not _is_used_feature(fact_ref, space):
         return []
-    evaded_rules = result.list_unmet_without([slot])
+    evaded_rules = result.list_unmet_without([fact_ref])
     # A rule says "where A, B is required". Its `fields` are those of both parts.
     required_fields = {field for rule in evaded_rules for field in fields_required(rule.clause, rule.pack)}
-    feature_field, _ = slot
+    feature_field, _ = fact_ref
     if feature_field in required_fields:
         return []  # A rule forbids the feature itself, so turning it off is the fix.
     condition_fields = {field for rule in evaded_rules for field in rule.fields} - required_fields
     return [other for other in space.slots_of(condition_fields) if _is_used_feature(other, space)]
 
 
-def _is_used_feature(slot: FactRef, space: SearchSpace) -> bool:
-    value = space.current_value(slot)
-    field, _ = slot
+def _is_used_feature(fact_ref: FactRef, space: SearchSpace) -> bool:
+    value = space.current_value(fact_ref)
+    field, _ = fact_ref
     is_feature = field in FIELDS and FIELDS[field].feature
     is_in_use = isinstance(value, int) and value > 0
-    return is_feature and is_in_use and space.is_change(slot)
+    return is_feature and is_in_use and space.is_change(fact_ref)

@@ -1,7 +1,7 @@
-"""Finds what is wrong only while a step has reached some nodes: the vendor wants them alike, even during a stated upgrade.
+"""Finds the problems that exist only while a step has reached some nodes, because the vendor wants all alike even during an upgrade.
 
-Each step is applied to its first node alone, and that mixed cluster is checked. Such problems are called passing, because they end
-with the step's last node.
+Each step is applied to its first node alone, and that mixed cluster is checked. Such problems are temporary: they end with the step's last
+node.
 """
 
 from __future__ import annotations
@@ -28,56 +28,56 @@ from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.evaluate import evaluate
 
 
-def with_passing_problems(steps: Sequence[ScheduledStep], before: Deployment, answers: ResultEvaluator) -> tuple[ScheduledStep, ...]:
+def with_passing_problems(steps: Sequence[ScheduledStep], before: Deployment, evaluator: ResultEvaluator) -> tuple[ScheduledStep, ...]:
     """Give each of some consecutive steps in place the problems that last from its first node until its last."""
     state, checked = fill_missing_nodes(before).deployment, []
-    for done in steps:
-        field = done.step.field
-        nodes = done.nodes or [node.name for node in state.nodes]
-        if not done.in_place or len(nodes) < 2 or field not in (*LEVELS_ON_NODE, *RELEASES_OF_A_NODE):
-            checked.append(done)
+    for scheduled in steps:
+        field = scheduled.step.field
+        nodes = scheduled.nodes or [node.name for node in state.nodes]
+        if not scheduled.in_place or len(nodes) < 2 or field not in (*LEVELS_ON_NODE, *RELEASES_OF_A_NODE):
+            checked.append(scheduled)
             continue
-        after = moved(state, new_values([done.step, *done.along]))
-        begun = on_some_nodes(state, after, nodes[:1])
-        checked.append(done._replace(passing=tuple(_find_problems(done, begun, answers))))
+        after = moved(state, new_values([scheduled.step, *scheduled.along]))
+        mixed = on_some_nodes(state, after, nodes[:1])
+        checked.append(scheduled._replace(passing=tuple(_find_problems(scheduled, mixed, evaluator))))
         state = on_some_nodes(state, after, nodes)
     return tuple(checked)
 
 
-def _find_problems(done: ScheduledStep, begun: Deployment, answers: ResultEvaluator) -> Iterator[Problem]:
-    """Yield the problems of the state in which a step has `begun`, on its first node."""
-    fields = _list_differing(LEVELS_ON_NODE.get(done.step.field, done.step.field))
-    during = derive(begun.with_facts({ROLLING: fact_for(IN_PROGRESS)}))
+def _find_problems(scheduled: ScheduledStep, mixed: Deployment, evaluator: ResultEvaluator) -> Iterator[Problem]:
+    """Yield the problems of the state in which only the first node has had a step."""
+    fields = _list_differing(LEVELS_ON_NODE.get(scheduled.step.field, scheduled.step.field))
+    during_upgrade = derive(mixed.with_facts({ROLLING: fact_for(IN_PROGRESS)}))
     # Checking the whole state takes long, so the few rules on mixed nodes go first. They lack the rules on topics, which matter
     # if the procedure stops the cluster.
-    doubtful = set(_list_doubtful_rules(fields, during, answers))
-    if not doubtful and not done.stops_cluster:
+    doubtful = set(_list_doubtful_rules(fields, during_upgrade, evaluator))
+    if not doubtful and not scheduled.stops_cluster:
         return
-    failures = _list_failures(fields, during, answers)
-    yield from (problem_of(failure, Evaluator(during)) for failure in failures)
+    failures = _list_failures(fields, during_upgrade, evaluator)
+    yield from (problem_of(failure, Evaluator(during_upgrade)) for failure in failures)
 
     undecided = doubtful - {failure.judged.clause.id for failure in failures}
     if undecided:
         # The rule has an exception for upgrades, but its document leaves open which. What would fail without it is shown as open.
-        unstated = begun.with_facts({ROLLING: fact_for(ABSENT)})
-        for failure in _list_failures(fields, unstated, answers):
+        unstated = mixed.with_facts({ROLLING: fact_for(ABSENT)})
+        for failure in _list_failures(fields, unstated, evaluator):
             if failure.judged.clause.id in undecided:
                 yield problem_of(failure, Evaluator(unstated))._replace(status=OPEN)
 
 
 def _list_differing(field: str) -> set[str]:
     """Return the fields in which nodes differ during a change of one. A new release also has other updates."""
-    of_layer = next((fields for fields in FIELDS_OF_LAYER.values() if field in fields), (field,))
-    return set(of_layer[of_layer.index(field) :])
+    layer_fields = next((fields for fields in FIELDS_OF_LAYER.values() if field in fields), (field,))
+    return set(layer_fields[layer_fields.index(field) :])
 
 
-def _list_failures(fields: set[str], state: Deployment, answers: ResultEvaluator) -> list[Failure]:
-    return [failure for failure in answers.failures(state) if _is_about_mixing(fields, failure.judged.clause)]
+def _list_failures(fields: set[str], state: Deployment, evaluator: ResultEvaluator) -> list[Failure]:
+    return [failure for failure in evaluator.failures(state) if _is_about_mixing(fields, failure.judged.clause)]
 
 
-def _list_doubtful_rules(fields: set[str], state: Deployment, answers: ResultEvaluator) -> Iterator[str]:
+def _list_doubtful_rules(fields: set[str], state: Deployment, evaluator: ResultEvaluator) -> Iterator[str]:
     """Yield the requirements on mixing the values of these fields that may apply, and are not known to be met."""
-    for compiled in answers.packs:
+    for compiled in evaluator.packs:
         tables = {table.id: table for table in compiled.pack.matrices}
         for clause in compiled.derived(_list_rules_on_mixes):
             if clause.requires is None or not _is_about_mixing(fields, clause):
@@ -89,8 +89,8 @@ def _list_doubtful_rules(fields: set[str], state: Deployment, answers: ResultEva
 def _list_rules_on_mixes(pack: Pack) -> list[Clause]:
     """Return the requirements that nodes be alike, and those that apply during an upgrade."""
     requirements = [clause for clause in pack.clauses if clause.kind == "requirement"]
-    on_setup = [clause for clause in requirements if not clause.life_cycle]
-    return [clause for clause in on_setup if _applies_to_upgrades(clause) or _list_compared(clause)]
+    setup_requirements = [clause for clause in requirements if not clause.life_cycle]
+    return [clause for clause in setup_requirements if _applies_to_upgrades(clause) or _list_compared(clause)]
 
 
 def _is_about_mixing(fields: set[str], clause: Clause) -> bool:

@@ -13,30 +13,33 @@ from supportable.upgrades.pairs import Pair
 
 
 class Hazard(NamedTuple):
-    """The number of a step, and the problem that it causes. Without one, it leads to a pair that the vendor's table omits."""
+    """The number of a step, and the problem that it causes.
+
+    Without a problem, the step leads to an application and operating system that the vendor's table does not list together.
+    """
 
     number: int
     problem: Problem | None = None
 
 
-def find_hazards(steps: Sequence[ScheduledStep], answers: ResultEvaluator) -> Iterator[Hazard]:
+def find_hazards(steps: Sequence[ScheduledStep], evaluator: ResultEvaluator) -> Iterator[Hazard]:
     """Yield what is wrong only on the way. What is wrong before or after the whole plan is in its answers."""
     if not steps:
         return
-    reported = (*answers.failures(answers.read), *steps[-1].failures)
-    for number, done in enumerate(steps[:-1], 1):
-        if done.pair is Pair.OMITTED and any(later.pair for later in steps[number:]):
+    reported = (*evaluator.failures(evaluator.read), *steps[-1].failures)
+    for number, scheduled in enumerate(steps[:-1], 1):
+        if scheduled.pair is Pair.OMITTED and any(later.pair for later in steps[number:]):
             yield Hazard(number)
-        elif done.changes_release and done.after is not None:
-            broken = {failure.judged.clause.id for failure in done.failures if is_new_failure(failure, reported, done.step.field)}
-            for problem in done.after.findings:
+        elif scheduled.changes_release and scheduled.after is not None:
+            broken = {failure.judged.clause.id for failure in scheduled.failures if is_new_failure(failure, reported, scheduled.step.field)}
+            for problem in scheduled.after.findings:
                 if problem.clause in broken and not problem.last_day:
                     yield Hazard(number, problem)
 
 
-def is_new_failure(failure: Failure, reported: Sequence[Failure], changed: str) -> bool:
+def is_new_failure(failure: Failure, reported: Sequence[Failure], changed_field: str) -> bool:
     """Return whether a change of a field has broken a rule. The life cycle of a stop on the way does not count."""
     clause = failure.judged.clause
     if clause.life_cycle:
         return False
-    return not any(old.judged.clause.id == clause.id or failure.repeats(old, [changed]) for old in reported)
+    return not any(old.judged.clause.id == clause.id or failure.repeats(old, [changed_field]) for old in reported)

@@ -1,4 +1,4 @@
-"""Makes and prices the steps for a hop, which is one move on the vendor's way to a release.
+"""Makes and prices the steps for a hop, which is one move on the vendor's upgrade path to a release.
 
 The search has a step from SLES 15 SP3 to SP7, but none for the stop at SP6. That one is made here, for the same nodes.
 """
@@ -44,12 +44,12 @@ def _make_step(field: str, value: Value | Absence, leading_to: Step, space: Sear
 
 
 def slots_on_nodes(field: str, items: Sequence[str], space: SearchSpace) -> list[FactRef]:
-    """Return the slots of a field that work on these nodes reaches."""
+    """Return the facts of a field that work on these nodes reaches."""
     return [(name, owner) for name, owner in space.slots_of((field,)) if is_reached(owner, items)]
 
 
 def is_reached(owner: str | None, items: Sequence[str]) -> bool:
-    """Return whether work on some nodes reaches a slot's owner. No `items` means all nodes, and `None` is the whole deployment."""
+    """Return whether work on some nodes reaches a fact's owner. No `items` means all nodes, and `None` is the whole deployment."""
     return not items or owner is None or owner in items
 
 

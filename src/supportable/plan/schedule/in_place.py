@@ -15,7 +15,7 @@ from supportable.upgrades.way import way_between
 
 
 class Barrier(NamedTuple):
-    """A release that no known way in place leads to. `procedure` is the one on new machines, if a pack has it."""
+    """A release that no known upgrade in place leads to. `procedure` is the one on new machines, if a pack has it."""
 
     field: str
     release: Value | Absence
@@ -41,7 +41,7 @@ def list_unreachable(nodes: Sequence[Known], field: str) -> list[Value]:
 
 def find_barriers(nodes: Sequence[Known], steps: Sequence[ScheduledStep]) -> Iterator[Barrier]:
     """Yield a barrier for each product that some steps move to new machines because there is no other way."""
-    releases = {done.step.field: done.step.values[0] for done in steps if done.builds}
+    releases = {scheduled.step.field: scheduled.step.values[0] for scheduled in steps if scheduled.builds}
     for field, release in releases.items():
         if barrier := find_barrier(nodes, field, release):
             yield barrier

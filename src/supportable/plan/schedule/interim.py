@@ -1,7 +1,8 @@
 """Optional steps that no clause requires: updating the minor release, and upgrades in place instead of a migration.
 
 Nodes with RHEL 8.6 can be updated to RHEL 8.10, or upgraded in place to RHEL 9 instead of moving to a new cluster with RHEL 10.
-`minor_update`, `rolling_upgrade` and `upgrades_of_check` advance the schedule that they get; the last two even if they find nothing.
+`minor_update`, `rolling_upgrade` and `upgrades_advised_by_check` advance the schedule that they get; the last two even if they find
+nothing.
 """
 
 from __future__ import annotations
@@ -60,8 +61,8 @@ def postponing_update(schedule: Schedule, migration: Step, *, along: Sequence[St
     behind, minors = _possible_updates(schedule)
     for minor in minors:
         updated = schedule.fork()
-        done = updated.on_the_way(schedule.way_to({MINOR: minor}, behind).hops[-1], migration._replace(items=behind))
-        done = updated.judge(done)
+        scheduled = updated.on_the_way(schedule.way_to({MINOR: minor}, behind).hops[-1], migration._replace(items=behind))
+        scheduled = updated.judge(scheduled)
         after = updated.answer()
         if after.findings:
             continue
@@ -69,7 +70,7 @@ def postponing_update(schedule: Schedule, migration: Step, *, along: Sequence[St
             continue  # The rules confirm the result of the migration, but not that of the update.
         end = end_of_replaced(along, updated.choice(), schedule.planner, schedule.answers)
         if end is not None and end.day >= add_days(schedule.answers.as_of, WORTH_DAYS):
-            return updated, done._replace(step=done.step._replace(needed=migration.needed)), end
+            return updated, scheduled._replace(step=scheduled.step._replace(needed=migration.needed)), end
     return None
 
 
@@ -78,7 +79,7 @@ def _possible_updates(schedule: Schedule) -> tuple[tuple[str, ...], list[int]]:
     space = schedule.planner.space
     minors_by_node = {}
     for node in space.deployment.nodes:
-        if minors := _current_minors(schedule.facts([node.name]), schedule.answers):
+        if minors := _minors_to_update_to(schedule.facts([node.name]), schedule.answers):
             minors_by_node[node.name] = minors
     is_restricted = space.move(MINOR) is None or MINOR in space.allow
     if not minors_by_node or is_restricted:
@@ -89,9 +90,9 @@ def _possible_updates(schedule: Schedule) -> tuple[tuple[str, ...], list[int]]:
     return tuple(minors_by_node), first
 
 
-def _current_minors(node: Known, answers: ResultEvaluator) -> list[int]:
+def _minors_to_update_to(node: Known, evaluator: ResultEvaluator) -> list[int]:
     """Return the later minor releases that are available and get fixes, newest first; none if the node's own still gets them."""
-    minors = minors_with_fixes(dict(node), answers.packs, as_of=answers.as_of)
+    minors = minors_with_fixes(dict(node), evaluator.packs, as_of=evaluator.as_of)
     return [] if node.get(MINOR) in minors else minors[::-1]
 
 
@@ -101,18 +102,18 @@ def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[Sch
     upgrades: list[ScheduledStep] = []
     goal = new_value(step)
     for release in (*releases_between(SYSTEM, schedule.facts(step.items), goal), goal):
-        way = schedule.way_to({SYSTEM: release}, step.items)
-        needs_other_release = any(hop.change.keys() != {MINOR} for hop in way.through)
-        if needs_other_release or way.method in (Method.UNKNOWN, Method.NEW_CLUSTER, Method.OFFLINE):
+        upgrade_path = schedule.way_to({SYSTEM: release}, step.items)
+        needs_other_release = any(hop.change.keys() != {MINOR} for hop in upgrade_path.through)
+        if needs_other_release or upgrade_path.method in (Method.UNKNOWN, Method.NEW_CLUSTER, Method.OFFLINE):
             break
         if release == goal and upgrades and not step.is_wanted:
             break  # Several upgrades in a row are an alternative only if the user asks for the last.
-        upgrades += [schedule.judge(schedule.on_the_way(hop, step)) for hop in way.through]
-        done = schedule.on_the_way(_without_nodes_ahead(way.hops[-1], schedule), step)
-        if done.pair is Pair.OMITTED:
+        upgrades += [schedule.judge(schedule.on_the_way(hop, step)) for hop in upgrade_path.through]
+        scheduled = schedule.on_the_way(_without_nodes_ahead(upgrade_path.hops[-1], schedule), step)
+        if scheduled.pair is Pair.OMITTED:
             break
         after = schedule.answer()
-        upgrades.append(schedule.judge(done))
+        upgrades.append(schedule.judge(scheduled))
         end = end_of_replaced([step], schedule.choice(), schedule.planner, schedule.answers)
         gains_time = end is None or end.day >= add_days(by or today, WORTH_DAYS)
         is_enough = release == goal if step.is_wanted else gains_time
@@ -144,9 +145,9 @@ def upgrades_of_check(schedule: Schedule, replaced: Sequence[Step]) -> tuple[Sch
             if comes_with_its_release or not is_later(field, schedule.facts(step.items).get(field), release):
                 continue
             for hop in schedule.way_to(with_its_updates(field, goal), step.items).hops:
-                done = schedule.on_the_way(_without_nodes_ahead(hop, schedule), step)
-                upgrades.append(schedule.judge(done))
-    is_safe = all(done.in_place and done.pair is not Pair.OMITTED for done in upgrades)
+                scheduled = schedule.on_the_way(_without_nodes_ahead(hop, schedule), step)
+                upgrades.append(schedule.judge(scheduled))
+    is_safe = all(scheduled.in_place and scheduled.pair is not Pair.OMITTED for scheduled in upgrades)
     return tuple(upgrades) if is_safe else ()
 
 

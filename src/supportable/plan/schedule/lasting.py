@@ -30,55 +30,55 @@ COST_FACTOR_MAX = 1.25
 
 
 def lasting_plan(
-    search: TargetSearch, today: TargetResult, until: str, *, longer: Sequence[str], answers: ResultEvaluator, route: Route
+    search: TargetSearch, today: TargetResult, until: str, *, later_horizons: Sequence[str], evaluator: ResultEvaluator, route: Route
 ) -> TargetResult:
     """Return the cheapest plan that lasts until a date, or else the one that lasts longest.
 
-    If changes are needed anyway and a little more work lasts until one of the `longer` dates, the first such plan is returned.
+    If changes are needed anyway and a little more work lasts until one of the `later_horizons` dates, the first such plan is returned.
     It ends on the releases of the `route`, unless no plan does. The platforms and blockers that this sets on `search` stay set.
     """
     if not today.exists:
         return today
     # A value that is only looked up, such as the hypervisor of one node, is no change of platform.
-    changed_today = {slot[0] for slot in today.choice if today.planner.space.is_change(slot)}
+    changed_today = {fact_ref[0] for fact_ref in today.choice if today.planner.space.is_change(fact_ref)}
     search.fixed_platforms = tuple(field for field in PLATFORMS if field not in changed_today)
-    # The end of what the user keeps is no reason to let the other products end too.
-    ends_of_kept = [end for end in answers.end_dates(answers.read) if end.field in search.terms.keep]
+    # If a product that the user keeps ends early, the other products must still last.
+    ends_of_kept = [end for end in evaluator.end_dates(evaluator.read) if end.field in search.terms.keep]
     early_ends = [end for end in ends_of_kept if end.day < until]
     search.blockers |= {end.rule.clause.id for end in early_ends if end.rule.clause.life_cycle}
-    final_days = [end.day for end in early_ends if not _can_be_updated(end, answers)]
-    # `longer` is empty if the user named the date.
-    if final_days and longer:
+    final_days = [end.day for end in early_ends if not _can_be_updated(end, evaluator)]
+    # `later_horizons` is empty if the user named the date.
+    if final_days and later_horizons:
         # A new plan is due when the kept product ends, so this one adds only what `check` already calls due.
-        until = max(min(final_days), add_days(answers.as_of, NOTICE_DAYS + 1))
-    best = _follow_route(_LastingSearch(search, today, until, answers), route, longer)
+        until = max(min(final_days), add_days(evaluator.as_of, NOTICE_DAYS + 1))
+    best = _follow_route(_LongTermSearch(search, today, until, evaluator), route, later_horizons)
     return best if search.terms.has_own_prices else _prefer_newest_updates(search, best)
 
 
-def _follow_route(lasting: _LastingSearch, route: Route, longer: Sequence[str]) -> TargetResult:
+def _follow_route(long_term: _LongTermSearch, route: Route, later_horizons: Sequence[str]) -> TargetResult:
     """Return the best plan, corrected where it falls short of the targets that `check` names."""
-    best = lasting.ending_on(route.destinations, longer) or lasting.best(longer)
+    best = long_term.ending_on(route.destinations, later_horizons) or long_term.best(later_horizons)
 
-    # If something else ends first, the search is content with an earlier release than the one that `check` has named.
+    # If something else ends first, the search settles for an earlier release than the one that `check` has named.
     targets = [main_fact(target) for target in route.targets]
     not_reached = {field: value for field, value in targets if _stops_short(best, field, value)}
     if not_reached:
-        best = lasting.ending_on({**route.destinations, **not_reached}, longer) or best
+        best = long_term.ending_on({**route.destinations, **not_reached}, later_horizons) or best
 
     # While a rule fails, `check` cannot see whether the rules confirm a target, so the unconfirmed ones count too.
     unconfirmed = [main_fact(target) for target in route.unconfirmed]
-    left_to_end = {field: value for field, value in (*targets, *unconfirmed) if not _moves_on(best, field, value)}
-    if left_to_end:
+    not_replaced = {field: value for field, value in (*targets, *unconfirmed) if not _reaches_target(best, field, value)}
+    if not_replaced:
         # Allow releases that the documents do not mention: a question for the vendor is better than an end of support.
-        opened = lasting.today.opened | find_silent_clauses(left_to_end, lasting.search)
-        lenient = _LastingSearch(lasting.search, lasting.today._replace(opened=opened), lasting.until, lasting.answers)
-        best = lenient.ending_on({**route.destinations, **left_to_end}, longer) or best
+        inconclusive = long_term.today.opened | find_silent_clauses(not_replaced, long_term.search)
+        lenient = _LongTermSearch(long_term.search, long_term.today._replace(opened=inconclusive), long_term.until, long_term.evaluator)
+        best = lenient.ending_on({**route.destinations, **not_replaced}, later_horizons) or best
     return best
 
 
-def _can_be_updated(end: EndDate, answers: ResultEvaluator) -> bool:
+def _can_be_updated(end: EndDate, evaluator: ResultEvaluator) -> bool:
     """Return whether only a service pack or minor release ends, so that an update prolongs the same release."""
-    node = answers.known.node_views()[0]
+    node = evaluator.known.node_views()[0]
     has_later_service_pack = any(end.field not in dict(successor.facts) for successor in successors_of(end.field, node))
     return has_later_service_pack or is_in_support(end.field, node.get(end.field), next_date(end.day))
 
@@ -100,7 +100,7 @@ def _prefer_newest_updates(search: TargetSearch, plan: TargetResult) -> TargetRe
     return plan
 
 
-def _moves_on(plan: TargetResult, field: str, target: Value) -> bool:
+def _reaches_target(plan: TargetResult, field: str, target: Value) -> bool:
     """Whether a plan replaces a release, and goes at least as far as the target."""
     if field not in host_fields():
         return not plan.changed_fields.isdisjoint((field, UPDATES_OF.get(field))) and not _stops_short(plan, field, target)
@@ -124,55 +124,55 @@ def _list_chosen(plan: TargetResult, field: str) -> list[Value | Absence]:
     return [value for (name, _), value in plan.choice.items() if name == field]
 
 
-class _LastingSearch:
+class _LongTermSearch:
     """The searches for one target date. Each method that restricts `search` for an attempt lifts the restriction again."""
 
-    def __init__(self, search: TargetSearch, today: TargetResult, until: str, answers: ResultEvaluator) -> None:
-        self.search, self.today, self.until, self.answers = search, today, until, answers
+    def __init__(self, search: TargetSearch, today: TargetResult, until: str, evaluator: ResultEvaluator) -> None:
+        self.search, self.today, self.until, self.evaluator = search, today, until, evaluator
 
-    def ending_on(self, destinations: Mapping[str, Value], longer: Sequence[str]) -> TargetResult | None:
-        """Return the best plan that ends on some releases, if any are named and one does."""
+    def ending_on(self, destinations: Mapping[str, Value], later_horizons: Sequence[str]) -> TargetResult | None:
+        """Return the best plan that ends on these releases; `None` if there is none, or no release is given."""
         if not destinations:
             return None
         self.search.destinations = destinations
-        plan = self.best(longer)
+        plan = self.best(later_horizons)
         self.search.destinations = {}
         return plan if all(_ends_on(plan, field, value) for field, value in destinations.items()) else None
 
-    def best(self, longer: Sequence[str]) -> TargetResult:
+    def best(self, later_horizons: Sequence[str]) -> TargetResult:
         """Return the best plan. An upgrade could bring another edition at no cost, but does so only if no setting will do."""
-        best = self._cheapest_lasting(longer)
-        slot = (EDITION, None)
-        edition = best.planner.space.current_value(slot)
-        changes_edition = edition is not None and best.choice.get(slot, edition) != edition
-        if not changes_edition or slot not in best.planner.reset_slots(best.choice):
+        best = self._cheapest_lasting(later_horizons)
+        fact_ref = (EDITION, None)
+        edition = best.planner.space.current_value(fact_ref)
+        changes_edition = edition is not None and best.choice.get(fact_ref, edition) != edition
+        if not changes_edition or fact_ref not in best.planner.reset_slots(best.choice):
             return best
-        fixed = self.search.fixed_platforms
-        self.search.fixed_platforms = (*fixed, EDITION)
-        same_edition = self._cheapest_lasting(longer)
-        self.search.fixed_platforms = fixed
-        release_slots = [(field, owner) for field, owner in best.choice if field in MIGRATION_FIELDS]
-        has_same_releases = all(same_edition.choice.get(other) == best.choice[other] for other in release_slots)
+        fixed_platforms = self.search.fixed_platforms
+        self.search.fixed_platforms = (*fixed_platforms, EDITION)
+        same_edition = self._cheapest_lasting(later_horizons)
+        self.search.fixed_platforms = fixed_platforms
+        release_fact_refs = [(field, owner) for field, owner in best.choice if field in MIGRATION_FIELDS]
+        has_same_releases = all(same_edition.choice.get(other) == best.choice[other] for other in release_fact_refs)
         more_work = same_edition.changed_fields - best.changed_fields
         follows_fixes = bool(more_work) and more_work.issubset(best.planner.space.exceptions.fixed)
         return same_edition if has_same_releases and follows_fixes else best
 
-    def _cheapest_lasting(self, longer: Sequence[str]) -> TargetResult:
+    def _cheapest_lasting(self, later_horizons: Sequence[str]) -> TargetResult:
         best = self.search.cheapest(self.until, self.today.opened)
         if not best.exists:
-            best = LongestSearch(self.search, self.today, self.until, self.answers).find()
+            best = LongestSearch(self.search, self.today, self.until, self.evaluator).find()
         if not best.cost:
             return best
         if best.ending.clauses and not replaced_fields(best):
             return best  # Something ends early anyway, and the plan installs no release that could be a later one.
-        for day in longer:
-            further = self.search.cheapest(day, best.opened, best.ending)
-            costs_little_more = further.exists and best.cost <= further.cost <= best.cost * COST_FACTOR_MAX
-            is_same_work = further.changed_fields == best.changed_fields and count_upgrades(further, self.search) <= count_upgrades(
+        for day in later_horizons:
+            longer_plan = self.search.cheapest(day, best.opened, best.ending)
+            costs_little_more = longer_plan.exists and best.cost <= longer_plan.cost <= best.cost * COST_FACTOR_MAX
+            is_same_work = longer_plan.changed_fields == best.changed_fields and count_upgrades(longer_plan, self.search) <= count_upgrades(
                 best, self.search
             )
-            if costs_little_more and is_same_work and self._is_as_certain(further, best):
-                return further
+            if costs_little_more and is_same_work and self._is_as_certain(longer_plan, best):
+                return longer_plan
         return best
 
     def _is_as_certain(self, plan: TargetResult, other: TargetResult) -> bool:
@@ -181,10 +181,10 @@ class _LastingSearch:
 
     def _count_unchecked(self, plan: TargetResult) -> int:
         """Count the products that no rule covers after a plan."""
-        return sum(row.status is RowStatus.NOT_CHECKED for row in plan.answer(self.answers).stack)
+        return sum(row.status is RowStatus.NOT_CHECKED for row in plan.answer(self.evaluator).stack)
 
     def _count_questions(self, plan: TargetResult) -> int:
         """Count the questions that remain after a plan, except those that a setting resolves."""
-        answer = plan.answer(self.answers)
+        answer = plan.answer(self.evaluator)
         settings = {field for field, move in self.search.terms.model.moves.items() if move.work in SETTINGS}
         return len(answer.not_covered) + sum(not settings.issuperset(question.fields) for question in answer.questions)

@@ -35,7 +35,7 @@ class TargetChoice(NamedTuple):
 
     @property
     def sentence(self) -> str:
-        """Both as one text."""
+        """The meaning, followed by the command."""
         return f"{self.meaning}: `{self.command}`"
 
 
@@ -56,7 +56,7 @@ class Limits(NamedTuple):
 
     @property
     def kept_updates(self) -> dict[str, str]:
-        """The fields, such as a service pack, that stay with a kept release, each with that release. Their own options outrank that."""
+        """Each update field, such as a service pack, that stays because its release is kept, with that release. An option overrides it."""
         limited = self.fields_by_option.values()
         updates = {**UPDATES_OF, VERSION: RELEASE}
         return {update: release for update, release in updates.items() if release in self.keep and update not in limited}
@@ -80,7 +80,7 @@ class Limits(NamedTuple):
 
 def admits(limit: Allowed, field: str, value: Value | Absence) -> bool:
     """Return whether `--allow` or `--want` names a value or its release, or does not limit the field."""
-    return any(includes(field, named, value) for named in limit.get(field, (value,)))
+    return any(includes(field, limit_value, value) for limit_value in limit.get(field, (value,)))
 
 
 NO_LIMITS = Limits()

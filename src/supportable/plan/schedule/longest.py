@@ -1,7 +1,7 @@
 """Finds the plan that lasts longest, if none lasts until the target date.
 
 The usual cause is a hypervisor, none of whose releases is supported for long enough. The future clauses that cannot be met on the target
-date are called `ending`. The search sets them aside, asks for a later day for them again and again, and at last drops needless work.
+date are called `ending`. The search first sets them aside. Then it makes them hold as long as possible, and finally drops needless work.
 """
 
 from __future__ import annotations
@@ -35,8 +35,8 @@ GAIN_DAYS = 90
 class LongestSearch:
     """The searches for a target date (`until`) that no plan reaches. `today` is the plan that only resolves today's problems."""
 
-    def __init__(self, search: TargetSearch, today: TargetResult, until: str, answers: ResultEvaluator) -> None:
-        self.search, self.today, self.until, self.answers = search, today, until, answers
+    def __init__(self, search: TargetSearch, today: TargetResult, until: str, evaluator: ResultEvaluator) -> None:
+        self.search, self.today, self.until, self.evaluator = search, today, until, evaluator
 
     def find(self) -> TargetResult:
         """Return the plan in which everything that can last until the date does, and the rest lasts as long as possible."""
@@ -48,16 +48,16 @@ class LongestSearch:
             end_without, end_with = self._last_day(self.today), self._last_day(best)
             if end_without is not None and end_with is not None and end_with < add_days(end_without, GAIN_DAYS):
                 return self.today
-        return self._without_idle_work(best, ending)
+        return self._without_needless_work(best, ending)
 
     def _set_aside_ending(self) -> tuple[TargetResult, frozenset[str]]:
         """Return the plan that lasts until the date except for the clauses that cannot be met then, and those clauses."""
         # The cause is usually the short-lived hypervisor. Try that first: finding it clause by clause costs more than the whole plan.
-        of_hosts = self._clauses_on_hosts()
-        if of_hosts:
-            plan = self.search.cheapest(self.until, self.today.opened, Ending(of_hosts))
+        host_clauses = self._clauses_on_hosts()
+        if host_clauses:
+            plan = self.search.cheapest(self.until, self.today.opened, Ending(host_clauses))
             if plan.exists:
-                return plan, of_hosts
+                return plan, host_clauses
         ending: frozenset[str] = frozenset()
         for _ in range(ENDS_MAX):
             plan = self.search.cheapest(self.until, self.today.opened, Ending(ending))
@@ -70,7 +70,7 @@ class LongestSearch:
         return self.today, ending
 
     def _prolong(self, plan: TargetResult, ending: frozenset[str]) -> TargetResult:
-        """Ask repeatedly for a plan that outlasts the previous one. A dearer one is taken only if it gains enough time."""
+        """Ask repeatedly for a plan that outlasts the previous one. A more expensive one is taken only if it gains enough time."""
         best, worthwhile_from = plan, ""
         for _ in range(LONGER_MAX):
             last_day = self._last_day(plan)
@@ -82,9 +82,9 @@ class LongestSearch:
             one_day_longer = Ending(ending, next_date(last_day))
             longer = self.search.cheapest(self.until, plan.opened, one_day_longer)
             if not longer.exists:
-                silent = self._silent_on_hosts(plan, ending) - plan.opened
-                if silent:
-                    longer = self.search.cheapest(self.until, plan.opened | silent, one_day_longer)
+                inconclusive = self._inconclusive_on_hosts(plan, ending) - plan.opened
+                if inconclusive:
+                    longer = self.search.cheapest(self.until, plan.opened | inconclusive, one_day_longer)
             if not longer.exists or longer.choice == plan.found.choice:
                 break
             plan = longer
@@ -98,25 +98,27 @@ class LongestSearch:
         return end is not None and other_end is not None and end >= add_days(other_end, GAIN_DAYS)
 
     def _end_of_release(self, plan: TargetResult) -> str | None:
-        ends = self.answers.end_dates(result_of(self.answers.read, plan.planner, plan.choice))
+        ends = self.evaluator.end_dates(result_of(self.evaluator.read, plan.planner, plan.choice))
         return next((end.day for end in ends if end.field == RELEASE), None)
 
     def _fields_read_by(self, clauses: frozenset[str]) -> set[str]:
         rules = [rule for rule in self.search.requirement_set.requirements if rule.clause.id in clauses]
         return {field for rule in rules for field in rule.fields}
 
-    def _silent_on_hosts(self, plan: TargetResult, ending: frozenset[str]) -> frozenset[str]:
-        """Return the clauses that may be silent on a newer host release. A question for the vendor is better than an end of support."""
+    def _inconclusive_on_hosts(self, plan: TargetResult, ending: frozenset[str]) -> frozenset[str]:
+        """Return the clauses that may not mention a newer host release. A question for the vendor is better than an end of support."""
         fields = host_fields() & self._fields_read_by(ending)
         space = plan.planner.space
         products = [product for field in fields for product in numbered_releases(field)]
         newest = {product.releases[-1].value for product in products if product.releases}
-        planned = [plan.choice.get(slot, space.current_value(slot)) for slot in space.slots_of(fields) if space.is_change(slot)]
+        planned = [
+            plan.choice.get(fact_ref, space.current_value(fact_ref)) for fact_ref in space.slots_of(fields) if space.is_change(fact_ref)
+        ]
         if newest.issuperset(planned):
             return frozenset()
         return find_silent_clauses(fields, self.search)
 
-    def _without_idle_work(self, plan: TargetResult, ending: frozenset[str]) -> TargetResult:
+    def _without_needless_work(self, plan: TargetResult, ending: frozenset[str]) -> TargetResult:
         """Return a plan that lasts as long as this one, but replaces nothing that would outlast it anyway.
 
         What must be replaced still lasts until the target date, unless that takes more upgrades. The end of a host release does not
@@ -140,15 +142,15 @@ class LongestSearch:
         lean = self.search.cheapest(self.until, plan.opened, Ending(ending | may_end_early, last_day))
         return lean if lean.exists else plan
 
-    def _cheapest_until_about(self, day: str, opened: frozenset[str]) -> tuple[TargetResult, str]:
+    def _cheapest_until_about(self, day: str, inconclusive: frozenset[str]) -> tuple[TargetResult, str]:
         """Return the cheapest plan that lasts until a day, and that day; or a slightly earlier end, if it saves an upgrade."""
-        cheapest = self.search.cheapest(day, opened)
+        cheapest = self.search.cheapest(day, inconclusive)
         earlier = add_days(day, 1 - GAIN_DAYS)
-        if not replaced_fields(cheapest) or earlier <= self.answers.as_of:
+        if not replaced_fields(cheapest) or earlier <= self.evaluator.as_of:
             return cheapest, day
-        nearly = self.search.cheapest(earlier, opened)
-        if nearly.exists and count_upgrades(nearly, self.search) < count_upgrades(cheapest, self.search):
-            return nearly, min(day, self._last_day(nearly) or day)
+        slightly_shorter = self.search.cheapest(earlier, inconclusive)
+        if slightly_shorter.exists and count_upgrades(slightly_shorter, self.search) < count_upgrades(cheapest, self.search):
+            return slightly_shorter, min(day, self._last_day(slightly_shorter) or day)
         return cheapest, day
 
     def _on_included_support(self, plan: TargetResult, day: str) -> TargetResult | None:
@@ -167,11 +169,11 @@ class LongestSearch:
         cheaper = TargetResult(planner, planner.cheapest(), plan.opened)
         if not cheaper.exists or cheaper.cost >= plan.cost:
             return None
-        lasts = cheaper.answer(self.answers).status == SUPPORTED and (self._last_day(cheaper) or day) >= day
+        lasts = cheaper.answer(self.evaluator).status == SUPPORTED and (self._last_day(cheaper) or day) >= day
         return cheaper if lasts else None
 
     def _end_of_guests(self, plan: TargetResult) -> str | None:
-        ends = self.answers.end_dates(result_of(self.answers.read, plan.planner, plan.choice))
+        ends = self.evaluator.end_dates(result_of(self.evaluator.read, plan.planner, plan.choice))
         return next((end.day for end in ends if host_fields().isdisjoint(end.rule.fields)), None)
 
     def _clauses_on_hosts(self) -> frozenset[str]:
@@ -180,9 +182,9 @@ class LongestSearch:
     def _last_day(self, plan: TargetResult) -> str | None:
         """Return the date until which the result of a plan is supported apart from the blockers, or `None` if no end is known."""
         if self.search.blockers:
-            ends = self.answers.end_dates(result_of(self.answers.read, plan.planner, plan.choice))
+            ends = self.evaluator.end_dates(result_of(self.evaluator.read, plan.planner, plan.choice))
             return next((end.day for end in ends if end.rule.clause.id not in self.search.blockers), None)
-        expiry = expiry_of(plan.choice, plan.planner, self.answers)
+        expiry = expiry_of(plan.choice, plan.planner, self.evaluator)
         return expiry.day if expiry is not None else None
 
     def _future_requirements(self) -> list[Requirement]:
@@ -204,8 +206,8 @@ def count_upgrades(plan: TargetResult, search: TargetSearch) -> Counter[str]:
     releases = {field: value for (field, _), value in plan.choice.items()}
     upgrades = Counter(replaced_fields(plan))
     for field in upgrades:
-        way = way_between(nodes, {field: releases[field]}, in_place=search.terms.in_place)
-        upgrades[field] += sum(field in hop.change for hop in way.through)
+        upgrade_path = way_between(nodes, {field: releases[field]}, in_place=search.terms.in_place)
+        upgrades[field] += sum(field in hop.change for hop in upgrade_path.through)
     return upgrades
 
 

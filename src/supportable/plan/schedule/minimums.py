@@ -26,15 +26,15 @@ class Minimum(NamedTuple):
     pack: Pack
 
 
-def find_minimums(done: ScheduledStep, phase: Sequence[ScheduledStep], packs: Iterable[Compiled]) -> Iterator[Minimum]:
+def find_minimums(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], packs: Iterable[Compiled]) -> Iterator[Minimum]:
     """Yield the minimums that depend on what a step changes."""
-    facts = done.facts
-    if done.beside:
+    facts = scheduled.facts
+    if scheduled.beside:
         # A new cluster runs only the releases that its last step leaves.
         on_new_cluster = [other for other in phase if other.beside]
         facts = on_new_cluster[-1].facts
-    changed_fields = {part.field for part in (done.step, *done.along)}
-    settled_fields = {*facts, *(needed.field for needed in done.needs)}
+    changed_fields = {part.field for part in (scheduled.step, *scheduled.along)}
+    settled_fields = {*facts, *(needed.field for needed in scheduled.needs)}
     for compiled in packs:
         for clause, table, field in compiled.derived(_list_version_columns):
             if field in settled_fields or changed_fields.isdisjoint(table.columns) or not fits(clause.applies, facts):

@@ -22,15 +22,15 @@ class DueUpdate(NamedTuple):
     minor: Value
 
 
-def find_due_update(choice: Choice, planner: Planner, answers: ResultEvaluator, *, before: str) -> DueUpdate | None:
+def find_due_update(choice: Choice, planner: Planner, evaluator: ResultEvaluator, *, before: str) -> DueUpdate | None:
     """Return the update that the result of a choice needs before a day, if a release for it is out and the user allows it."""
-    result, space = result_of(answers.read, planner, choice), planner.space
-    end = answers.stream_end(result)
+    result, space = result_of(evaluator.read, planner, choice), planner.space
+    end = evaluator.stream_end(result)
     if end is None or end.day >= before or space.move(MINOR) is None:
         return None
     if end.rule.pack.tier(end.rule.clause.caps or "").level >= space.requirement_set.level:
         return None
-    target = answers.update_outlasting(result, end.day)
+    target = evaluator.update_outlasting(result, end.day)
     if target is None:
         return None
     minor = dict(target.facts)[MINOR]
@@ -42,17 +42,17 @@ def find_due_update(choice: Choice, planner: Planner, answers: ResultEvaluator, 
     return DueUpdate(Deadline(end.day, end.text), tuple(behind), minor)
 
 
-def with_due_update(plan: Plan, planner: Planner, answers: ResultEvaluator, until: str) -> Plan:
+def with_due_update(plan: Plan, planner: Planner, evaluator: ResultEvaluator, until: str) -> Plan:
     """Give a plan without work the update that it needs to last until a day. The search takes such updates for granted."""
     # A machine needs the update whatever its unknown cluster software is.
-    only_asks = bool(plan.first) and set(planner.unmet_after({})) <= {NO_POLICY_APPLIES}
-    update = find_due_update({}, planner, answers, before=until) if plan.met or only_asks else None
+    only_lacks_identity = bool(plan.first) and set(planner.unmet_after({})) <= {NO_POLICY_APPLIES}
+    update = find_due_update({}, planner, evaluator, before=until) if plan.met or only_lacks_identity else None
     if update is None:
         return plan
-    way = alternative_of(planner, {(MINOR, name): update.minor for name in update.nodes}, answers.packs, plan.issuers)
+    solution = alternative_of(planner, {(MINOR, name): update.minor for name in update.nodes}, evaluator.packs, plan.issuers)
     # Any other value would meet today's rules too, but not last.
-    way = way._replace(steps=tuple(step._replace(values=(update.minor,), other_values=()) for step in way.steps))
-    return plan._replace(met=False, first=(), proven=True, ways=(way,), all_listed=False, at_least=way.cost)
+    solution = solution._replace(steps=tuple(step._replace(values=(update.minor,), other_values=()) for step in solution.steps))
+    return plan._replace(met=False, first=(), proven=True, ways=(solution,), all_listed=False, at_least=solution.cost)
 
 
 def prefer_newest_minor(search: TargetSearch, plan: TargetResult, as_of: str) -> TargetResult:
@@ -64,14 +64,14 @@ def prefer_newest_minor(search: TargetSearch, plan: TargetResult, as_of: str) ->
     if not has_ended or MINOR not in plan.changed_fields:
         return plan
     nodes = [node for node in search.baseline.deployment.nodes if (MINOR, node.name) in plan.choice]
-    excluded = search.excluded
+    excluded_before = search.excluded
     minors = minors_with_fixes({**search.baseline.deployment.values, **nodes[0].values}, search.packs, as_of=as_of)
     while minors:
         best = minors.pop()
         worse = {*range(best), *minors}
-        search.excluded = excluded | {((MINOR, node.name), minor) for node in nodes for minor in worse}
-        newer = search.cheapest(opened=plan.opened)
+        search.excluded = excluded_before | {((MINOR, node.name), minor) for node in nodes for minor in worse}
+        newer = search.cheapest(inconclusive=plan.opened)
         if newer.exists and newer.changed_fields == plan.changed_fields:
             return newer
-    search.excluded = excluded
+    search.excluded = excluded_before
     return plan

@@ -40,8 +40,8 @@ class NodeStates(NamedTuple):
 
     def views_of(self, items: Sequence[str]) -> list[Known]:
         """Return the views of these nodes; of all, for a step that is not about nodes."""
-        named = [self.views[name] for name in items if name in self.views]
-        return named or list(self.views.values())
+        named_views = [self.views[name] for name in items if name in self.views]
+        return named_views or list(self.views.values())
 
     def count_having(self, field: str, value: Value | Absence) -> int:
         """Count the nodes that have a value."""
@@ -56,10 +56,10 @@ class NodeStates(NamedTuple):
         return self._replace(views=views)
 
     def list_lacking(self, change: Known, items: Sequence[str]) -> tuple[str, ...]:
-        """Return those of a step's nodes that have not yet reached a change on its way."""
+        """Return those of a step's nodes that do not yet have a change on its upgrade path."""
         start = self.views_of(items)[0]
         if not items and changed_field(change) in RELEASES_OF_A_NODE:
-            # A step for the application names no nodes, but its way may lead through an update of their operating system.
+            # A step for the application names no nodes, but its upgrade path may lead through an update of their operating system.
             items = list(self.views)
         return tuple(name for name in items if not _has_reached(self.views.get(name, {}), change, start))
 

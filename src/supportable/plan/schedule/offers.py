@@ -45,21 +45,21 @@ class Offer(NamedTuple):
         return bool(self.product) and self.product not in products and not is_any_unknown
 
 
-def offers_of(answers: ResultEvaluator, *, ends: str | None = None) -> Iterator[Offer]:
+def offers_of(evaluator: ResultEvaluator, *, ends: str | None = None) -> Iterator[Offer]:
     """Yield the offers, bought or not, for products that have expired on the date of these answers."""
     # Do not make offers for nodes that may exist but were not listed.
-    known = answers.known.with_all_nodes(answers.known.nodes) if answers.known.nodes else answers.known
-    failures = answers.failures(answers.read)
+    deployment = evaluator.known.with_all_nodes(evaluator.known.nodes) if evaluator.known.nodes else evaluator.known
+    failures = evaluator.failures(evaluator.read)
     if not failures:
         return
     ended = {failure.judged.clause.id for failure in failures if not failure.bought}
     failures_covered = [failure for failure in failures if failure.bought]
-    for compiled in answers.packs:
-        for clause, terms in _list_applicable_offers(compiled, known):
+    for compiled in evaluator.packs:
+        for clause, terms in _list_applicable_offers(compiled, deployment):
             bought_names = [failure.offered for failure in failures_covered if failure.offer == terms]
             if not bought_names and ended.isdisjoint(terms.lifts):
                 continue
-            extension = _find_extension(clause, compiled.pack, known, answers.as_of)
+            extension = _find_extension(clause, compiled.pack, deployment, evaluator.as_of)
             if extension is None:
                 continue
             field, product, until = extension
@@ -76,19 +76,19 @@ def offers_of(answers: ResultEvaluator, *, ends: str | None = None) -> Iterator[
             )
 
 
-def _list_applicable_offers(compiled: Compiled, known: Deployment) -> list[tuple[Clause, OfferTerms]]:
+def _list_applicable_offers(compiled: Compiled, deployment: Deployment) -> list[tuple[Clause, OfferTerms]]:
     """Return the clauses of a pack that sell extended support and may apply, each with its terms."""
     offers = [(index, clause, clause.offer) for index, clause in enumerate(compiled.pack.clauses) if clause.offer is not None]
     if not offers:
         return []
-    outcomes = compiled.run(known.values, listings_of(known)).outcomes
+    outcomes = compiled.run(deployment.values, listings_of(deployment)).outcomes
     return [(clause, terms) for index, clause, terms in offers if outcomes[index] != NOT_APPLICABLE]
 
 
-def _find_extension(clause: Clause, pack: Pack, known: Deployment, today: str) -> tuple[str, str, str | None] | None:
+def _find_extension(clause: Clause, pack: Pack, deployment: Deployment, today: str) -> tuple[str, str, str | None] | None:
     """Return the field and the name of the release that a clause extends, and the last day that its tables give."""
     tables = {table.id: table for table in pack.matrices}
-    rows = [(row, node) for _, row, node in rows_consulted(clause.applies, tables, known)]
+    rows = [(row, node) for _, row, node in rows_consulted(clause.applies, tables, deployment)]
     # If nodes run different releases, an offer may be on sale for only some of them.
     begun = [(row, node) for row, node in rows if row.dates.begun_by(today)]
     served_nodes = {node for row, node in begun if not row.dates.over_by(today)}
@@ -96,19 +96,19 @@ def _find_extension(clause: Clause, pack: Pack, known: Deployment, today: str) -
 
     fields = fields_read(clause, pack.matrices)
     field = SYSTEM if SYSTEM in fields else RELEASE
-    product = _name_oldest_release(known, field, served_nodes)
+    product = _name_oldest_release(deployment, field, served_nodes)
     if field in fields and not product:
         return None  # The release is not known, so the rows are those of any release.
     # The rows of the other nodes' releases have other dates.
-    own_rows = [(row, node) for row, node in served_rows if _name_oldest_release(known, field, {node}) == product]
+    own_rows = [(row, node) for row, node in served_rows if _name_oldest_release(deployment, field, {node}) == product]
     dates = [row.dates for row, _ in own_rows or served_rows]
     return field, product, max((span.until for span in dates if span.until), default=None)
 
 
-def _name_oldest_release(known: Deployment, field: str, names: Collection[str | None]) -> str:
+def _name_oldest_release(deployment: Deployment, field: str, names: Collection[str | None]) -> str:
     """Name the oldest release on these nodes, or on all if none matches; empty if it is not known. A sole service pack is added."""
-    named_nodes = [node for node in known.nodes if node.name in names]
-    all_values = [known.values, *(node.values for node in named_nodes or known.nodes)]
+    named_nodes = [node for node in deployment.nodes if node.name in names]
+    all_values = [deployment.values, *(node.values for node in named_nodes or deployment.nodes)]
     releases = names_of(field, [values[field] for values in all_values if field in values])
     oldest = joined(releases[:1])
     if field != SYSTEM:

@@ -1,7 +1,7 @@
-"""Tells what holds when only some steps of a plan are done, such as the upgrade of the application but not yet that of the system.
+"""Tells what holds when only some steps of a plan are done, such as the upgrade of the application but not of the operating system.
 
-A slot is a field with its owner: `("nodes.os.release", "a")` for node a, or `("workload.release", None)` for the whole deployment.
-A choice gives slots new values. A change may reset other slots: a new release has other service packs than the old one.
+A `FactRef` is a field with its owner: `("nodes.os.release", "a")` for node a, or `("workload.release", None)` for the whole deployment. A
+choice gives facts new values. A change may reset other facts: a new release has other service packs than the old one.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ def new_values(steps: Iterable[Step]) -> dict[str, Value | Absence]:
 
 
 def slots_of(step: Step) -> tuple[FactRef, ...]:
-    """Return the slots that a step sets."""
+    """Return the facts that a step sets."""
     return tuple((step.field, owner) for owner, _ in step.old)
 
 
@@ -41,30 +41,30 @@ def unmet_today(planner: Planner, choice: Choice) -> set[int]:
 
 def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
     """Return the part of a plan's choice that holds once these steps are done."""
-    done = {slot for step in steps for slot in slots_of(step)}
+    finished = {fact_ref for step in steps for fact_ref in slots_of(step)}
     if any(step.field == RELEASE for step in steps):
         # The topology is configured as part of installing a new release.
-        done.add((TOPOLOGY, None))
+        finished.add((TOPOLOGY, None))
     space = planner.space
     reset_by_plan = set(planner.reset_slots(choice))
 
-    def holds(slot: FactRef) -> bool:
-        if slot in done:
+    def holds(fact_ref: FactRef) -> bool:
+        if fact_ref in finished:
             return True
-        if not space.is_change(slot) and slot not in reset_by_plan:
+        if not space.is_change(fact_ref) and fact_ref not in reset_by_plan:
             return True  # A value that is only checked or assumed holds from the start.
-        return not done.isdisjoint(space.resetters(slot))
+        return not finished.isdisjoint(space.resetters(fact_ref))
 
-    return _without_needless_assumptions(planner, {slot: value for slot, value in choice.items() if holds(slot)})
+    return _without_needless_assumptions(planner, {fact_ref: value for fact_ref, value in choice.items() if holds(fact_ref)})
 
 
 def _without_needless_assumptions(planner: Planner, choice: Choice) -> Choice:
     """Drop the assumed values that no rule needs yet. A default of the new release need not be one of the old release."""
     assumed = planner.space.exceptions.usual
     for field in dict.fromkeys(field for field, owner in choice if (field, owner) in assumed):
-        of_field = {slot for slot in choice if slot[0] == field}
-        dropped = {slot for slot in of_field if slot in assumed}
-        without = {slot: value for slot, value in choice.items() if slot not in dropped}
+        of_field = {fact_ref for fact_ref in choice if fact_ref[0] == field}
+        dropped = {fact_ref for fact_ref in of_field if fact_ref in assumed}
+        without = {fact_ref: value for fact_ref, value in choice.items() if fact_ref not in dropped}
         if unmet_today(planner, without) <= unmet_today(planner, choice):
             choice = without
     return choice

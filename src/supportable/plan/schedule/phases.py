@@ -51,53 +51,53 @@ class DueWork(NamedTuple):
 
 
 def phases_of(
-    choice: Choice, work: Sequence[Step], *, planner: Planner, answers: ResultEvaluator, bought: Sequence[Offer], route: Route
+    choice: Choice, work: Sequence[Step], *, planner: Planner, evaluator: ResultEvaluator, bought: Sequence[Offer], route: Route
 ) -> list[DueWork]:
     """Group steps by the end of support of what they replace, or by the end of the extended support `bought` for it.
 
     If the `route` is in place, the application and the operating system are upgraded one after the other where the rules allow that.
     """
-    today = _list_due_today(planner, choice, work)
-    later = [step for step in work if step not in today]
+    due_today = _list_due_today(planner, choice, work)
+    later = [step for step in work if step not in due_today]
     own_deadlines: list[tuple[Step, Deadline | None]] = []
     for step in later:
         all_others = part_of(planner, choice, [other for other in work if other is not step])
-        own_deadlines.append((step, _end_of_extended_support(step, bought) or deadline_of(step, all_others, planner, answers)))
+        own_deadlines.append((step, _end_of_extended_support(step, bought) or deadline_of(step, all_others, planner, evaluator)))
     deadline_by_field = {step.field: deadline for step, deadline in own_deadlines}
 
     on_new_servers = [] if route.in_place else _list_on_new_servers(work, planner)
     keeps_cluster = route.keeps_cluster and all(step.field not in route.overruled for step in on_new_servers)
-    # "Apart": the application and the operating system each keep their own deadline, instead of forming one migration.
-    apart = keeps_cluster and _can_go_apart(planner, choice, work, deadline_by_field, route)
+    # The application and the operating system may each keep their own deadline, instead of forming one migration.
+    are_separate = keeps_cluster and _can_upgrade_separately(planner, choice, work, deadline_by_field, route)
 
-    of_migration = [deadline for step, deadline in own_deadlines if step.field in MIGRATION_FIELDS]
-    migration_deadline = earliest(of_migration) or earliest(deadline for _, deadline in own_deadlines)
+    migration_deadlines = [deadline for step, deadline in own_deadlines if step.field in MIGRATION_FIELDS]
+    migration_deadline = earliest(migration_deadlines) or earliest(deadline for _, deadline in own_deadlines)
     if migration_deadline is None and later:
-        migration_deadline = first_deadline(part_of(planner, choice, today), planner, answers)
-    if migration_deadline is not None and not apart:
-        is_soon = migration_deadline.day <= add_days(answers.as_of, SOON_DAYS)
-        if _should_migrate_at_once(today, later, on_new_servers, route, is_soon=is_soon):
+        migration_deadline = first_deadline(part_of(planner, choice, due_today), planner, evaluator)
+    if migration_deadline is not None and not are_separate:
+        is_soon = migration_deadline.day <= add_days(evaluator.as_of, SOON_DAYS)
+        if _should_migrate_at_once(due_today, later, on_new_servers, route, is_soon=is_soon):
             migration_deadline = None
 
-    def choose_deadline(step: Step, own: Deadline | None) -> Deadline | None:
-        if own is not None:
-            joins_migration = step.field in MIGRATION_FIELDS and not apart
-            return migration_deadline if joins_migration else own
+    def choose_deadline(step: Step, own_deadline: Deadline | None) -> Deadline | None:
+        if own_deadline is not None:
+            joins_migration = step.field in MIGRATION_FIELDS and not are_separate
+            return migration_deadline if joins_migration else own_deadline
         # A step without a deadline of its own goes with the upgrade that needs it.
-        if apart and is_for_new_application(step):
+        if are_separate and is_for_new_application(step):
             return deadline_by_field.get(RELEASE) or migration_deadline
-        if apart and is_for_new_system(step, later, planner=planner):
+        if are_separate and is_for_new_system(step, later, planner=planner):
             return deadline_by_field[SYSTEM] or migration_deadline
         return migration_deadline
 
-    steps_by_deadline: dict[Deadline | None, list[Step]] = {None: list(today)}
-    for step, own in own_deadlines:
-        steps_by_deadline.setdefault(choose_deadline(step, own), []).append(step)
+    steps_by_deadline: dict[Deadline | None, list[Step]] = {None: list(due_today)}
+    for step, own_deadline in own_deadlines:
+        steps_by_deadline.setdefault(choose_deadline(step, own_deadline), []).append(step)
     phases = []
     for deadline, steps in steps_by_deadline.items():
         if steps:
             by, because = deadline or (None, "")
-            ordered = order_steps(planner, choice, steps, application_first=apart or route.in_place)
+            ordered = order_steps(planner, choice, steps, application_first=are_separate or route.in_place)
             phases.append(DueWork(by, because, tuple(ordered)))
     return sorted(phases, key=lambda phase: phase.by or "")
 
@@ -107,9 +107,9 @@ def _list_due_today(planner: Planner, choice: Choice, work: Sequence[Step]) -> l
     failing = unmet_today(planner, {})
     migration = list_migration_steps(work)
     migration_with_setup = [step for step in work if step in migration or not is_needed_for(failing, step)]
-    dearest_first = sorted(work, key=lambda step: -step.cost)
+    most_expensive_first = sorted(work, key=lambda step: -step.cost)
     # Steps that depend on each other can only be postponed together, so groups are tried before single steps.
-    groups = [work, migration_with_setup, migration, *([step] for step in dearest_first)]
+    groups = [work, migration_with_setup, migration, *([step] for step in most_expensive_first)]
     due = list(work)
     for postponed in groups:
         fewer = [step for step in due if step not in postponed]
@@ -146,7 +146,9 @@ def _list_on_new_servers(work: Sequence[Step], planner: Planner) -> list[Step]:
     return [step for step in list_migration_steps(work) if way_between(nodes, new_values([step])).method is Method.NEW_CLUSTER]
 
 
-def _can_go_apart(planner: Planner, choice: Choice, work: Sequence[Step], deadlines: Mapping[str, Deadline | None], route: Route) -> bool:
+def _can_upgrade_separately(
+    planner: Planner, choice: Choice, work: Sequence[Step], deadlines: Mapping[str, Deadline | None], route: Route
+) -> bool:
     """Whether the application or the operating system, whichever is due first, can be upgraded without the other.
 
     `deadlines` lacks the fields that are due today.
@@ -156,33 +158,33 @@ def _can_go_apart(planner: Planner, choice: Choice, work: Sequence[Step], deadli
     days = {field: deadline.day for field, deadline in deadlines.items() if deadline is not None}
     if any(field in deadlines and field not in days for field in (SYSTEM, RELEASE)):
         return False  # One of the two has no deadline, and changes only because the other does.
-    is_system_due_first = days.get(SYSTEM, "") < days.get(RELEASE, "")
-    if is_system_due_first:
-        first = [step for step in work if step.field != RELEASE]
-    elif _was_tried_on_present_system(choice, route):
+    is_os_due_first = days.get(SYSTEM, "") < days.get(RELEASE, "")
+    if is_os_due_first:
+        first_steps = [step for step in work if step.field != RELEASE]
+    elif _was_tried_on_present_os(choice, route):
         return True
     else:
-        first = [step for step in work if _can_precede_new_system(step, work, planner)]
-    return unmet_today(planner, part_of(planner, choice, first)) <= unmet_today(planner, {})
+        first_steps = [step for step in work if _can_precede_new_os(step, work, planner)]
+    return unmet_today(planner, part_of(planner, choice, first_steps)) <= unmet_today(planner, {})
 
 
-def _was_tried_on_present_system(choice: Choice, route: Route) -> bool:
+def _was_tried_on_present_os(choice: Choice, route: Route) -> bool:
     """Whether `check` names the chosen release of the application as a target that needs no new operating system."""
     return any(main_fact(target) == (RELEASE, choice[RELEASE, None]) and SYSTEM not in dict(target.facts) for target in route.targets)
 
 
-def _can_precede_new_system(step: Step, work: Sequence[Step], planner: Planner) -> bool:
+def _can_precede_new_os(step: Step, work: Sequence[Step], planner: Planner) -> bool:
     if step.field == RELEASE or is_for_new_application(step):
         return True
     return step.field != SYSTEM and not is_for_new_system(step, work, planner=planner)
 
 
 def _should_migrate_at_once(
-    today: Sequence[Step], later: Sequence[Step], on_new_servers: Sequence[Step], route: Route, *, is_soon: bool
+    due_today: Sequence[Step], later: Sequence[Step], on_new_servers: Sequence[Step], route: Route, *, is_soon: bool
 ) -> bool:
     """Whether the later part of a migration is brought forward to join the part that is due today."""
-    if not list_migration_steps(today) or not list_migration_steps(later):
+    if not list_migration_steps(due_today) or not list_migration_steps(later):
         return False
     # Servers that are built today get the operating system that the plan leads to, or they would be replaced again.
-    rebuilds_twice = has_step_for(SYSTEM, later) and any(step in on_new_servers for step in today)
+    rebuilds_twice = has_step_for(SYSTEM, later) and any(step in on_new_servers for step in due_today)
     return is_soon or rebuilds_twice or route.rebuilds

@@ -28,7 +28,7 @@ def is_below(problem: Problem, level: Level) -> bool:
 class Planned(NamedTuple):
     """A plan with the cost model, the dates and the evidence files that it was made from.
 
-    `path` is the rollout of the first alternative, if requested. `until` is the date until which the result should last.
+    `rollout` is the node-by-node rollout of the first solution, if requested. `until` is the date until which the result should last.
     """
 
     plan: Plan
@@ -56,7 +56,7 @@ class Planned(NamedTuple):
     kept_in_the_way: frozenset[str] = frozenset()
     """The kept fields that rule out a target, or end early."""
     ended_targets: tuple[EndedTarget, ...] = ()
-    """The wishes that the plan leaves out, because their support has ended."""
+    """The wanted releases that the plan leaves out, because their support has ended."""
     warnings: tuple[str, ...] = ()
     """What `check` says below its headline, as far as no step deals with it."""
     choices: tuple[TargetChoice, ...] = ()
@@ -64,7 +64,7 @@ class Planned(NamedTuple):
     unread_words: tuple[str, ...] = ()
     """The typed words that were not read. There are then no steps."""
     ignored_words: tuple[str, ...] = ()
-    """The same, if the user asked for a plan without them."""
+    """The typed words that were not read, if the user asked for a plan without them."""
 
     @property
     def result(self) -> GateResult:
@@ -82,7 +82,7 @@ class Planned(NamedTuple):
 
     @property
     def target_met(self) -> bool | None:
-        """The `result` for programs: `None` if it is undecided, or if no rule applies."""
+        """The `result` for library users: `None` if it is undecided, or if no rule applies."""
         return {GateResult.MET: True, GateResult.NOT_MET: False}.get(self.result)
 
     @property

@@ -56,13 +56,13 @@ def _try_to_postpone(steps: tuple[Step, ...], schedule: Schedule, due: DueWork, 
 
 def _is_needed(steps: Sequence[Step], without: Schedule) -> bool:
     """Whether these steps resolve a problem, or a question that no rule answers, at this point of a plan."""
-    now = without.answer()
-    if not (now.findings or now.not_covered):
+    answer_without = without.answer()
+    if not (answer_without.findings or answer_without.not_covered):
         return False
-    then = fork_after(without, steps).answer()
-    resolved = {finding.clause for finding in now.findings} - {finding.clause for finding in then.findings}
+    answer_with = fork_after(without, steps).answer()
+    resolved = {problem.clause for problem in answer_without.findings} - {problem.clause for problem in answer_with.findings}
     # An answer with a problem need not list the open questions.
-    return bool(resolved) or (not then.findings and len(then.not_covered) < len(now.not_covered))
+    return bool(resolved) or (not answer_with.findings and len(answer_with.not_covered) < len(answer_without.not_covered))
 
 
 def with_postponed(phases: Sequence[DueWork], postponed: DueWork) -> list[DueWork]:

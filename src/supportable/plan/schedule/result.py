@@ -1,7 +1,7 @@
-"""Makes the deployment that results from a plan's work. It is what the plan's promise is checked on, and what `--apply-to` writes.
+"""Makes the deployment that results from a plan's work. The plan is verified on it, and `--apply-to` writes it.
 
 The chosen values are set, and the facts that they make stale are removed: a node with a new operating system loses its old build number.
-A slot is a field with its owner, which is a node, or `None` for the whole deployment.
+The owner of a fact is a node, or `None` for the whole deployment.
 """
 
 from __future__ import annotations
@@ -28,26 +28,26 @@ from supportable.upgrades.unfinished import find_unfinished_upgrade
 from supportable.verdict.deciding import FactRef
 
 
-def result_of(read: Deployment, planner: Planner, choice: Choice, settings: Choice | None = None) -> Deployment:
+def result_of(deployment: Deployment, planner: Planner, choice: Choice, settings: Choice | None = None) -> Deployment:
     """Return a deployment as it would be read after the work of a choice, and after further `settings`.
 
     Values that the choice only assumes are left out, because the answer makes its own assumptions.
     """
     space = planner.space
-    stated = {slot: value for slot, value in choice.items() if slot not in space.exceptions.usual}
+    stated = {fact_ref: value for fact_ref, value in choice.items() if fact_ref not in space.exceptions.usual}
     chosen = {(field, owner): value for (field, owner), value in stated.items() if field not in LISTINGS}
     chosen.update(settings or {})
     if not chosen:
-        return read
-    reset = [slot for slot in planner.reset_slots(choice) if not _carries_over(slot, space)]
-    of_old_releases = _outdated_by_upgrades(chosen, space)
+        return deployment
+    reset = [fact_ref for fact_ref in planner.reset_slots(choice) if not _carries_over(fact_ref, space)]
+    old_release_facts = _outdated_by_upgrades(chosen, space)
     # To meet a rule that the nodes be alike, the search may keep their old build. It would contradict the new release.
-    old_builds = {(field, owner) for field, owner in of_old_releases if field == NODE_BUILD}
-    chosen = {slot: value for slot, value in chosen.items() if slot not in old_builds}
+    old_builds = {(field, owner) for field, owner in old_release_facts if field == NODE_BUILD}
+    chosen = {fact_ref: value for fact_ref, value in chosen.items() if fact_ref not in old_builds}
     chosen_fields = {field for field, _ in chosen}
-    outdated = [*reset, *of_old_releases, *_causes_of_topics(chosen_fields, space), *space.slots_of(quotients_of(chosen_fields))]
+    outdated = [*reset, *old_release_facts, *_causes_of_topics(chosen_fields, space), *space.slots_of(quotients_of(chosen_fields))]
 
-    before = result = fill_missing_nodes(read).deployment
+    before = result = fill_missing_nodes(deployment).deployment
     for field, owner in outdated:
         result = result.without([field], on=None if owner is None else [owner])
     result = changed(result, chosen)
@@ -61,8 +61,10 @@ def result_of(read: Deployment, planner: Planner, choice: Choice, settings: Choi
 
     # Facts from a file that names no machine describe one from before the work, so those on replaced fields are dropped.
     replaced = chosen_fields | {field for field, _ in outdated}
-    result = result._replace(unattributed=tuple(found for found in read.unattributed if found.field not in replaced))
-    return _with_nodes_still_missing(result, read)
+    result = result._replace(
+        unattributed=tuple(observation for observation in deployment.unattributed if observation.field not in replaced)
+    )
+    return _with_nodes_still_missing(result, deployment)
 
 
 def _keep_cluster_software(result: Deployment, before: Deployment) -> Deployment:
@@ -79,7 +81,7 @@ def _keep_cluster_software(result: Deployment, before: Deployment) -> Deployment
 
 
 def _outdated_by_upgrades(chosen: Choice, space: SearchSpace) -> list[FactRef]:
-    """Return the slots whose facts belonged to the releases that are replaced."""
+    """Return the facts whose facts belonged to the releases that are replaced."""
     outdated: list[FactRef] = []
     for upgraded in (RELEASE, SYSTEM, *UPDATES_OF):
         chosen_owners = [owner for field, owner in chosen if field == upgraded]
@@ -112,9 +114,9 @@ def _causes_of_topics(chosen_fields: set[str], space: SearchSpace) -> tuple[Fact
     return space.slots_of(causes)
 
 
-def _with_nodes_still_missing(result: Deployment, read: Deployment) -> Deployment:
+def _with_nodes_still_missing(result: Deployment, deployment: Deployment) -> Deployment:
     """Take the copied facts off the nodes without evidence, so that the answer still asks whether they are like the others."""
-    missing = {node.name: node for node in missing_nodes(read)}
+    missing = {node.name: node for node in missing_nodes(deployment)}
     if not missing:
         return result
     unfilled = result.map_nodes(lambda node: missing.get(node.name, node))
@@ -122,6 +124,6 @@ def _with_nodes_still_missing(result: Deployment, read: Deployment) -> Deploymen
     return unfilled if says_the_same else result
 
 
-def _carries_over(slot: FactRef, space: SearchSpace) -> bool:
+def _carries_over(fact_ref: FactRef, space: SearchSpace) -> bool:
     """Return whether a fact outlives the upgrades that let the search choose it anew, as the edition does."""
-    return all(carries_over(slot[0], field) for field, _ in space.resetters(slot))
+    return all(carries_over(fact_ref[0], field) for field, _ in space.resetters(fact_ref))

@@ -30,7 +30,7 @@ class Route(NamedTuple):
     unconfirmed: tuple[Target, ...] = ()
     """The targets that the rules may not confirm. A plan takes one only if it would otherwise leave that release to end."""
     rebuilds: bool = False
-    """Whether new releases get new machines, because the way in place is not safe."""
+    """Whether new releases get new machines, because the upgrade in place is not safe."""
     overruled: tuple[str, ...] = ()
     """The fields that are due, but whose releases the user's options choose."""
     easiest: tuple[Target, ...] = ()
@@ -117,7 +117,7 @@ def _easiest_target(step: NextStep) -> Target:
 
 
 def _needs_new_cluster(targets: Sequence[Target]) -> bool:
-    """New hosts do not count: the virtual nodes move there as they are."""
+    """Whether a target needs a new cluster. New hosts do not count: the virtual nodes move there as they are."""
     return any(target.method is Method.NEW_CLUSTER and not _is_for_hosts(target) for target in targets)
 
 

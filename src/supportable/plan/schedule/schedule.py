@@ -1,6 +1,6 @@
 """Simulates a plan hop by hop, to give the deployment and the answer of `check` at any point.
 
-The search's solution says only where each field ends. The vendor's way there may have several hops: SLES 15 SP3 reaches SP7 through
+The search's solution says only where each field ends. The vendor's upgrade path may have several hops: SLES 15 SP3 reaches SP7 through
 SP6. `Schedule.on_the_way` applies an intermediate hop, and `Schedule.finish` the last one. `carrying_out.py` decides their order.
 """
 
@@ -43,13 +43,13 @@ _APPLICATION_FIELDS = frozenset((RELEASE, *(field for field in RELEASE_SPECIFIC 
 
 
 class Schedule:
-    """A point in the simulation of a plan. Only `on_the_way` and `finish` move it on; to try something out, call them on a `fork`."""
+    """A point in the simulation of a plan. Only `apply_interim_hop` and `finish` advance it; for a trial, call them on a `fork`."""
 
-    def __init__(self, solution: Alternative, planner: Planner, answers: ResultEvaluator, route: Route) -> None:
-        self.solution, self.planner, self.answers, self.route = solution, planner, answers, route
-        self.nodes = states_before_plan(planner.space.deployment, answers.known)
+    def __init__(self, solution: Alternative, planner: Planner, evaluator: ResultEvaluator, route: Route) -> None:
+        self.solution, self.planner, self.answers, self.route = solution, planner, evaluator, route
+        self.nodes = states_before_plan(planner.space.deployment, evaluator.known)
         self._finished: tuple[Step, ...] = ()
-        self._interim: Choice = {}
+        self._interim_values: Choice = {}
         """The values that intermediate hops have set, until a later hop replaces them."""
         self._settings: Choice = {}
         """The settings that came with new operating systems."""
@@ -68,14 +68,14 @@ class Schedule:
 
     def choice(self) -> Choice:
         """Return the values that the work so far has chosen."""
-        return {**part_of(self.planner, self.solution.choice, self._finished), **self._interim}
+        return {**part_of(self.planner, self.solution.choice, self._finished), **self._interim_values}
 
     def result(self) -> Deployment:
         """Return the deployment at this point."""
         # Values that the plan only expects from a check must still be asked for.
         open_steps = [step for step in self.solution.steps if is_left_open(step, self.solution)]
-        open_slots = {slot for step in open_steps for slot in slots_of(step)}
-        chosen = {slot: value for slot, value in self.choice().items() if slot not in open_slots}
+        open_fact_refs = {fact_ref for step in open_steps for fact_ref in slots_of(step)}
+        chosen = {fact_ref: value for fact_ref, value in self.choice().items() if fact_ref not in open_fact_refs}
         result = result_of(self.answers.read, self.planner, chosen, self._settings)
         upgrades_application = any(field in LEVELS_ON_NODE for field, _ in chosen)
         return self.nodes.keep_versions_ahead(result) if upgrades_application else result
@@ -84,10 +84,10 @@ class Schedule:
         """Return the answer for the deployment at this point."""
         return self.answers.answer_for(self.result())
 
-    def judge(self, done: ScheduledStep) -> ScheduledStep:
+    def judge(self, scheduled: ScheduledStep) -> ScheduledStep:
         """Return the step that was just carried out, with its answer."""
         result = self.result()
-        return done._replace(after=self.answers.answer_for(result), failures=self.answers.failures(result), result=result)
+        return scheduled._replace(after=self.answers.answer_for(result), failures=self.answers.failures(result), result=result)
 
     def left_of(self, steps: Sequence[Step]) -> tuple[Step, ...]:
         """Return the steps that are not finished."""
@@ -95,17 +95,17 @@ class Schedule:
 
     def runs_on_system(self, *upgrades: Step) -> bool:
         """Return whether the application, after any upgrades, would meet the rules on its operating system at this point."""
-        choice = {**self._interim, **part_of(self.planner, self.solution.choice, (*self._finished, *upgrades))}
+        choice = {**self._interim_values, **part_of(self.planner, self.solution.choice, (*self._finished, *upgrades))}
         unmet = self.planner.space.requirements(unmet_today(self.planner, choice))
         if look_up_pair({**self.facts(), **new_values(upgrades)}, self.answers.packs) is Pair.OMITTED:
             return False
-        on_system = [rule for rule in unmet if SYSTEM in rule.fields]
-        # Rules that do not read the application say nothing about the pair. The user's wish for a later system is one of them.
-        on_both = [rule for rule in on_system if not _APPLICATION_FIELDS.isdisjoint(rule.fields)]
-        return all(rule.clause.life_cycle for rule in on_both)
+        os_rules = [rule for rule in unmet if SYSTEM in rule.fields]
+        # Rules that do not read the application say nothing about the pair. A `--want` for a later operating system is one of them.
+        pair_rules = [rule for rule in os_rules if not _APPLICATION_FIELDS.isdisjoint(rule.fields)]
+        return all(rule.clause.life_cycle for rule in pair_rules)
 
     def way_to(self, change: Known, items: Sequence[str], phase: Sequence[Step] = (), *, beside: bool = False) -> Way:
-        """Return the vendor's way from this point to a change of some nodes, which is one of the steps in `phase`.
+        """Return the upgrade path from this point to a change of some nodes, which is one of the steps in `phase`.
 
         With `beside`, the change is made on a new cluster.
         """
@@ -113,11 +113,11 @@ class Schedule:
         if RELEASE in change:
             views += [view_after(views[0], version) for version in self.nodes.find_versions_ahead().values()]
         has_begun = SYSTEM in change and self.nodes.count_having(SYSTEM, change[SYSTEM]) > 0
-        find_way = partial(way_between, node_count=self.nodes.node_count, in_place=self.route.in_place, assumed=self.nodes.assumed_fields)
-        return find_way(views, change, goal=new_values(phase), new_cluster=beside, any_source=has_begun)
+        find_path = partial(way_between, node_count=self.nodes.node_count, in_place=self.route.in_place, assumed=self.nodes.assumed_fields)
+        return find_path(views, change, goal=new_values(phase), new_cluster=beside, any_source=has_begun)
 
     def way_of(self, step: Step, phase: Sequence[Step] = (), *, beside: bool = False) -> Way:
-        """Return the way to a step's value, and to the update that was chosen with it."""
+        """Return the upgrade path to a step's value, and to the update that was chosen with it."""
         updates = [chosen for chosen in self._chosen_with(step) if UPDATES_OF.get(chosen.field) == step.field]
         if self.route.rebuilds and step.field == RELEASE:
             beside = True
@@ -140,24 +140,24 @@ class Schedule:
         facts = self.facts(main_step.items)
         keepable = [field for field in self._fields_reset_by(main_step) if carries_over(field, main_step.field)]
         kept_fields = [field for field in keepable if field in facts]
-        kept_slots = [slot for field in kept_fields for slot in slots_on_nodes(field, step.items, space)]
-        kept_values = {slot: facts[slot[0]] for slot in kept_slots if slot not in space.exceptions.usual}
-        hop_values = {slot: new_value(part) for part in (main_step, *along) for slot in slots_of(part)}
-        self._interim = {**self._interim_without(main_step), **kept_values, **hop_values}
+        kept_fact_refs = [fact_ref for field in kept_fields for fact_ref in slots_on_nodes(field, step.items, space)]
+        kept_values = {fact_ref: facts[fact_ref[0]] for fact_ref in kept_fact_refs if fact_ref not in space.exceptions.usual}
+        hop_values = {fact_ref: new_value(part) for part in (main_step, *along) for fact_ref in slots_of(part)}
+        self._interim_values = {**self._interim_without(main_step), **kept_values, **hop_values}
 
         # The intermediate release may already need what was chosen for the last one, such as its edition.
         for chosen in self._chosen_with(step):
             early = dict.fromkeys(slots_of(chosen), new_value(chosen))
             if chosen.field in kept_fields and self._resolves_a_rule(early):
-                self._interim = {**self._interim, **early}
+                self._interim_values = {**self._interim_values, **early}
                 along.append(chosen)
-        done = self._apply(main_step, tuple(along), hop, (main_step, *along), beside=False)
-        return done._replace(path=hop.path, interim=True)
+        scheduled = self._apply(main_step, tuple(along), hop, (main_step, *along), beside=False)
+        return scheduled._replace(path=hop.path, interim=True)
 
     def finish(self, step: Step, phase: Sequence[Step] = (), *, beside: bool = False) -> Iterator[ScheduledStep]:
-        """Mark a step as finished. Apply and yield its last hop, unless the way to another step has already led there."""
+        """Mark a step as finished. Apply and yield its last hop, unless the upgrade path of another step has already led there."""
         hops = self.way_of(step, phase, beside=beside).hops
-        self._interim = self._interim_without(step)
+        self._interim_values = self._interim_without(step)
         self._finished = (*self._finished, step)
         if not hops:
             return
@@ -183,7 +183,7 @@ class Schedule:
         """Return the values of intermediate hops, without those that a step sets or resets."""
         replaced_fields = (step.field, *self._fields_reset_by(step))
         remaining = {}
-        for (field, owner), value in self._interim.items():
+        for (field, owner), value in self._interim_values.items():
             if field not in replaced_fields or not is_reached(owner, step.items):
                 remaining[field, owner] = value
         return remaining
@@ -194,7 +194,7 @@ class Schedule:
         self.nodes = self.nodes.after(change, step.items)
         after = self.facts(step.items)
 
-        # If a new cluster gets a new application too, the step for the system only builds it. That for the application moves the service.
+        # If a new cluster gets a new application too, the step for the OS only builds it. That for the application moves the service.
         moves_with_application = beside and migrates_application(phase)
         procedure, reinstalls = hop.procedure, False
         settings: tuple[Setting, ...] = ()
@@ -233,7 +233,7 @@ class Schedule:
         )
 
 
-def _is_part_of_any(step: Step, wholes: Sequence[Step]) -> bool:
-    """Return whether a step is included in one of `wholes`, which may merge the steps of several nodes."""
-    same_work = [whole for whole in wholes if (step.kind, step.field, step.values) == (whole.kind, whole.field, whole.values)]
-    return any(set(step.items) <= set(whole.items) for whole in same_work)
+def _is_part_of_any(step: Step, merged_steps: Sequence[Step]) -> bool:
+    """Return whether a step is included in one of `merged_steps`, which may merge the steps of several nodes."""
+    same_work = [merged for merged in merged_steps if (step.kind, step.field, step.values) == (merged.kind, merged.field, merged.values)]
+    return any(set(step.items) <= set(merged.items) for merged in same_work)

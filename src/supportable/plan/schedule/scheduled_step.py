@@ -1,6 +1,6 @@
 """The record of one numbered step of a plan, such as "Update a and b to SLES 15 SP6".
 
-The search's `Step` says only which value a field gets. This record adds how the work is done, its price, and the answer after it.
+The search's `PlanStep` says only which value a field gets. This record adds how the work is done, its price, and the answer after it.
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ class ProgramChange(NamedTuple):
 
 
 class ScheduledStep(NamedTuple):
-    """A step with its procedure. The system is the operating system, and the application is the software that runs on it."""
+    """A step with its procedure, its price and the state after it."""
 
     step: Step
     along: tuple[Step, ...]
@@ -73,9 +73,9 @@ class ScheduledStep(NamedTuple):
     needs: tuple[Step, ...] = ()
     """The values that the result relies on, in fields whose present value is not known."""
     pair: Pair | None = None
-    """What the vendor's tables say about the application on its system, if the step makes a new pair of them."""
+    """What the vendor's tables say about the application on its operating system, if the step makes a new pair of them."""
     failures: tuple[Failure, ...] = ()
-    """The failures behind the answer `after` it."""
+    """The failures behind the answer `answer_after` it."""
     is_due: bool = False
     """Whether it is an interim update that the end of an update stream calls for."""
     behind: tuple[str, ...] = ()
@@ -83,13 +83,13 @@ class ScheduledStep(NamedTuple):
     passing: tuple[Problem, ...] = ()
     """The problems that last only while some nodes have had the step and others have not."""
     replaceable: tuple[str, ...] = ()
-    """If it begins to finish an upgrade: the nodes that are behind, which may leave the cluster instead."""
+    """If it is the first step in finishing an upgrade: the nodes that are behind, which may leave the cluster instead."""
     facts: Known = {}  # noqa: RUF012 - never mutated
     """What is known of its first node afterwards."""
     result: Deployment | None = None
-    """The deployment behind the answer `after` it."""
+    """The deployment behind the answer `answer_after` it."""
     program: ProgramChange | None = None
-    """Set if it is the step of a program. Its `step` then speaks of that as the application."""
+    """Set if the step upgrades a program other than the main application. Its `step` then treats that program as the application."""
 
     @property
     def nodes(self) -> tuple[str, ...]:

@@ -28,12 +28,12 @@ def _list_versions(deployment: Deployment) -> list[object]:
 
 def _with_versions_on_nodes(deployment: Deployment) -> Deployment:
     """State the application's release and updates for each node, and not for the cluster."""
-    of_nodes = []
+    facts_by_node = []
     for node, view in zip(deployment.nodes, deployment.member_views(), strict=True):
-        version = {own: fact_for(view[field]) for field, own in LEVELS_ON_NODE.items() if field in view}
-        of_nodes.append({**node.facts, **version})
-    of_cluster = {field: fact for field, fact in deployment.facts.items() if field not in (RELEASE, *list_finer_fields(RELEASE))}
+        version = {node_field: fact_for(view[field]) for field, node_field in LEVELS_ON_NODE.items() if field in view}
+        facts_by_node.append({**node.facts, **version})
+    cluster_facts = {field: fact for field, fact in deployment.facts.items() if field not in (RELEASE, *list_finer_fields(RELEASE))}
     if PRODUCT in deployment.values:
         # It may have been derived from the release.
-        of_cluster[PRODUCT] = fact_for(deployment.values[PRODUCT])
-    return deployment.with_own_facts(of_cluster).with_node_facts(of_nodes)
+        cluster_facts[PRODUCT] = fact_for(deployment.values[PRODUCT])
+    return deployment.with_own_facts(cluster_facts).with_node_facts(facts_by_node)

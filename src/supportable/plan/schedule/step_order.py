@@ -27,9 +27,9 @@ class _Rank(IntEnum):
     """The kinds of steps, in the order in which they are done."""
 
     SMALL_CHANGE = auto()
-    APPLICATION_ON_OLD_SYSTEM = auto()
-    NEW_SYSTEM = auto()
-    SETUP_OF_NEW_SYSTEM = auto()
+    APPLICATION_ON_OLD_OS = auto()
+    NEW_OS = auto()
+    SETUP_OF_NEW_OS = auto()
     CLUSTER_SOFTWARE = auto()
     CLUSTER_VALIDATION = auto()
     APPLICATION = auto()
@@ -44,27 +44,27 @@ def order_steps(planner: Planner, choice: Choice, steps: Sequence[Step], *, appl
     less_urgent = _list_less_urgent(planner, choice, steps)
     ranks = _rank_fields(steps, less_urgent, application_first=application_first)
 
-    def place(step: Step) -> tuple[_Rank, bool, int]:
-        default = _Rank.SETUP_OF_NEW_SYSTEM if is_for_new_system(step, steps, planner=planner) else _Rank.SMALL_CHANGE
+    def sort_key(step: Step) -> tuple[_Rank, bool, int]:
+        default = _Rank.SETUP_OF_NEW_OS if is_for_new_system(step, steps, planner=planner) else _Rank.SMALL_CHANGE
         # An upgrade of the hosts takes days, so it never overtakes a cheaper step.
-        gives_way = step in less_urgent or step.field in host_fields()
-        return ranks.get(step.field, default), gives_way, step.cost
+        can_wait = step in less_urgent or step.field in host_fields()
+        return ranks.get(step.field, default), can_wait, step.cost
 
-    left = sorted(steps, key=place)
+    remaining = sorted(steps, key=sort_key)
     ordered: list[Step] = []
-    while left:
-        fields_left = {step.field for step in left}
-        ready = [step for step in left if not _must_wait(step, fields_left, planner)]
-        next_step = _choose_next(planner, choice, ready or left, done=ordered)
+    while remaining:
+        fields_left = {step.field for step in remaining}
+        ready = [step for step in remaining if not _must_wait(step, fields_left, planner)]
+        next_step = _choose_next(planner, choice, ready or remaining, finished=ordered)
         ordered.append(next_step)
-        left.remove(next_step)
+        remaining.remove(next_step)
     return ordered
 
 
 def _rank_fields(steps: Sequence[Step], less_urgent: Sequence[Step], *, application_first: bool) -> dict[str, _Rank]:
-    ranks = {SYSTEM: _Rank.NEW_SYSTEM, SERVICE: _Rank.CLUSTER_SOFTWARE, VALIDATION: _Rank.CLUSTER_VALIDATION, RELEASE: _Rank.APPLICATION}
+    ranks = {SYSTEM: _Rank.NEW_OS, SERVICE: _Rank.CLUSTER_SOFTWARE, VALIDATION: _Rank.CLUSTER_VALIDATION, RELEASE: _Rank.APPLICATION}
     if application_first and has_step_for(SYSTEM, steps):
-        ranks[RELEASE] = _Rank.APPLICATION_ON_OLD_SYSTEM
+        ranks[RELEASE] = _Rank.APPLICATION_ON_OLD_OS
         ranks |= {step.field: _Rank.SMALL_CHANGE for step in steps if is_for_new_application(step)}
     # A new operating system is installed on hosts that are already upgraded, and a validation follows their upgrade.
     if not has_step_for(SYSTEM, steps) and not has_step_for(VALIDATION, steps):
@@ -78,14 +78,14 @@ def _must_wait(step: Step, fields_left: set[str], planner: Planner) -> bool:
     return move is not None and not fields_left.isdisjoint(set(move.after) - {step.field})
 
 
-def _choose_next(planner: Planner, choice: Choice, ready: Sequence[Step], *, done: Sequence[Step]) -> Step:
+def _choose_next(planner: Planner, choice: Choice, ready: Sequence[Step], *, finished: Sequence[Step]) -> Step:
     """Return the first step that is ready. An update that would break a rule gives way to one that does not."""
     updates = [step for step in ready if step.field in UPDATES_OF]
     if len(updates) < 2 or ready[0] not in updates:
         return ready[0]
-    failing = unmet_today(planner, part_of(planner, choice, done))
+    failing = unmet_today(planner, part_of(planner, choice, finished))
     for update in updates:
-        if unmet_today(planner, part_of(planner, choice, [*done, update])) <= failing:
+        if unmet_today(planner, part_of(planner, choice, [*finished, update])) <= failing:
             return update
     return ready[0]
 

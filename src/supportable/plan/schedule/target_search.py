@@ -1,7 +1,8 @@
-"""Runs single searches for one deployment, each for a date until which the level must hold. `today` and `lasting` combine them.
+"""Runs single searches for one deployment, each for a date until which the level must hold. `today.py` and `lasting.py` combine them.
 
 The level is the degree of support that the user asks for. A search gets today's clauses and those of the target date, and returns the
-cheapest values that meet both. Clauses on which a document is silent may be `opened`: they stay a question for the vendor.
+cheapest values that meet both. An `inconclusive` clause may stay unknown, because its document does not mention the case. It stays a
+question for the vendor.
 """
 
 from __future__ import annotations
@@ -35,7 +36,7 @@ from supportable.verdict.deciding import FactRef
 PLATFORMS = (HYPERVISOR, SERVICE)
 """Fields that a plan changes only to a value that the documents cover."""
 
-_TOPOLOGY_SLOT = (TOPOLOGY, None)
+_TOPOLOGY_REF = (TOPOLOGY, None)
 
 
 class Constraints(NamedTuple):
@@ -62,7 +63,7 @@ NOTHING_ENDS = Ending()
 
 
 class TargetResult(NamedTuple):
-    """A search result and its planner. `opened` are the clauses that may stay unknown because their documents are silent."""
+    """A search result and its planner. The `inconclusive_clauses` may stay unknown, because their documents do not mention the case."""
 
     planner: Planner
     found: SearchResult
@@ -88,13 +89,13 @@ class TargetResult(NamedTuple):
         """The fields that the plan changes, without those that it only checks or resets."""
         return {field for field, _ in self.planner.direct_changes(self.choice)}
 
-    def answer(self, answers: ResultEvaluator) -> Answer:
+    def answer(self, evaluator: ResultEvaluator) -> Answer:
         """Return the answer for the result of the plan."""
-        return answers.answer_for(result_of(answers.read, self.planner, self.choice))
+        return evaluator.answer_for(result_of(evaluator.read, self.planner, self.choice))
 
-    def list_unmet_without(self, slots: Collection[FactRef]) -> list[Requirement]:
-        """Return the requirements that would be unmet if the plan left these slots alone."""
-        other_changes = {slot: value for slot, value in self.choice.items() if slot not in slots}
+    def list_unmet_without(self, fact_refs: Collection[FactRef]) -> list[Requirement]:
+        """Return the requirements that would be unmet if the plan left these facts alone."""
+        other_changes = {fact_ref: value for fact_ref, value in self.choice.items() if fact_ref not in fact_refs}
         return self.planner.space.requirements(self.planner.unmet_after(other_changes))
 
     def conflict(self) -> list[Requirement]:
@@ -120,15 +121,15 @@ class TargetSearch:
         baseline: Baseline,
         packs: Sequence[Compiled],
         packs_on: Callable[[str], Iterable[Compiled]],
-        terms: Constraints,
+        constraints: Constraints,
         planner_for: Callable[[SearchSpace], Planner],
         requirement_sets: RequirementsByDate,
     ) -> None:
-        """`requirement_sets` is a cache that all deployments with the same packs and terms may share."""
-        self.baseline, self.packs, self.packs_on, self.terms, self.planner_for = baseline, packs, packs_on, terms, planner_for
+        """`requirement_sets` is a cache that all deployments with the same packs and constraints may share."""
+        self.baseline, self.packs, self.packs_on, self.terms, self.planner_for = baseline, packs, packs_on, constraints, planner_for
         if None not in requirement_sets:
-            requirement_sets[None] = Requirements(packs, terms.level, terms.issuers, terms.model.rules)
-            if not terms.wanted:
+            requirement_sets[None] = Requirements(packs, constraints.level, constraints.issuers, constraints.model.rules)
+            if not constraints.wanted:
                 requirement_sets[None, NOTHING_ENDS] = requirement_sets[None]
         self.requirement_set = requirement_sets[None]
         """Today's requirements, without those from `--want`."""
@@ -145,36 +146,36 @@ class TargetSearch:
 
     def exclude_new_machines(self) -> None:
         """Keep later searches to the releases that can be reached in place."""
-        space = self.planner(None, frozenset()).space
+        space = self.planner(day=None, inconclusive=frozenset()).space
         nodes = self.baseline.deployment.node_views()
         for field in (SYSTEM, RELEASE, *PLATFORMS, *host_fields()):
             unreachable = list_unreachable(nodes, field)
-            for slot in filter(space.is_change, space.slots_of((field,))):
-                self.excluded |= {(slot, release) for release in unreachable if release != space.current_value(slot)}
+            for fact_ref in filter(space.is_change, space.slots_of((field,))):
+                self.excluded |= {(fact_ref, release) for release in unreachable if release != space.current_value(fact_ref)}
 
     def exclude_changes(self, field: str) -> None:
         """Keep later searches from changing a field where its value is known."""
-        space = self.planner(None, frozenset()).space
-        self.excluded |= {(slot, CHECKED) for slot in space.slots_of((field,)) if space.is_change(slot)}
+        space = self.planner(day=None, inconclusive=frozenset()).space
+        self.excluded |= {(fact_ref, CHECKED) for fact_ref in space.slots_of((field,)) if space.is_change(fact_ref)}
 
-    def cheapest(self, day: str | None = None, opened: frozenset[str] = frozenset(), ending: Ending = NOTHING_ENDS) -> TargetResult:
+    def cheapest(self, day: str | None = None, inconclusive: frozenset[str] = frozenset(), ending: Ending = NOTHING_ENDS) -> TargetResult:
         """Return the cheapest plan that reaches the level today and, if given, on `day`."""
-        planner = self.planner(day, opened, ending)
-        result = TargetResult(planner, planner.cheapest(), opened, ending)
+        planner = self.planner(day, inconclusive, ending)
+        result = TargetResult(planner, planner.cheapest(), inconclusive, ending)
         while _changes_design_needlessly(result):
-            self.excluded = self.excluded | {(_TOPOLOGY_SLOT, result.choice[_TOPOLOGY_SLOT])}
+            self.excluded = self.excluded | {(_TOPOLOGY_REF, result.choice[_TOPOLOGY_REF])}
             result = self._search_again(result, day, must_hold=set())
         lapsed = self._lapsed_extended_support(result, day)
         if lapsed:
             result = self._search_again(result, day, must_hold=lapsed)
-        silent = self._silent_on_new_pair(result)
-        if not silent:
+        about_unlisted_pair = self._allowing_unlisted_pair(result)
+        if not about_unlisted_pair:
             return result
         # The plan ends on an application and an operating system that the vendor's table does not list together.
-        on_listed_pair = self._search_again(result, day, must_hold=lapsed | silent)
+        on_listed_pair = self._search_again(result, day, must_hold=lapsed | about_unlisted_pair)
         if on_listed_pair.exists:
             return on_listed_pair
-        # The unlisted pair is accepted as the only cure for today, as the user's wish, or as the move that `check` names.
+        # The unlisted pair is accepted as the only fix for today, as what the user wants, or as the move that `check` names.
         is_named = self.destinations.keys() >= result.changed_fields.intersection((RELEASE, SYSTEM))
         if day is None or self.terms.wanted or is_named:
             return result
@@ -187,8 +188,8 @@ class TargetSearch:
         planner = self.planner_for(space)
         return result._replace(planner=planner, found=planner.cheapest())
 
-    def _silent_on_new_pair(self, result: TargetResult) -> set[int]:
-        """Return the requirements whose silence on the present releases lets a plan end on another pair that their table omits."""
+    def _allowing_unlisted_pair(self, result: TargetResult) -> set[int]:
+        """Return the requirements that may stay unknown, and so let a plan end on an application and OS that their table omits."""
         space = result.planner.space
         releases = {field: value for (field, _), value in result.choice.items() if field in (RELEASE, SYSTEM)}
         if not releases or look_up_pair({**space.deployment.node_views()[0], **releases}, self.packs) is not Pair.OMITTED:
@@ -216,59 +217,62 @@ class TargetSearch:
                 packs += later_packs(self.packs, self.packs_on(day), day, without=ending.clauses)
             if ending.day is not None:
                 packs += later_packs(self.packs, self.packs_on(ending.day), ending.day, only=ending.clauses)
-            terms = self.terms
-            self._requirement_sets[day, ending] = Requirements([*packs, *terms.wanted], terms.level, terms.issuers, terms.model.rules)
+            constraints = self.terms
+            self._requirement_sets[day, ending] = Requirements(
+                [*packs, *constraints.wanted], constraints.level, constraints.issuers, constraints.model.rules
+            )
         return self._requirement_sets[day, ending]
 
     def planner(
-        self, day: str | None, opened: frozenset[str], ending: Ending = NOTHING_ENDS, *, lifted: frozenset[str] = frozenset()
+        self, day: str | None, inconclusive: frozenset[str], ending: Ending = NOTHING_ENDS, *, lifted: frozenset[str] = frozenset()
     ) -> Planner:
         """Return the planner for a state that reaches the level today and, if given, on `day`. The clauses in `lifted` may fail."""
-        terms, requirement_set = self.terms, self.requirements_on(day, ending)
-        keep = (*terms.keep, *self.fixed_platforms)
-        exceptions = self._exceptions(requirement_set, opened, may_fail=lifted | self.blockers)
-        allow = {**terms.allow, **{field: (value,) for field, value in self.destinations.items()}}
-        space = SearchSpace(requirement_set, self.baseline.deployment, terms.model, keep, allow, exceptions=exceptions)
+        constraints, requirement_set = self.terms, self.requirements_on(day, ending)
+        keep = (*constraints.keep, *self.fixed_platforms)
+        exceptions = self._build_exceptions(requirement_set, inconclusive, may_fail=lifted | self.blockers)
+        allow = {**constraints.allow, **{field: (value,) for field, value in self.destinations.items()}}
+        space = SearchSpace(requirement_set, self.baseline.deployment, constraints.model, keep, allow, exceptions=exceptions)
         space.runs = self._runs
         return self.planner_for(space.without(self.excluded) if self.excluded else space)
 
-    def rollout_space(self, opened: frozenset[str], choice: Choice, *, first: Sequence[str]) -> tuple[SearchSpace, Choice]:
+    def rollout_space(self, inconclusive: frozenset[str], choice: Choice, *, first: Sequence[str]) -> tuple[SearchSpace, Choice]:
         """Return the search space and the changes for ordering a rollout. Values assumed after the work are assumed from the start.
 
         The fields in `first` are changed before a migration.
         """
-        terms, usual = self.terms, self.planner(None, opened).space.exceptions.usual
-        start = changed(self.baseline.deployment, {slot: value for slot, value in choice.items() if slot in usual})
-        work = {slot: value for slot, value in choice.items() if slot not in usual}
+        constraints, usual = self.terms, self.planner(None, inconclusive).space.exceptions.usual
+        start = changed(self.baseline.deployment, {fact_ref: value for fact_ref, value in choice.items() if fact_ref in usual})
+        work = {fact_ref: value for fact_ref, value in choice.items() if fact_ref not in usual}
         # A new release of the application reaches the nodes one by one.
         if (RELEASE, None) in work:
             for release, nodes in changed(start, work).nodes_by_release().items():
                 work |= {(NODE_RELEASE, node.name): release for node in nodes if (NODE_RELEASE, node.name) not in usual}
-        moves = dict(terms.model.moves)
+        moves = dict(constraints.model.moves)
         for field in moves.keys() & MIGRATION_FIELDS:
             moves[field] = moves[field]._replace(after=(*moves[field].after, *first))
-        model = terms.model._replace(moves=moves)
-        exceptions = self._exceptions(self.requirement_set, opened)
-        return SearchSpace(self.requirement_set, start, model, terms.keep, terms.allow, exceptions=exceptions), work
+        model = constraints.model._replace(moves=moves)
+        exceptions = self._build_exceptions(self.requirement_set, inconclusive)
+        return SearchSpace(self.requirement_set, start, model, constraints.keep, constraints.allow, exceptions=exceptions), work
 
-    def _exceptions(
-        self, requirement_set: Requirements, opened: frozenset[str], may_fail: frozenset[str] = frozenset()
+    def _build_exceptions(
+        self, requirement_set: Requirements, inconclusive: frozenset[str], may_fail: frozenset[str] = frozenset()
     ) -> SearchExceptions:
         exceptions = exceptions_of(self.baseline, requirement_set)
         return exceptions._replace(
-            open=exceptions.open | _numbers_of(opened, requirement_set), lifted=exceptions.lifted | _numbers_of(may_fail, requirement_set)
+            open=exceptions.open | _numbers_of(inconclusive, requirement_set),
+            lifted=exceptions.lifted | _numbers_of(may_fail, requirement_set),
         )
 
 
 def _changes_design_needlessly(result: TargetResult) -> bool:
     """Return whether a plan chooses another topology only so that a rule no longer applies.
 
-    A failover cluster instance is no cure for an availability group that lacks its third server.
+    A failover cluster instance is no fix for an availability group that lacks its third server.
     """
     space = result.planner.space
     if TOPOLOGY not in result.changed_fields or TOPOLOGY in space.allow:
         return False
-    rules = result.list_unmet_without([_TOPOLOGY_SLOT])
+    rules = result.list_unmet_without([_TOPOLOGY_REF])
     return bool(rules) and not any(_objects_to_design(rule) for rule in rules)
 
 

@@ -1,7 +1,7 @@
 """Simulates the phases of a plan in order, to give each step its procedure and the answer after it.
 
 A phase may be split on the way, if a small step lets the rest wait. RHEL 8.6 needs a new cluster, but an update restores support: so
-the update to RHEL 8.10 is due now, and the new cluster by 31 May 2029. `way` is always the solution that the search found.
+the update to RHEL 8.10 is due now, and the new cluster by 31 May 2029.
 """
 
 from __future__ import annotations
@@ -48,12 +48,13 @@ class Phase(NamedTuple):
     after: Answer
     choice: Choice
     result: Deployment
+    """The deployment after these steps."""
     expires: Deadline | None
     """The first end of support after these steps."""
     because: str = ""
     """What ends on the deadline."""
     ends: str | None = None
-    """The original deadline, if the whole plan expires earlier. Then `by` is the plan's last day."""
+    """The original deadline, if the whole plan expires earlier. Then `due_by` is the plan's last day."""
     instead: tuple[ScheduledStep, ...] = ()
     """Upgrades in place that postpone this phase's migration."""
     at_latest: Deadline | None = None
@@ -73,21 +74,21 @@ class _Postponement(NamedTuple):
 
 
 def schedule_phases(
-    way: Alternative, planner: Planner, *, answers: ResultEvaluator, route: Route, offers: Sequence[Offer] = ()
+    solution: Alternative, planner: Planner, *, evaluator: ResultEvaluator, route: Route, offers: Sequence[Offer] = ()
 ) -> Iterator[Phase]:
     """Yield the phases of a plan, with the procedure and resulting status of each step."""
-    work = _list_changes(way)
+    work = _list_changes(solution)
     if has_step_for(RELEASE, work):
         # The topology is configured as part of installing a new release.
         work = [step for step in work if step.field != TOPOLOGY]
     bought = [offer for offer in offers if offer.bought]
-    waiting = phases_of(way.choice, work, planner=planner, answers=answers, bought=bought, route=route)
+    waiting = phases_of(solution.choice, work, planner=planner, evaluator=evaluator, bought=bought, route=route)
     if waiting and waiting[0].by is not None:
         # A minor update may be due now, even if nothing else is.
         waiting.insert(0, DueWork(by=None, because="", steps=()))
 
     # From here on, `schedule` is the point after the phases that were yielded, and `waiting` is the work that is left.
-    schedule = Schedule(way, planner, answers, route)
+    schedule = Schedule(solution, planner, evaluator, route)
     postponement = _update_before_migration(schedule, waiting) if waiting else None
     if postponement is not None:
         update, schedule, waiting = postponement
@@ -107,17 +108,17 @@ def schedule_phases(
         yield from _update_in_time(schedule, template=work[0], before=route.until)
 
 
-def schedule_at_once(way: Alternative, planner: Planner, answers: ResultEvaluator) -> Phase | None:
+def schedule_at_once(solution: Alternative, planner: Planner, evaluator: ResultEvaluator) -> Phase | None:
     """Return all changes as one phase in place that is due now; `None` if they need no step."""
-    schedule = Schedule(way, planner, answers, Route(in_place=True))
-    steps = [schedule.judge(done) for done in carry_out(schedule, _list_changes(way))]
+    schedule = Schedule(solution, planner, evaluator, Route(in_place=True))
+    steps = [schedule.judge(scheduled) for scheduled in carry_out(schedule, _list_changes(solution))]
     if not steps:
         return None
     return _make_phase(steps, schedule)._replace(at_latest=_find_imminent_end(steps, schedule))
 
 
-def _list_changes(way: Alternative) -> list[Step]:
-    return move_together([step for step in way.steps if step.kind is StepKind.CHANGE])
+def _list_changes(solution: Alternative) -> list[Step]:
+    return move_together([step for step in solution.steps if step.kind is StepKind.CHANGE])
 
 
 def _carry_out_phase(schedule: Schedule, due: DueWork, later: list[DueWork], work: Sequence[Step]) -> tuple[Phase | None, list[DueWork]]:
@@ -129,9 +130,9 @@ def _carry_out_phase(schedule: Schedule, due: DueWork, later: list[DueWork], wor
     at_latest = None
     if due.by is None:
         at_latest = _find_imminent_end(steps, schedule)
-        keeps_system = not has_step_for(MINOR, work) and not has_step_for(SYSTEM, due.steps)
+        keeps_os = not has_step_for(MINOR, work) and not has_step_for(SYSTEM, due.steps)
         # A minor update that has a deadline gets a phase of its own instead, from `_update_in_time`.
-        if keeps_system and schedule.answers.stream_end(schedule.result()) is None:
+        if keeps_os and schedule.answers.stream_end(schedule.result()) is None:
             update = minor_update(schedule, template=work[0])
             if update is not None:
                 steps.append(update)
@@ -146,17 +147,17 @@ def _carry_out_urgent(
 ) -> tuple[list[ScheduledStep], list[DueWork]]:
     """Carry out due work. Return the steps done, and the later phases, which gain what can wait after an intermediate release."""
     steps: list[ScheduledStep] = []
-    for done in carry_out(schedule, due.steps):
-        left = schedule.left_of(due.steps)
-        if not done.interim:
+    for scheduled in carry_out(schedule, due.steps):
+        unfinished = schedule.left_of(due.steps)
+        if not scheduled.interim:
             # There is no answer in the middle of a move to a new cluster, or while other nodes still await the same change.
-            is_complete = not done.beside and not has_step_for(done.step.field, left)
-            steps.append(schedule.judge(done) if answer_each and is_complete else done)
+            is_complete = not scheduled.beside and not has_step_for(scheduled.step.field, unfinished)
+            steps.append(schedule.judge(scheduled) if answer_each and is_complete else scheduled)
             continue
-        steps.append(schedule.judge(done))
-        postponed = work_that_can_wait(schedule, done.step, due, later)
+        steps.append(schedule.judge(scheduled))
+        postponed = work_that_can_wait(schedule, scheduled.step, due, later)
         if postponed is not None:
-            urgent = due._replace(steps=tuple(step for step in left if step not in postponed.steps))
+            urgent = due._replace(steps=tuple(step for step in unfinished if step not in postponed.steps))
             rest, later = _carry_out_urgent(schedule, urgent, with_postponed(later, postponed), answer_each=answer_each)
             return [*steps, *rest], later
     return steps, later
@@ -175,7 +176,7 @@ def _find_imminent_end(steps: Sequence[ScheduledStep], schedule: Schedule) -> De
     """Return the first end of what the steps replace, if it is near."""
     if not steps:
         return None
-    deadline = end_of_replaced([done.step for done in steps], {}, schedule.planner, schedule.answers)
+    deadline = end_of_replaced([scheduled.step for scheduled in steps], {}, schedule.planner, schedule.answers)
     is_soon = deadline is not None and deadline.day <= add_days(schedule.answers.as_of, IMMINENT_DAYS)
     return deadline if is_soon else None
 
@@ -185,36 +186,36 @@ def _update_in_time(schedule: Schedule, *, template: Step, before: str) -> Itera
     update = find_due_update(schedule.choice(), schedule.planner, schedule.answers, before=before)
     if update is not None:
         hop = schedule.way_to({MINOR: update.minor}, update.nodes).hops[-1]
-        done = schedule.on_the_way(hop, template._replace(field=SYSTEM, items=update.nodes))
-        yield _make_phase([done._replace(is_due=True)], schedule)._replace(by=update.deadline.day, because=update.deadline.because)
+        scheduled = schedule.on_the_way(hop, template._replace(field=SYSTEM, items=update.nodes))
+        yield _make_phase([scheduled._replace(is_due=True)], schedule)._replace(by=update.deadline.day, because=update.deadline.because)
 
 
 def _update_before_migration(schedule: Schedule, waiting: Sequence[DueWork]) -> _Postponement | None:
     """Postpone a new operating system that is due now, if an update in place restores support for long enough."""
     due, *later = waiting
-    system_step = _find_system_step(due)
-    if due.by is not None or system_step is None:
+    os_step = _find_os_step(due)
+    if due.by is not None or os_step is None:
         return None
     if any(step.is_wanted for step in due.steps) or not can_update(schedule):
         return None
-    # The other problems are fixed first. An update of the application waits, because it may need the new system.
-    before_system = due.steps[: due.steps.index(system_step)]
-    urgent = tuple(step for step in before_system if step.field not in UPDATES_OF)
+    # The other problems are fixed first. An update of the application waits, because it may need the new operating system.
+    before_os = due.steps[: due.steps.index(os_step)]
+    urgent = tuple(step for step in before_os if step.field not in UPDATES_OF)
     migration = tuple(step for step in due.steps if step not in urgent)
     trial = schedule.fork()
     first_steps, later = _carry_out_urgent(trial, due._replace(steps=urgent), later, answer_each=True)
     for step in migration:
         if UPDATES_OF.get(step.field) == RELEASE:
-            # The update of the application that `check` names may be all that the present system needs.
-            first_steps += [trial.judge(done) for done in go_to_first_stop(trial, step)]
+            # The update of the application that `check` names may be all that is needed on the present OS.
+            first_steps += [trial.judge(scheduled) for scheduled in go_to_first_stop(trial, step)]
 
     joining_fields = (*UPDATES_OF, SYSTEM) if trial.route.keeps_cluster else (*UPDATES_OF, *MIGRATION_FIELDS)
     later_steps = [step for phase in later for step in phase.steps]
     joining = [step for step in later_steps if step.field in joining_fields]
-    found = postponing_update(trial, system_step, along=[*migration, *joining])
-    if found is None:
+    postponement = postponing_update(trial, os_step, along=[*migration, *joining])
+    if postponement is None:
         return None
-    updated, update, deadline = found
+    updated, update, deadline = postponement
     postponed = DueWork(deadline.day, deadline.because, migration)
     return _Postponement(_make_phase([*first_steps, update], updated), updated, with_postponed(later, postponed))
 
@@ -222,11 +223,11 @@ def _update_before_migration(schedule: Schedule, waiting: Sequence[DueWork]) -> 
 def _update_at_stream_end(schedule: Schedule, waiting: Sequence[DueWork]) -> _Postponement | None:
     """Postpone a new operating system that is due only because the fixes for the present minor release end."""
     due, *later = waiting
-    system_step = _find_system_step(due)
-    if due.by is None or system_step is None:
+    os_step = _find_os_step(due)
+    if due.by is None or os_step is None:
         return None
     updated = schedule.fork()
-    update = next(_update_in_time(updated, template=system_step, before=next_date(due.by)), None)
+    update = next(_update_in_time(updated, template=os_step, before=next_date(due.by)), None)
     if update is None or update.after.findings or update.expires is None:
         return None
     day, because = update.expires
@@ -235,5 +236,5 @@ def _update_at_stream_end(schedule: Schedule, waiting: Sequence[DueWork]) -> _Po
     return _Postponement(update, updated, with_postponed(later, DueWork(day, because, due.steps)))
 
 
-def _find_system_step(due: DueWork) -> Step | None:
+def _find_os_step(due: DueWork) -> Step | None:
     return next((step for step in due.steps if step.field == SYSTEM), None)

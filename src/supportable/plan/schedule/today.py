@@ -27,24 +27,24 @@ PLATFORMS_MAX = 4
 """The most plans with other platforms that are compared."""
 
 
-def plan_for_today(search: TargetSearch, answers: ResultEvaluator, before: Answer) -> TargetResult:
+def plan_for_today(search: TargetSearch, evaluator: ResultEvaluator, before: Answer) -> TargetResult:
     """Return the cheapest plan for today, preferring one that leaves no more questions uncovered than `before`.
 
     Later searches avoid the platforms that were rejected for that reason.
     """
     candidates: list[TargetResult] = []
     for _ in range(PLATFORMS_MAX):
-        result = _cheapest_cure(search)
+        result = _cheapest_fix(search)
         if not result.exists:
             break
         if len({value for (field, _), value in result.choice.items() if field == MINOR}) > 1:
             # Minor releases of equal cost may be mixed, which would raise a question of its own.
             result = result._replace(found=result.found._replace(choice=simplified(result.planner, result.choice)))
-        changed_slots = result.planner.direct_changes(result.choice)
-        new_platforms = {(slot, result.choice[slot]) for slot in changed_slots if slot[0] in (*PLATFORMS, MINOR)}
+        changed_fact_refs = result.planner.direct_changes(result.choice)
+        new_platforms = {(fact_ref, result.choice[fact_ref]) for fact_ref in changed_fact_refs if fact_ref[0] in (*PLATFORMS, MINOR)}
         # A single candidate needs no answer for comparison.
         has_rivals = bool(new_platforms or candidates)
-        is_less_covered = has_rivals and len(result.answer(answers).not_covered) > len(before.not_covered)
+        is_less_covered = has_rivals and len(result.answer(evaluator).not_covered) > len(before.not_covered)
         if not is_less_covered:
             candidates = [result]
             break
@@ -58,11 +58,11 @@ def plan_for_today(search: TargetSearch, answers: ResultEvaluator, before: Answe
     search.excluded -= set(best.choice.items())
     if not search.terms.has_own_prices:
         best = follow_fixes(search, best)
-    best = prefer_newest_minor(search, best, answers.as_of)
+    best = prefer_newest_minor(search, best, evaluator.as_of)
     return keep_features(search, best)
 
 
-def plan_despite_blockers(search: TargetSearch, blocked: TargetResult, answers: ResultEvaluator, before: Answer) -> TargetResult:
+def plan_despite_blockers(search: TargetSearch, blocked: TargetResult, evaluator: ResultEvaluator, before: Answer) -> TargetResult:
     """Return the plan for today that leaves the failures which no change resolves. Later searches leave them too."""
     result = blocked
     for _ in range(BLOCKERS_MAX):
@@ -72,46 +72,46 @@ def plan_despite_blockers(search: TargetSearch, blocked: TargetResult, answers: 
         failing = [requirement for requirement in result.conflict() if requirement.number in unmet_now]
         if not failing:
             break
-        # A wish that can be carried out keeps its steps, although support for the product has ended.
+        # A `--want` that can be carried out keeps its steps, although support for the product has ended.
         ended = [requirement for requirement in failing if requirement.clause.life_cycle]
-        is_wish_blocked = ended and any(requirement.pack.issuer == YOU for requirement in failing)
-        blockers = ended if is_wish_blocked else failing
+        is_want_blocked = ended and any(requirement.pack.issuer == YOU for requirement in failing)
+        blockers = ended if is_want_blocked else failing
         # A later release may have its own rule for the same fault, which must not keep the system on the old one.
         faults = [rule.clause.requires for rule in blockers if isinstance(rule.clause.requires, Count)]
         repeating = [rule for rule in search.requirement_set.requirements if rule.clause.requires in faults]
         search.blockers |= {rule.clause.id for rule in (*blockers, *repeating)}
-        result = plan_for_today(search, answers, before)
+        result = plan_for_today(search, evaluator, before)
     return result
 
 
-def _cheapest_cure(search: TargetSearch) -> TargetResult:
+def _cheapest_fix(search: TargetSearch) -> TargetResult:
     """Return the cheapest plan that replaces no software merely to escape a rule."""
-    excluded = search.excluded
+    excluded_before = search.excluded
     while True:
         result = search.cheapest()
         if not result.exists:
-            result = _with_silent_clauses(search, result)
+            result = _with_inconclusive_clauses(search, result)
         escapes = find_escapes(result)
         if not escapes:
             # Later searches may still replace a release because its support ends.
-            search.excluded = excluded
+            search.excluded = excluded_before
             return result
-        search.excluded = search.excluded | {(slot, CHECKED) for slot in escapes}
+        search.excluded = search.excluded | {(fact_ref, CHECKED) for fact_ref in escapes}
 
 
-def _with_silent_clauses(search: TargetSearch, blocked: TargetResult) -> TargetResult:
+def _with_inconclusive_clauses(search: TargetSearch, blocked: TargetResult) -> TargetResult:
     """Return a plan that lets as few clauses as possible stay unknown, or `blocked` if there is none."""
-    opened: frozenset[str] = frozenset()
+    inconclusive: frozenset[str] = frozenset()
     result = blocked
     for _ in range(OPENED_MAX):
-        silent = [rule.clause.id for rule in result.conflict() if may_be_silent(rule) and rule.clause.id not in opened]
-        if not silent:
+        candidates = [rule.clause.id for rule in result.conflict() if may_be_silent(rule) and rule.clause.id not in inconclusive]
+        if not candidates:
             break
-        with_one_more = [search.cheapest(opened=opened | {clause}) for clause in silent]
+        with_one_more = [search.cheapest(inconclusive=inconclusive | {clause}) for clause in candidates]
         if plans := [attempt for attempt in with_one_more if attempt.exists]:
             return min(plans, key=lambda plan: plan.cost)
-        opened = opened.union(silent)
-        result = search.cheapest(opened=opened)
+        inconclusive = inconclusive.union(candidates)
+        result = search.cheapest(inconclusive=inconclusive)
         if result.exists:
             return result
     return blocked

@@ -8,18 +8,18 @@ from supportable.plan.search.search_space import CHECKED
 from supportable.verdict.deciding import FactRef
 
 Work = frozenset[tuple[FactRef, Value | Absence]]
-"""Slots with their new values, or with `CHECKED`."""
+"""The signature of a plan: each fact that it pays for, with the new value, or with `CHECK_ONLY` if it only looks the fact up."""
 
 
 def work_of(planner: Planner, choice: Choice) -> Work:
-    """Return a plan's signature: the slots that have a cost, with the new values of those that change."""
+    """Return a plan's signature: the facts that have a cost, with the new values of those that change."""
     direct_changes = planner.direct_changes(choice)
     work: list[tuple[FactRef, Value | Absence]] = []
-    for slot, value in choice.items():
-        is_free = slot in planner.space.exceptions.usual or planner.is_reset(slot, direct_changes)
+    for fact_ref, value in choice.items():
+        is_free = fact_ref in planner.space.exceptions.usual or planner.is_reset(fact_ref, direct_changes)
         if not is_free:
-            is_check = planner.space.current_value(slot) is None
-            work.append((slot, CHECKED if is_check else value))
+            is_check = planner.space.current_value(fact_ref) is None
+            work.append((fact_ref, CHECKED if is_check else value))
     return frozenset(work)
 
 
@@ -32,24 +32,24 @@ def others(planner: Planner, first: SearchResult, limit: int, nodes_max: int = N
     if planner.fall_back is not None:
         return planner.fall_back.others(planner, first, limit)
     first_work = work_of(planner, first.choice)
-    plans = {first_work: first.choice}
+    choice_by_work = {first_work: first.choice}
     # Each entry is a set of tasks that one more search must do without.
-    waiting: list[Work] = [frozenset((task,)) for task in sorted(first_work, key=str)]
-    tried = set(waiting)
+    pending_exclusions: list[Work] = [frozenset((task,)) for task in sorted(first_work, key=str)]
+    tried = set(pending_exclusions)
     budget = nodes_max
-    while waiting:
-        omitted = waiting.pop(0)
+    while pending_exclusions:
+        omitted = pending_exclusions.pop(0)
         restricted = Planner(planner.space.without(omitted))
         result = restricted.cheapest(below=first.cost + 1, nodes_max=budget)
         budget -= result.looked_at
         gave_up = result.choice is None and not result.proven
-        if budget <= 0 or len(plans) > limit or gave_up:
-            return tuple(plans.values())[1:], False
+        if budget <= 0 or len(choice_by_work) > limit or gave_up:
+            return tuple(choice_by_work.values())[1:], False
         if result.choice is None:
             continue
         work = work_of(planner, result.choice)
-        plans.setdefault(work, result.choice)
-        longer = [omitted | {task} for task in sorted(work, key=str)]
-        waiting += [exclusion for exclusion in longer if exclusion not in tried]
-        tried.update(longer)
-    return tuple(plans.values())[1:], True
+        choice_by_work.setdefault(work, result.choice)
+        wider_exclusions = [omitted | {task} for task in sorted(work, key=str)]
+        pending_exclusions += [exclusion for exclusion in wider_exclusions if exclusion not in tried]
+        tried.update(wider_exclusions)
+    return tuple(choice_by_work.values())[1:], True

@@ -2,7 +2,8 @@
 
 `baseline_of` starts from the answer of `check`. An assumed fact may change to any other usual value at no cost (`assumed_slots.py`).
 If only one node of a cluster is known, an identical placeholder represents the others.
-`exceptions_of` then tells a search what these assumptions allow, and which requirements it need not meet (`excused_requirements.py`).
+`build_search_exceptions` then tells a search what these assumptions allow, and which requirements it need not meet
+(`excused_requirements.py`).
 """
 
 from __future__ import annotations
@@ -67,11 +68,11 @@ PLACEHOLDER_NODES = frozenset((UNNAMED, ANOTHER))
 
 
 class Baseline(NamedTuple):
-    """The starting point of a plan, and the answer's list of its failures.
+    """The starting point of a plan, with the failures that `check` found.
 
-    `deployment` has every named node and the assumed values. Nothing is assumed for the `unassumed` fields. A plan sets the `doubted` ones
-    to their usual value. `first` must be known before planning. `successor` is the starting point of the same deployment on the operating
-    system that replaces a discontinued one.
+    `deployment` has every named node and the assumed values. Nothing is assumed for the `unassumed_fields` fields. A plan sets the
+    `doubted_fields` to their usual value. The `missing_identity` fields identify the system, and must be known before planning. `successor`
+    is the starting point of the same deployment on the operating system that replaces a discontinued one.
     """
 
     assessment: Assessment
@@ -111,25 +112,27 @@ def baseline_of(
         known = _on_oldest_release(known)
         context = assessment.normalised.context_for(known)
     doubted = frozenset(find_doubted_fields(known, model, certain)).difference(wanted)
-    settled = apply_defaults(context, fixing=True)
-    with_all_nodes = _expand_to_all_nodes(known, settled, unassumed=doubted.union(wanted))
-    whole = _without_rolling_upgrade(with_all_nodes, assessment.failures)
-    replaced = on_successor(known, model)
+    with_defaults = apply_defaults(context, fixing=True)
+    with_all_nodes = _expand_to_all_nodes(known, with_defaults, unassumed=doubted.union(wanted))
+    expanded = _without_rolling_upgrade(with_all_nodes, assessment.failures)
+    on_successor_os = on_successor(known, model)
     successor = None
-    if replaced is not None:
+    if on_successor_os is not None:
         packs = judgement.packs
-        successor = baseline_of(judgement._replace(deployment=replaced, verdicts=judge(replaced, packs)), model, wanted, certain)
+        successor = baseline_of(
+            judgement._replace(deployment=on_successor_os, verdicts=judge(on_successor_os, packs)), model, wanted, certain
+        )
     return Baseline(
         assessment=assessment,
         context=context,
         failures=assessment.failures,
-        deployment=whole,
-        unassumed=settled.unsolved.union(wanted, doubted, _find_derived_faults(assessment)),
+        deployment=expanded,
+        unassumed=with_defaults.unsolved.union(wanted, doubted, _find_derived_faults(assessment)),
         doubted=doubted,
         first=_missing_identity(known, context),
-        default_slots=find_default_slots(whole),
+        default_slots=find_default_slots(expanded),
         successor=successor,
-        updated=with_newest_software(whole, model),
+        updated=with_newest_software(expanded, model),
     )
 
 
@@ -144,9 +147,10 @@ def _missing_identity(known: Deployment, context: Context) -> tuple[str, ...]:
 
 
 def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]) -> Deployment:
-    """Take away the exception for a rolling upgrade of the operating system, so that a plan does not end in the middle of one.
+    """Remove the fact that an operating system upgrade is under way, so that a plan does not end in the middle of one.
 
-    It stays if the upgrade itself breaks a rule, which the plan must resolve, or if nothing fails and no procedure finishes it.
+    That fact excuses nodes on different releases. It stays if the upgrade itself breaks a rule, which the plan must resolve, or if nothing
+    fails and no procedure finishes the upgrade.
     """
     layers = list_stated_layers(deployment.values.get(ROLLING))
     if ROLLING in deployment.values:
@@ -162,11 +166,11 @@ def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]
 
 
 def _find_derived_faults(assessment: Assessment) -> Iterator[str]:
-    """Yield the fields that break a rule and follow from a stated switch or absence. No upgrade changes them."""
-    faults = {field for failure in assessment.failures for field in failure.judged.required}
+    """Yield the fields that break a rule, and are derived from a yes/no fact or an absent one. No upgrade changes them."""
+    failing_fields = {field for failure in assessment.failures for field in failure.judged.required}
     nodes = assessment.context.known.node_views()
     for rule in rules():
-        if rule.field not in faults:
+        if rule.field not in failing_fields:
             continue
         follows_switch = any(FIELDS[field].kind == "boolean" for field, _ in rule.when if field in FIELDS)
         for node in nodes:
@@ -190,50 +194,50 @@ def _on_oldest_release(deployment: Deployment) -> Deployment:
     return derive(deployment.with_own_facts({**deployment.facts, RELEASE: fact}))
 
 
-def _expand_to_all_nodes(known: Deployment, settled: WithDefaults, unassumed: Collection[str]) -> Deployment:
+def _expand_to_all_nodes(known: Deployment, with_defaults: WithDefaults, unassumed: Collection[str]) -> Deployment:
     """Return the deployment with its defaults on all named nodes, except for the `unassumed` fields.
 
     The answer keeps only one of several identical nodes, but a plan names each.
     """
-    nodes = settled.deployment.node_list
+    nodes = with_defaults.deployment.node_list
     kinds = dict.fromkeys(map(kind_of_node, known.nodes))
-    settled_by_kind = dict(zip(kinds, nodes.items, strict=False))
-    items = [settled_by_kind[kind_of_node(node)]._replace(name=node.name) for node in known.nodes]
+    defaulted_by_kind = dict(zip(kinds, nodes.items, strict=False))
+    items = [defaulted_by_kind[kind_of_node(node)]._replace(name=node.name) for node in known.nodes]
     if not items:
         items = list(nodes.items)
     if isinstance(nodes.items, CollapsedNodes) and len(nodes.items) > len(items):
         items.append(items[0]._replace(name=ANOTHER))
-    whole = settled.deployment.with_nodes(items)
-    return whole.keeping(lambda field, fact: field not in unassumed or not is_assumed(fact))
+    expanded = with_defaults.deployment.with_nodes(items)
+    return expanded.keeping(lambda field, fact: field not in unassumed or not is_assumed(fact))
 
 
 def exceptions_of(baseline: Baseline, requirement_set: Requirements) -> SearchExceptions:
-    """Return the exceptions for a search: requirements that may stay unknown, those lifted by extended support, and assumed slots."""
+    """Return the exceptions for a search: requirements that may stay unknown, those lifted by extended support, and assumed facts."""
     deployment = baseline.deployment
     packaged_until = min((end.day for end in baseline.assessment.main_package_ends), default="")
     unknown, lifted = find_unknown_and_lifted(deployment, requirement_set, packaged_until)
-    of_successor = SearchExceptions() if baseline.successor is None else exceptions_of(baseline.successor, requirement_set)
+    successor_exceptions = SearchExceptions() if baseline.successor is None else exceptions_of(baseline.successor, requirement_set)
     failed_ids = {failure.judged.clause.id for failure in baseline.failures if not failure.bought}
     if not baseline.assessment.stated.node_list.complete:
         # The number of nodes is only a guess, which is no reason to give up a replica or a feature.
         for requirement in requirement_set.requirements:
             if requirement.clause.id not in failed_ids and needs_more_nodes(requirement):
                 lifted.append(requirement.number)
-    may_stay_unknown = _find_open_requirements(baseline, requirement_set, unknown, of_successor.open)
+    may_stay_unknown = _find_allowed_unknowns(baseline, requirement_set, unknown, successor_exceptions.open)
     # A failure may evaluate to unknown, if it occurs with every value of a missing fact. It must be resolved all the same.
     hidden_failures = [requirement for requirement in unknown if requirement.clause.id in failed_ids]
     usual = find_usual_values(deployment, baseline.default_slots, baseline.unassumed, requirement_set)
     return SearchExceptions(
         open=frozenset(may_stay_unknown - _numbers_of(hidden_failures)),
         lifted=frozenset(lifted),
-        usual={**of_successor.usual, **usual},
+        usual={**successor_exceptions.usual, **usual},
         doubted=find_doubted_slots(deployment, baseline.doubted, requirement_set),
         supposed=_find_supposed_values(baseline, hidden_failures),
-        fixed=_find_fixed_values((*baseline.failures, *_failures_on_oldest_release(baseline)), deployment),
+        fixed=_find_values_from_fixes((*baseline.failures, *_failures_on_oldest_release(baseline)), deployment),
     )
 
 
-def _find_open_requirements(
+def _find_allowed_unknowns(
     baseline: Baseline, requirement_set: Requirements, unknown: Sequence[Requirement], open_on_successor: frozenset[int]
 ) -> set[int]:
     """Return the requirements that may stay unknown. One that reads a doubted field may not, because the plan sets that field."""
@@ -263,7 +267,7 @@ def find_extended_life_cycles(want: Allowed, baseline: Baseline, requirement_set
 
 
 def _failures_on_oldest_release(baseline: Baseline) -> list[Failure]:
-    """Return what fails where a plan starts from the release of some nodes. The answer leaves those rules undecided."""
+    """Return the failures on the oldest release of the nodes. `check` leaves those rules undecided, as the cluster's release is unknown."""
     context = baseline.context
     if context is baseline.assessment.context:
         return []
@@ -273,8 +277,8 @@ def _failures_on_oldest_release(baseline: Baseline) -> list[Failure]:
 
 def _find_supposed_values(baseline: Baseline, hidden_failures: Iterable[Requirement]) -> dict[str, Value | Absence]:
     """Return the values that the answer tried for the missing facts of these requirements."""
-    read = {field for requirement in hidden_failures for field in requirement.fields}
-    missing = read.difference(*baseline.deployment.node_views())
+    fields_read = {field for requirement in hidden_failures for field in requirement.fields}
+    missing = fields_read.difference(*baseline.deployment.node_views())
     supposed: dict[str, Value | Absence] = {}
     for failure in baseline.failures:
         if failure.fails_in is not None:
@@ -283,7 +287,7 @@ def _find_supposed_values(baseline: Baseline, hidden_failures: Iterable[Requirem
     return supposed
 
 
-def _find_fixed_values(failures: Iterable[Failure], deployment: Deployment) -> dict[str, tuple[Value | Absence, ...]]:
+def _find_values_from_fixes(failures: Iterable[Failure], deployment: Deployment) -> dict[str, tuple[Value | Absence, ...]]:
     """Return the values that the fixes offer for each field, the preferred one first, so that a plan sets what `check` advises."""
     offered: dict[str, list[Value | Absence]] = {}
     for failure in failures:

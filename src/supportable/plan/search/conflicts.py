@@ -17,20 +17,20 @@ def core_of(planner: Planner, cost: int, nodes_max: int = NODES_MAX) -> tuple[tu
     If that takes too long, the set is only irreducible. It uses hitting sets: every cheaper choice leaves some requirements unmet, and
     one of them must be in the set (Ignatiev et al. 2015, smallest MUS extraction).
     """
-    to_hit: list[frozenset[int]] = []
-    calls = 0
+    unmet_sets: list[frozenset[int]] = []
+    searches = 0
     while True:
-        chosen = _find_smallest_hitting_set(to_hit)
-        cheaper = planner.cheapest(below=cost, only=chosen, nodes_max=nodes_max)
+        hitting_set = _find_smallest_hitting_set(unmet_sets)
+        cheaper = planner.cheapest(below=cost, only=hitting_set, nodes_max=nodes_max)
         if cheaper.choice is None:
-            return tuple(sorted(chosen)), cheaper.proven
+            return tuple(sorted(hitting_set)), cheaper.proven
         unmet = _unmet_after(planner, cheaper.choice)
         if not unmet:
-            return tuple(sorted(chosen)), False
-        calls += 1 + len(unmet)
-        if calls > CALLS_MAX:
-            return _find_irreducible_core(planner, cost, unmet.union(*to_hit), nodes_max), False
-        to_hit.append(_shrink_unmet(planner, cost, unmet, nodes_max))
+            return tuple(sorted(hitting_set)), False
+        searches += 1 + len(unmet)
+        if searches > CALLS_MAX:
+            return _find_irreducible_core(planner, cost, unmet.union(*unmet_sets), nodes_max), False
+        unmet_sets.append(_shrink_unmet(planner, cost, unmet, nodes_max))
 
 
 def _unmet_after(planner: Planner, choice: Choice) -> frozenset[int]:
@@ -45,8 +45,8 @@ def _find_irreducible_core(planner: Planner, cost: int, numbers: frozenset[int],
         cheaper = planner.find_any(cost, numbers, nodes_max)
         unmet = _unmet_after(planner, cheaper.choice) if cheaper.choice is not None else frozenset()
     for number in sorted(numbers):
-        without = planner.find_any(cost, numbers - {number}, nodes_max // 10)
-        if without.choice is None and without.proven:
+        result_without = planner.find_any(cost, numbers - {number}, nodes_max // 10)
+        if result_without.choice is None and result_without.proven:
             numbers -= {number}
     return tuple(sorted(numbers))
 
@@ -66,13 +66,13 @@ def _find_smallest_hitting_set(sets: Sequence[frozenset[int]]) -> frozenset[int]
     """Return a smallest set that shares a member with each of these."""
     best: frozenset[int] = frozenset(min(members) for members in sets)
 
-    def extend(chosen: frozenset[int]) -> None:
+    def extend(hitting_set: frozenset[int]) -> None:
         nonlocal best
-        if len(chosen) >= len(best):
+        if len(hitting_set) >= len(best):
             return
-        missed = [members for members in sets if members.isdisjoint(chosen)]
+        missed = [members for members in sets if members.isdisjoint(hitting_set)]
         if not missed:
-            best = chosen
+            best = hitting_set
             return
         # Sets without a common member need one new member each, which gives a lower bound.
         seen: set[int] = set()
@@ -81,10 +81,10 @@ def _find_smallest_hitting_set(sets: Sequence[frozenset[int]]) -> frozenset[int]
             if seen.isdisjoint(members):
                 seen |= members
                 disjoint_sets += 1
-        if len(chosen) + disjoint_sets < len(best):
+        if len(hitting_set) + disjoint_sets < len(best):
             smallest = min(missed, key=len)
             for number in sorted(smallest):
-                extend(chosen | {number})
+                extend(hitting_set | {number})
 
     extend(frozenset())
     return best

@@ -1,7 +1,7 @@
 """Finds the requirements that a plan need not meet.
 
-An "open" requirement may stay unknown, though it must not fail. A "lifted" one may fail, as the end of a life cycle may while extended
-support covers it. Both go by their numbers in `Requirements`.
+Some may stay unknown, though they must not fail. A "lifted" one may even fail: an ended life cycle, for example, while extended support
+covers it. Requirements are identified by their numbers in `Requirements`.
 """
 
 from __future__ import annotations
@@ -34,15 +34,19 @@ def find_unknown_and_lifted(
     unknown: list[Requirement] = []
     failed: dict[int, ClauseOutcome] = {}
     offers_by_day: dict[str, list[ClauseOutcome]] = {}
-    for compiled, numbered, offer_places in zip(requirement_set.packs, requirement_set.by_pack, requirement_set.offers, strict=True):
+    for compiled, numbered, offer_positions in zip(requirement_set.packs, requirement_set.by_pack, requirement_set.offers, strict=True):
         pack = compiled.pack
         codes = compiled.run(deployment.values, listings).outcomes
-        for place, number in numbered:
-            if codes[place] in (CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS):
+        for position, number in numbered:
+            if codes[position] in (CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS):
                 unknown.append(requirement_set.requirements[number])
-            elif codes[place] == CODE_FALSE:
-                failed[number] = ClauseOutcome(pack.clauses[place], pack, CODE_FALSE)
-        offers = [ClauseOutcome(pack.clauses[place], pack, codes[place]) for place in offer_places if codes[place] != NOT_APPLICABLE]
+            elif codes[position] == CODE_FALSE:
+                failed[number] = ClauseOutcome(pack.clauses[position], pack, CODE_FALSE)
+        offers = [
+            ClauseOutcome(pack.clauses[position], pack, codes[position])
+            for position in offer_positions
+            if codes[position] != NOT_APPLICABLE
+        ]
         offers_by_day.setdefault(day_of(pack), []).extend(offers)
     lifted = []
     for number, outcome in failed.items():

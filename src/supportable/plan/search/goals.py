@@ -1,8 +1,8 @@
-"""Translates requirements into goals: and/or trees whose leaves constrain a single slot.
+"""Translates requirements into goals: and/or trees whose leaves constrain a single fact.
 
-A slot is a field of the deployment or of one item. "Every node has RHEL 9" becomes an "and" with a leaf for each node's operating system.
+A fact is a field of the deployment or of one item. "Every node has RHEL 9" becomes an "and" with a leaf for each node's operating system.
 Parts that no choice can change are folded away. The search and the solver read the same trees. Logic is three-valued, so "not true" is a
-different goal from "false": an unknown slot meets the first but not the second.
+different goal from "false": an unknown fact meets the first but not the second.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ class TruthTarget:
 
     def __init__(self, truth: Truth, negated: bool) -> None:
         self.truth, self.negated = truth, negated
-        self.together = (truth is TRUE) is not negated
+        self.needs_all = (truth is TRUE) is not negated
         """Whether an "and" meets the target only if all its parts do."""
         self.opposite: TruthTarget
         """The target for the operand of a "not"."""
@@ -61,33 +61,36 @@ NOT_TRUE.opposite, NOT_FALSE.opposite = NOT_FALSE, NOT_TRUE
 
 
 class Leaf:
-    """A slot must take one of these values. `own` is the cheapest direct option, `again` the cheapest after a reset."""
+    """A goal for one fact: it must take one of the `accepted` values.
 
-    __slots__ = ("again", "fits", "own", "slot")
+    `direct` is the cheapest option that sets one. `after_reset` is the cheapest once other work has reset the fact.
+    """
 
-    def __init__(self, slot: FactRef, fits: frozenset[Current], own: Option | None, again: Option | None) -> None:
-        self.slot, self.fits, self.own, self.again = slot, fits, own, again
+    __slots__ = ("accepted", "after_reset", "direct", "fact_ref")
+
+    def __init__(self, fact_ref: FactRef, accepted: frozenset[Current], direct: Option | None, after_reset: Option | None) -> None:
+        self.fact_ref, self.accepted, self.direct, self.after_reset = fact_ref, accepted, direct, after_reset
 
 
 class Joined:
-    """All of these goals if `together`, otherwise at least one."""
+    """All of these goals if `needs_all`, otherwise at least one."""
 
-    __slots__ = ("parts", "together")
+    __slots__ = ("needs_all", "parts")
 
-    def __init__(self, together: bool, parts: tuple[Goal, ...]) -> None:
-        self.together, self.parts = together, parts
+    def __init__(self, needs_all: bool, parts: tuple[Goal, ...]) -> None:
+        self.needs_all, self.parts = needs_all, parts
 
 
 Goal = Leaf | Joined
-YES, NO = Joined(True, ()), Joined(False, ())
+YES, NO = Joined(needs_all=True, parts=()), Joined(needs_all=False, parts=())
 """The goals that every choice meets, and that none meets."""
 
 
 def slots_in(goal: Goal) -> Mapping[FactRef, None]:
-    """Return the slots of a goal, each once."""
+    """Return the facts of a goal, each once."""
     if isinstance(goal, Leaf):
-        return {goal.slot: None}
-    return {slot: None for part in goal.parts for slot in slots_in(part)}
+        return {goal.fact_ref: None}
+    return {fact_ref: None for part in goal.parts for fact_ref in slots_in(part)}
 
 
 class Goals:
@@ -100,7 +103,7 @@ class Goals:
         """The pack whose tables `_goal` reads. Whoever starts to translate a condition sets it first."""
 
     def requirement(self, number: int) -> Goal:
-        """Return the goal that a requirement does not apply, or holds; for a rule of the model, that it is not broken."""
+        """Return the goal that a requirement does not apply, or holds. A rule of the cost model only must not fail."""
         if number not in self._cache:
             if number in self.space.exceptions.lifted:
                 return YES
@@ -113,15 +116,15 @@ class Goals:
         clause = requirement.clause
         assert clause.requires is not None
         may_stay_unknown = number in self.requirement_set.rule_numbers or number in self.space.exceptions.open
-        yield self._goal(clause.applies, NOT_TRUE if may_stay_unknown else FAILS, None)
-        yield self._goal(clause.requires, NOT_FALSE if may_stay_unknown else HOLDS, None)
+        yield self._goal(clause.applies, NOT_TRUE if may_stay_unknown else FAILS, item=None)
+        yield self._goal(clause.requires, NOT_FALSE if may_stay_unknown else HOLDS, item=None)
 
     def harmless(self, number: int) -> Goal:
         """Return the goal that a requirement does not apply, or that another requirement of its issuer definitely does."""
         requirement = self.requirement_set.requirements[number]
         applies = self.policy_applies((requirement.pack.issuer,))
         self._pack = requirement.pack
-        does_not_apply = self._goal(requirement.clause.applies, FAILS, None)
+        does_not_apply = self._goal(requirement.clause.applies, FAILS, item=None)
         return _any_of((does_not_apply, applies))
 
     def policy_applies(self, issuers: tuple[str, ...]) -> Goal:
@@ -142,143 +145,146 @@ class Goals:
         for issuer in issuers:
             for applies, pack in self.requirement_set.applicability[issuer]:
                 self._pack = pack
-                yield self._goal(applies, HOLDS, None)
+                yield self._goal(applies, HOLDS, item=None)
 
-    def _goal(self, condition: Condition, aim: TruthTarget, item: str | None) -> Goal:
-        key = (condition, self._pack.id, aim, item)
+    def _goal(self, condition: Condition, target: TruthTarget, item: str | None) -> Goal:
+        """Return the goal that a condition has the `target` truth, for one item or, with `None`, for the whole deployment."""
+        key = (condition, self._pack.id, target, item)
         goal = self._cache.get(key)
         if goal is None:
-            goal = self._cache[key] = self._goal_of(condition, aim, item)
+            goal = self._cache[key] = self._translate(condition, target, item)
         return goal
 
-    def _goal_of(self, condition: Condition, aim: TruthTarget, item: str | None) -> Goal:
+    def _translate(self, condition: Condition, target: TruthTarget, item: str | None) -> Goal:
         match condition:
             case Is() | Order() | Present():
-                return self._atom(condition, aim, item)
+                return self._atom(condition, target, item)
             case Not(part):
-                return self._goal(part, aim.opposite, item)
+                return self._goal(part, target.opposite, item)
             case All(parts):
-                return _join(aim.together, (self._goal(part, aim, item) for part in parts))
+                return _join(target.needs_all, (self._goal(part, target, item) for part in parts))
             case Any(parts):
-                return _join(not aim.together, (self._goal(part, aim, item) for part in parts))
+                return _join(not target.needs_all, (self._goal(part, target, item) for part in parts))
             case Every(listing, part, if_empty):
-                return self._items(listing, part, aim, together=aim.together, neutral=TRUE, if_empty=if_empty)
+                return self._every_or_some(listing, part, target, needs_all=target.needs_all, neutral=TRUE, if_empty=if_empty)
             case Some(listing, part):
-                return self._items(listing, part, aim, together=not aim.together, neutral=FALSE, if_empty=FALSE)
+                return self._every_or_some(listing, part, target, needs_all=not target.needs_all, neutral=FALSE, if_empty=FALSE)
             case Same(field):
-                return self._same(field, aim)
+                return self._all_same(field, target)
             case Count(listing, operator, bound):
                 # Plans do not add or remove items. Further items can only be ruled out by checking the list.
                 number = len(self.space.listings[listing].items)
-                return self._completeness(listing, lambda whole: aim.fits(count_holds(operator, bound, number, whole)))
+                return self._completeness(listing, lambda is_complete: target.fits(count_holds(operator, bound, number, is_complete)))
             case InMatrix(name):
                 matrix = next(matrix for matrix in self._pack.matrices if matrix.id == name)
-                return self._in_matrix(matrix, aim, item)
+                return self._in_matrix(matrix, target, item)
             case Always(truth):
-                return YES if aim.fits(truth) else NO
+                return YES if target.fits(truth) else NO
 
-    def _atom(self, atom: Is | Order | Present, aim: TruthTarget, item: str | None) -> Goal:
+    def _atom(self, atom: Is | Order | Present, target: TruthTarget, item: str | None) -> Goal:
         if item is not None and FIELDS[atom.field].listing is None:
             # A condition on an item may also read a field of the whole deployment.
             item = None
-        slot = (atom.field, item)
-        states = self.space.states(slot)
-        key = (atom, aim, states)
-        fits = self.requirement_set.fitting.get(key)
-        if fits is None:
+        fact_ref = (atom.field, item)
+        states = self.space.states(fact_ref)
+        key = (atom, target, states)
+        accepted = self.requirement_set.fitting.get(key)
+        if accepted is None:
             if len(self.requirement_set.fitting) > KNOWN_MAX:
                 self.requirement_set.fitting.clear()
-            fits = frozenset(state for state in states if aim.fits(_truth_of(atom, state)))
-            self.requirement_set.fitting[key] = fits
-        return self._leaf(slot, fits, len(fits) == len(states))
+            accepted = frozenset(state for state in states if target.fits(_truth_of(atom, state)))
+            self.requirement_set.fitting[key] = accepted
+        return self._leaf(fact_ref, accepted, len(accepted) == len(states))
 
-    def _leaf(self, slot: FactRef, fits: frozenset[Current], any_value_fits: bool) -> Goal:
-        """Return the goal that a slot takes one of these values."""
+    def _leaf(self, fact_ref: FactRef, accepted: frozenset[Current], any_value_fits: bool) -> Goal:
+        """Return the goal that a fact takes one of these values."""
         if any_value_fits:
             return YES
-        if not fits:
+        if not accepted:
             return NO
-        key = (slot, fits)
+        key = (fact_ref, accepted)
         leaf = self._cache.get(key)
         if leaf is None:
-            direct = next((option for option in self.space.options(slot) if option.value in fits), None)
-            again = next((option for option in self.space.options_after_reset(slot) if option.value in fits), None)
-            if again is None and None in fits and self.space.resetters(slot):
-                # The reset itself leaves the slot unknown, at no further cost.
-                again = Option(ABSENT, 0)
-            leaf = self._cache[key] = Leaf(slot, fits, direct, again)
+            direct = next((option for option in self.space.options(fact_ref) if option.value in accepted), None)
+            after_reset = next((option for option in self.space.options_after_reset(fact_ref) if option.value in accepted), None)
+            if after_reset is None and None in accepted and self.space.resetters(fact_ref):
+                # The reset itself leaves the fact unknown, at no further cost.
+                after_reset = Option(ABSENT, 0)
+            leaf = self._cache[key] = Leaf(fact_ref, accepted, direct, after_reset)
         return leaf
 
-    def _where(self, slot: FactRef, fits: Callable[[Current], bool]) -> Goal:
-        states = self.space.states(slot)
-        fitting = frozenset(filter(fits, states))
-        return self._leaf(slot, fitting, len(fitting) == len(states))
+    def _fact_goal(self, fact_ref: FactRef, accepts: Callable[[Current], bool]) -> Goal:
+        states = self.space.states(fact_ref)
+        fitting = frozenset(filter(accepts, states))
+        return self._leaf(fact_ref, fitting, len(fitting) == len(states))
 
-    def _completeness(self, listing: str, fits: Callable[[bool], bool]) -> Goal:
-        """Return the goal that the completeness of a listing satisfies `fits`."""
-        return self._where((listing, None), lambda value: fits(value is not None))
+    def _completeness(self, listing: str, accepts: Callable[[bool], bool]) -> Goal:
+        """Return the goal that the completeness of a listing satisfies `accepts`."""
+        return self._fact_goal((listing, None), lambda value: accepts(value is not None))
 
-    def _items(self, listing: str, part: Condition, aim: TruthTarget, *, together: bool, neutral: Truth, if_empty: Truth) -> Goal:
+    def _every_or_some(
+        self, listing: str, part: Condition, target: TruthTarget, *, needs_all: bool, neutral: Truth, if_empty: Truth
+    ) -> Goal:
         """Return the goal of "every" or "some"; `neutral` is the truth that a complete list adds to its items."""
         names = [item.name for item in self.space.listings[listing].items]
-        over = neutral if names else if_empty
-        whole = self._completeness(listing, lambda complete: aim.fits(over if complete else UNKNOWN))
+        truth_if_complete = neutral if names else if_empty
+        completeness = self._completeness(listing, lambda complete: target.fits(truth_if_complete if complete else UNKNOWN))
         if not names:
-            return whole
-        return _join(together, (whole, *(self._goal(part, aim, name) for name in names)))
+            return completeness
+        return _join(needs_all, (completeness, *(self._goal(part, target, name) for name in names)))
 
-    def _same(self, field: str, aim: TruthTarget) -> Goal:
+    def _all_same(self, field: str, target: TruthTarget) -> Goal:
         """Return the goal of "all items have the same value". That is only true of a complete list of known values."""
         listing = FIELDS[field].listing or ""
-        slots = [(field, item.name) for item in self.space.listings[listing].items]
-        whole = self._completeness(listing, bool)
+        fact_refs = [(field, item.name) for item in self.space.listings[listing].items]
+        complete_list = self._completeness(listing, bool)
         partial = self._completeness(listing, lambda complete: not complete)
-        if len(slots) < 2:
-            return {HOLDS: whole, NOT_FALSE: YES, FAILS: NO, NOT_TRUE: partial}[aim]
-        values = [value for slot in slots for value in self.space.states(slot)]
-        keys = dict.fromkeys(_key(field, value) for value in values if value is not None)
-        if aim is HOLDS:
-            agree = _any_of(self._all_have(slots, key) for key in keys)
-            return _all_of((whole, agree))
-        if aim is NOT_FALSE:
+        if len(fact_refs) < 2:
+            return {HOLDS: complete_list, NOT_FALSE: YES, FAILS: NO, NOT_TRUE: partial}[target]
+        values = [value for fact_ref in fact_refs for value in self.space.states(fact_ref)]
+        keys = dict.fromkeys(_comparison_key(field, value) for value in values if value is not None)
+        if target is HOLDS:
+            agree = _any_of(self._all_have(fact_refs, key) for key in keys)
+            return _all_of((complete_list, agree))
+        if target is NOT_FALSE:
             if not keys:
                 return YES
-            return _any_of(self._all_have(slots, key, or_unknown=True) for key in keys)
-        differ = _any_of(self._only_some_have(slots, key) for key in keys)
-        if aim is FAILS:
+            return _any_of(self._all_have(fact_refs, key, or_unknown=True) for key in keys)
+        differ = _any_of(self._only_some_have(fact_refs, key) for key in keys)
+        if target is FAILS:
             return differ
-        unknown = [self._where(slot, lambda value: value is None) for slot in slots]
+        unknown = [self._fact_goal(fact_ref, lambda value: value is None) for fact_ref in fact_refs]
         return _any_of((partial, differ, *unknown))
 
-    def _all_have(self, slots: Sequence[FactRef], key: object, *, or_unknown: bool = False) -> Goal:
-        return _all_of(self._has(slot, key, or_unknown=or_unknown) for slot in slots)
+    def _all_have(self, fact_refs: Sequence[FactRef], key: object, *, or_unknown: bool = False) -> Goal:
+        return _all_of(self._has(fact_ref, key, or_unknown=or_unknown) for fact_ref in fact_refs)
 
-    def _only_some_have(self, slots: Sequence[FactRef], key: object) -> Goal:
-        one_has_it = _any_of(self._has(slot, key) for slot in slots)
-        one_has_another = _any_of(self._has_another(slot, key) for slot in slots)
+    def _only_some_have(self, fact_refs: Sequence[FactRef], key: object) -> Goal:
+        one_has_it = _any_of(self._has(fact_ref, key) for fact_ref in fact_refs)
+        one_has_another = _any_of(self._has_another(fact_ref, key) for fact_ref in fact_refs)
         return _all_of((one_has_it, one_has_another))
 
-    def _has(self, slot: FactRef, key: object, *, or_unknown: bool = False) -> Goal:
-        field, _ = slot
-        return self._where(slot, lambda value: or_unknown if value is None else _key(field, value) == key)
+    def _has(self, fact_ref: FactRef, key: object, *, or_unknown: bool = False) -> Goal:
+        field, _ = fact_ref
+        return self._fact_goal(fact_ref, lambda value: or_unknown if value is None else _comparison_key(field, value) == key)
 
-    def _has_another(self, slot: FactRef, key: object) -> Goal:
-        field, _ = slot
-        return self._where(slot, lambda value: value is not None and _key(field, value) != key)
+    def _has_another(self, fact_ref: FactRef, key: object) -> Goal:
+        field, _ = fact_ref
+        return self._fact_goal(fact_ref, lambda value: value is not None and _comparison_key(field, value) != key)
 
-    def _in_matrix(self, matrix: Matrix, aim: TruthTarget, item: str | None) -> Goal:
+    def _in_matrix(self, matrix: Matrix, target: TruthTarget, item: str | None) -> Goal:
         """Return the goal of "a row lists it, and no row excludes it"."""
-        unlisted = YES if aim.fits(matrix.unlisted) else NO
-        listing = [self._row(row, aim, item) for row in matrix.rows if row.listed]
-        excluding = [self._row(row, aim.opposite, item) for row in matrix.rows if not row.listed]
-        in_list = _join(not aim.together, (unlisted, *listing))
-        return _join(aim.together, (in_list, *excluding))
+        unlisted = YES if target.fits(matrix.unlisted) else NO
+        listed_rows = [self._row(row, target, item) for row in matrix.rows if row.listed]
+        excluding_rows = [self._row(row, target.opposite, item) for row in matrix.rows if not row.listed]
+        in_list = _join(not target.needs_all, (unlisted, *listed_rows))
+        return _join(target.needs_all, (in_list, *excluding_rows))
 
-    def _row(self, row: Row, aim: TruthTarget, item: str | None) -> Goal:
-        return _join(aim.together, (self._atom(cell, aim, item) for cell in row.cells if cell is not None))
+    def _row(self, row: Row, target: TruthTarget, item: str | None) -> Goal:
+        return _join(target.needs_all, (self._atom(cell, target, item) for cell in row.cells if cell is not None))
 
 
-def _key(field: str, value: Value | Absence) -> object:
+def _comparison_key(field: str, value: Value | Absence) -> object:
     """Return the key by which values of a field are compared."""
     return FIELDS[field].order_key(value) if FIELDS[field].kind == "version" and value is not ABSENT else value
 
@@ -295,17 +301,17 @@ def _any_of(goals: Iterable[Goal]) -> Goal:
     return _join(False, goals)
 
 
-def _join(together: bool, goals: Iterable[Goal]) -> Goal:
+def _join(needs_all: bool, goals: Iterable[Goal]) -> Goal:
     """Return the conjunction or disjunction of goals, with constant parts folded away."""
-    neutral, decisive = (YES, NO) if together else (NO, YES)
+    neutral, decisive = (YES, NO) if needs_all else (NO, YES)
     distinct: dict[Goal, None] = {}
     for goal in goals:
         if goal is decisive:
             return decisive
-        if isinstance(goal, Joined) and goal.together is together:
+        if isinstance(goal, Joined) and goal.needs_all is needs_all:
             distinct.update(dict.fromkeys(goal.parts))
         elif goal is not neutral:
             distinct[goal] = None
     if not distinct:
         return neutral
-    return next(iter(distinct)) if len(distinct) == 1 else Joined(together, tuple(distinct))
+    return next(iter(distinct)) if len(distinct) == 1 else Joined(needs_all, tuple(distinct))

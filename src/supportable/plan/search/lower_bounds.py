@@ -1,6 +1,6 @@
-"""Computes a lower bound on the cost of meeting a goal, and the slot to branch on first.
+"""Computes a lower bound on the cost of meeting a goal, and the fact to branch on first.
 
-Costs are added only if they concern different slots, so the bound never exceeds the real cost.
+Costs are added only if they concern different facts, so the bound never exceeds the real cost.
 """
 
 from __future__ import annotations
@@ -18,9 +18,9 @@ NEVER = 1 << 60
 
 
 class LowerBound(NamedTuple):
-    """A lower bound, the slot to decide first (`None` if the goal is met or impossible), and a promising value.
+    """A lower bound, the fact to decide first (`None` if the goal is met or impossible), and a promising value.
 
-    `slots` is a bit set of the slots that the cost concerns. Bounds with disjoint sets can be added.
+    `fact_bits` is a bit set of the facts that the cost concerns. Bounds with disjoint sets can be added.
     """
 
     cost: int
@@ -29,17 +29,17 @@ class LowerBound(NamedTuple):
     slots: int = 0
 
 
-DONE, IMPOSSIBLE = LowerBound(0, None), LowerBound(NEVER, None)
+DONE, IMPOSSIBLE = LowerBound(cost=0, slot=None), LowerBound(cost=NEVER, slot=None)
 
 
 class State:
-    """A partial plan: the values of slots, which are decided, which are reset, and the cost already attributed to each."""
+    """A partial plan: the new values, the facts that are decided or reset, and the cost that other bounds have claimed for each fact."""
 
-    __slots__ = ("held", "reset", "settled", "used")
+    __slots__ = ("claimed_costs", "decided", "new_values", "reset")
 
-    def __init__(self, held: Mapping[FactRef, Current], settled: frozenset[FactRef], reset: frozenset[FactRef]) -> None:
-        self.held, self.settled, self.reset = held, settled, reset
-        self.used: dict[FactRef, int] = {}
+    def __init__(self, new_values: Mapping[FactRef, Current], decided: frozenset[FactRef], reset: frozenset[FactRef]) -> None:
+        self.new_values, self.decided, self.reset = new_values, decided, reset
+        self.claimed_costs: dict[FactRef, int] = {}
 
 
 class Bounds:
@@ -48,83 +48,83 @@ class Bounds:
     def __init__(self, space: SearchSpace) -> None:
         self.space = space
         self._bits: dict[FactRef, int] = {}
-        self._slots: list[FactRef] = []
+        self._fact_refs: list[FactRef] = []
         self.evaluations = 0
         """The number of goals evaluated, as a measure of work done."""
 
     def slots(self, bits: int) -> Iterable[FactRef]:
-        """Return the slots that bits stand for."""
+        """Return the facts in a bit set."""
         while bits:
-            low = bits & -bits
-            yield self._slots[low.bit_length() - 1]
-            bits ^= low
+            lowest_bit = bits & -bits
+            yield self._fact_refs[lowest_bit.bit_length() - 1]
+            bits ^= lowest_bit
 
     def ask(self, goal: Goal, state: State) -> LowerBound:
         """Return the lower bound for a goal in a state."""
         self.evaluations += 1
         if isinstance(goal, Leaf):
-            slot = goal.slot
-            value = state.held.get(slot)
-            if slot not in state.held and slot not in state.reset:
-                value = self.space.current_value(slot)
-            return DONE if value in goal.fits else self._slot_bound(goal, state)
+            fact_ref = goal.fact_ref
+            value = state.new_values.get(fact_ref)
+            if fact_ref not in state.new_values and fact_ref not in state.reset:
+                value = self.space.current_value(fact_ref)
+            return DONE if value in goal.accepted else self._bound_of_fact(goal, state)
         # Lazy, because one part often decides.
-        ways = (self.ask(part, state) for part in goal.parts)
-        return _together(ways) if goal.together else _either(ways)
+        bounds = (self.ask(part, state) for part in goal.parts)
+        return _bound_of_all(bounds) if goal.needs_all else _bound_of_any(bounds)
 
-    def _slot_bound(self, goal: Leaf, state: State) -> LowerBound:
-        """Return the lowest cost of a slot: by changing it directly, or through work that resets it."""
-        slot, direct, again = goal.slot, goal.own, goal.again
-        if slot in state.settled:
+    def _bound_of_fact(self, goal: Leaf, state: State) -> LowerBound:
+        """Return the lowest cost of a fact: by changing it directly, or through work that resets it."""
+        fact_ref, direct, after_reset = goal.fact_ref, goal.direct, goal.after_reset
+        if fact_ref in state.decided:
             return IMPOSSIBLE
-        if slot in state.reset:
-            return IMPOSSIBLE if again is None else LowerBound(0, slot, again.value)
-        cost, first, value = NEVER, slot, None
-        bits = self._bit(slot)
+        if fact_ref in state.reset:
+            return IMPOSSIBLE if after_reset is None else LowerBound(0, fact_ref, after_reset.value)
+        cost, branch_on, value = NEVER, fact_ref, None
+        bits = self._bit(fact_ref)
         if direct is not None:
-            cost, value = max(0, direct.cost - state.used.get(slot, 0)), direct.value
-        if again is not None:
-            for by in self.space.resetters(slot):
-                if by not in state.settled:
-                    bits |= self._bit(by)
-                    other = max(0, self.space.options(by)[0].cost - state.used.get(by, 0))
-                    if other < cost:
-                        cost, first, value = other, by, None
-        return IMPOSSIBLE if cost == NEVER else LowerBound(cost=cost, slot=first, value=value, slots=bits)
+            cost, value = max(0, direct.cost - state.claimed_costs.get(fact_ref, 0)), direct.value
+        if after_reset is not None:
+            for resetter in self.space.resetters(fact_ref):
+                if resetter not in state.decided:
+                    bits |= self._bit(resetter)
+                    reset_cost = max(0, self.space.options(resetter)[0].cost - state.claimed_costs.get(resetter, 0))
+                    if reset_cost < cost:
+                        cost, branch_on, value = reset_cost, resetter, None
+        return IMPOSSIBLE if cost == NEVER else LowerBound(cost=cost, slot=branch_on, value=value, slots=bits)
 
-    def _bit(self, slot: FactRef) -> int:
-        bit = self._bits.get(slot)
+    def _bit(self, fact_ref: FactRef) -> int:
+        bit = self._bits.get(fact_ref)
         if bit is None:
-            bit = self._bits[slot] = 1 << len(self._slots)
-            self._slots.append(slot)
+            bit = self._bits[fact_ref] = 1 << len(self._fact_refs)
+            self._fact_refs.append(fact_ref)
         return bit
 
 
-def _either(ways: Iterable[LowerBound]) -> LowerBound:
-    """Return the bound for a disjunction: the cheapest cost, with the slots of all parts."""
-    best, slots = IMPOSSIBLE, 0
-    for way in ways:
-        if way is DONE:
+def _bound_of_any(bounds: Iterable[LowerBound]) -> LowerBound:
+    """Return the bound for a disjunction: the cheapest cost, with the facts of all parts."""
+    best, fact_refs = IMPOSSIBLE, 0
+    for bound in bounds:
+        if bound is DONE:
             return DONE
-        slots |= way.slots
-        if way.cost < best.cost:
-            best = way
-    return best if best.slots == slots else best._replace(slots=slots)
+        fact_refs |= bound.slots
+        if bound.cost < best.cost:
+            best = bound
+    return best if best.slots == fact_refs else best._replace(slots=fact_refs)
 
 
-def _together(ways: Iterable[LowerBound]) -> LowerBound:
-    """Return the bound for a conjunction: the sum over parts that share no slot, most expensive first."""
-    wanted = []
-    for repair in ways:
-        if repair.cost == NEVER:
+def _bound_of_all(bounds: Iterable[LowerBound]) -> LowerBound:
+    """Return the bound for a conjunction: the sum over parts that share no fact, most expensive first."""
+    unmet = []
+    for bound in bounds:
+        if bound.cost == NEVER:
             return IMPOSSIBLE
-        if repair is not DONE:
-            wanted.append(repair)
-    if len(wanted) < 2:
-        return wanted[0] if wanted else DONE
-    wanted.sort(key=lambda repair: -repair.cost)
-    cost = slots = 0
-    for repair in wanted:
-        if not repair.slots & slots:
-            cost, slots = cost + repair.cost, slots | repair.slots
-    return wanted[0]._replace(cost=cost, slots=slots)
+        if bound is not DONE:
+            unmet.append(bound)
+    if len(unmet) < 2:
+        return unmet[0] if unmet else DONE
+    unmet.sort(key=lambda bound: -bound.cost)
+    cost = fact_refs = 0
+    for bound in unmet:
+        if not bound.slots & fact_refs:
+            cost, fact_refs = cost + bound.cost, fact_refs | bound.slots
+    return unmet[0]._replace(cost=cost, slots=fact_refs)

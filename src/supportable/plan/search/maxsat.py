@@ -1,10 +1,10 @@
 """Finds the cheapest plan with the MaxSAT solver RC2 (Ignatiev, Morgado, Marques-Silva 2019). Results are always proven.
 
-Each slot is in exactly one state: unchanged, one of its options, or unknown. Goals are and/or trees over states. Requirements are
+Each fact is in exactly one state: unchanged, one of its options, or unknown. Goals are and/or trees over states. Requirements are
 encoded lazily, only once a cheapest choice violates them: a choice that is cheapest for a subset and violates no other is cheapest
 overall. Goals are encoded as one-way implications (literal implies goal), so a goal's literal must never be negated.
 
-A literal is the number of a variable, negative for "not". A clause is an "or" of literals: `_hard(-a, b)` says that a implies b.
+A literal is the number of a variable, negative for "not". A clause is an "or" of literals: `_add_hard_clause(-a, b)` says that a implies b.
 The order in which variables and clauses are added decides between plans of equal cost.
 """
 
@@ -59,7 +59,7 @@ def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Cho
     first_work = work_of(planner, first.choice)
     plans = {first_work: first.choice}
     with closing(_Formula(planner)) as formula:
-        formula.leave_out(first_work)
+        formula.exclude_work(first_work)
         while len(plans) <= limit:
             choice = formula.cheapest()
             if choice is None or formula.cost > first.cost:
@@ -70,12 +70,12 @@ def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Cho
                 continue
             work = work_of(planner, choice)
             plans.setdefault(work, choice)
-            formula.leave_out(work)
+            formula.exclude_work(work)
         return tuple(plans.values())[1:], False
 
 
 class _State(NamedTuple):
-    """A possible state of a slot: its literal and its value (`None`: unknown)."""
+    """A possible state of a fact: its literal and its value (`None`: unknown)."""
 
     literal: int
     value: Current
@@ -96,9 +96,9 @@ class _Formula:
         self._last_variable = 1
         self._states: dict[FactRef, tuple[_State, ...]] = {}
         self._choice_by_literal: dict[int, tuple[FactRef, Current]] = {}
-        """The slot and value that a true literal puts into the choice."""
+        """The fact and value that a true literal puts into the choice."""
         self._takes_option: dict[FactRef, int] = {}
-        """For each slot, the literal that says that it takes one of its own options, without a reset."""
+        """For each fact, the literal that says that it takes one of its own options, without a reset."""
         self._joined: dict[tuple[bool, frozenset[int]], int] = {}
         self._literals: dict[Goal, int] = {}
         self._encoded_requirements: set[int] = set()
@@ -141,136 +141,136 @@ class _Formula:
                 # Already encoded but still unmet: it may or may not apply, and no other requirement of its issuer surely does.
                 goal = goals.harmless(number)
             self._encoded_requirements.add(number)
-            self._hard(self._literal(goal))
+            self._add_hard_clause(self._literal(goal))
 
-    def leave_out(self, work: Iterable[tuple[FactRef, Value | Absence]]) -> None:
+    def exclude_work(self, work: Iterable[tuple[FactRef, Value | Absence]]) -> None:
         """Exclude the choices that contain all of this work."""
         literals = []
-        # Slots are numbered on first use and the solver breaks ties by number, so sort for a stable result.
-        for slot, value in sorted(work, key=str):
-            states = self._encode_slot(slot)
+        # Facts are numbered on first use and the solver breaks ties by number, so sort for a stable result.
+        for fact_ref, value in sorted(work, key=str):
+            states = self._encode_fact_ref(fact_ref)
             if value is CHECKED:
-                literals.append(self._takes_option[slot])
+                literals.append(self._takes_option[fact_ref])
                 continue
             _unchanged, *new_states = states
             for state in new_states:
                 if state.value == value:
                     literals.append(state.literal)
                     break
-        self._hard(*(-literal for literal in literals))
+        self._add_hard_clause(*(-literal for literal in literals))
 
     def _literal(self, goal: Goal) -> int:
         """Return a literal that implies the goal."""
         if goal not in self._literals:
             if isinstance(goal, Leaf):
-                literals = [state.literal for state in self._encode_slot(goal.slot) if state.value in goal.fits]
-                self._literals[goal] = self._join(False, literals)
+                literals = [state.literal for state in self._encode_fact_ref(goal.fact_ref) if state.value in goal.accepted]
+                self._literals[goal] = self._join(needs_all=False, literals=literals)
             else:
-                self._literals[goal] = self._join(goal.together, [self._literal(part) for part in goal.parts])
+                self._literals[goal] = self._join(goal.needs_all, [self._literal(part) for part in goal.parts])
         return self._literals[goal]
 
-    # The states of slots, their costs, and resets.
+    # The states of facts, their costs, and resets.
 
-    def _encode_slot(self, slot: FactRef) -> tuple[_State, ...]:
-        """Return the states of a slot, of which it is in exactly one. The first call adds their variables and clauses."""
-        if slot not in self._states:
-            self._states[slot] = self._build_states(slot)
-        return self._states[slot]
+    def _encode_fact_ref(self, fact_ref: FactRef) -> tuple[_State, ...]:
+        """Return the states of a fact, of which it is in exactly one. The first call adds their variables and clauses."""
+        if fact_ref not in self._states:
+            self._states[fact_ref] = self._build_states(fact_ref)
+        return self._states[fact_ref]
 
-    def _build_states(self, slot: FactRef) -> tuple[_State, ...]:
-        now, options = self.space.current_value(slot), self.space.options(slot)
-        resetters = self.space.resetters(slot)
+    def _build_states(self, fact_ref: FactRef) -> tuple[_State, ...]:
+        current, options = self.space.current_value(fact_ref), self.space.options(fact_ref)
+        resetters = self.space.resetters(fact_ref)
         if not options and not resetters:
-            return (_State(YES, now),)
-        direct = [_State(self._new_variable(), option.value) for option in options]
-        unchanged = _State(self._new_variable(), now)
-        left_unknown, chosen_again = [], []  # The states after other work has reset the slot.
+            return (_State(YES, current),)
+        direct_states = [_State(self._new_variable(), option.value) for option in options]
+        unchanged = _State(self._new_variable(), current)
+        left_unknown, chosen_again = [], []  # The states after other work has reset the fact.
         if resetters:
             left_unknown = [_State(self._new_variable(), None)]
-            chosen_again = [_State(self._new_variable(), option.value) for option in self.space.options(slot, reset=True)]
-        states = (unchanged, *direct, *left_unknown, *chosen_again)
+            chosen_again = [_State(self._new_variable(), option.value) for option in self.space.options(fact_ref, reset=True)]
+        states = (unchanged, *direct_states, *left_unknown, *chosen_again)
         self._exactly_one([state.literal for state in states])
         if self._is_priced:
-            self._add_costs([(state.literal, option.cost) for state, option in zip(direct, options, strict=True)])
-        self._choice_by_literal.update((state.literal, (slot, state.value)) for state in (*direct, *chosen_again))
-        self._takes_option[slot] = self._either([state.literal for state in direct])
+            self._add_costs([(state.literal, option.cost) for state, option in zip(direct_states, options, strict=True)])
+        self._choice_by_literal.update((state.literal, (fact_ref, state.value)) for state in (*direct_states, *chosen_again))
+        self._takes_option[fact_ref] = self._either([state.literal for state in direct_states])
         if resetters:
             for resetter in resetters:
-                self._encode_slot(resetter)  # This gives it an entry in `_takes_option`.
+                self._encode_fact_ref(resetter)  # This gives it an entry in `_takes_option`.
             is_reset = self._either([self._takes_option[resetter] for resetter in resetters])
-            for state in (unchanged, *direct):
-                self._hard(-state.literal, -is_reset)
+            for state in (unchanged, *direct_states):
+                self._add_hard_clause(-state.literal, -is_reset)
             for state in (*left_unknown, *chosen_again):
-                self._hard(-state.literal, is_reset)
+                self._add_hard_clause(-state.literal, is_reset)
         return states
 
-    def _add_costs(self, priced: Sequence[tuple[int, int]]) -> None:
+    def _add_costs(self, literal_costs: Sequence[tuple[int, int]]) -> None:
         """Attach costs to literals, with one soft clause for each increment between prices. Costs of 3 and 5 give weights of 3 and 2."""
         pays_at_least: dict[int, int] = {}
         lower_cost = 0
-        for cost in sorted({cost for _, cost in priced if cost}):
+        for cost in sorted({cost for _, cost in literal_costs if cost}):
             pays_at_least[cost] = self._new_variable()
             if lower_cost:
-                self._hard(-pays_at_least[cost], pays_at_least[lower_cost])
-            self._write([-pays_at_least[cost]], weight=cost - lower_cost)
+                self._add_hard_clause(-pays_at_least[cost], pays_at_least[lower_cost])
+            self._add_clause([-pays_at_least[cost]], weight=cost - lower_cost)
             lower_cost = cost
-        for literal, cost in priced:
+        for literal, cost in literal_costs:
             if cost:
-                self._hard(-literal, pays_at_least[cost])
+                self._add_hard_clause(-literal, pays_at_least[cost])
 
     def _exactly_one(self, literals: Sequence[int]) -> None:
-        self._hard(*literals)
+        self._add_hard_clause(*literals)
         if len(literals) <= PAIRS_MAX:
             for first, other in combinations(literals, 2):
-                self._hard(-first, -other)
+                self._add_hard_clause(-first, -other)
             return
         # Pairs would be too many. `so_far` is true if this literal or an earlier one is, and then forbids the next.
-        before = NO
+        any_earlier = NO
         for literal in literals:
             so_far = self._new_variable()
-            self._hard(-literal, so_far)
-            if before != NO:
-                self._hard(-before, so_far)
-                self._hard(-before, -literal)
-            before = so_far
+            self._add_hard_clause(-literal, so_far)
+            if any_earlier != NO:
+                self._add_hard_clause(-any_earlier, so_far)
+                self._add_hard_clause(-any_earlier, -literal)
+            any_earlier = so_far
 
     def _either(self, literals: Sequence[int]) -> int:
         """Return a literal that is true if and only if one of these is."""
         either = self._new_variable()
-        self._hard(-either, *literals)
+        self._add_hard_clause(-either, *literals)
         for literal in literals:
-            self._hard(-literal, either)
+            self._add_hard_clause(-literal, either)
         return either
 
-    def _join(self, together: bool, literals: Iterable[int]) -> int:
-        """Return a literal that implies all of these if `together`, otherwise at least one."""
-        neutral, decisive = (YES, NO) if together else (NO, YES)
+    def _join(self, needs_all: bool, literals: Iterable[int]) -> int:
+        """Return a literal that implies all of these if `needs_all`, otherwise at least one."""
+        neutral, decisive = (YES, NO) if needs_all else (NO, YES)
         distinct = frozenset(literals) - {neutral}
         if decisive in distinct:
             return decisive
         if len(distinct) < 2:
             return next(iter(distinct), neutral)
-        key = (together, distinct)
+        key = (needs_all, distinct)
         if key not in self._joined:
             joined = self._joined[key] = self._new_variable()
-            if together:
+            if needs_all:
                 for literal in sorted(distinct):
-                    self._hard(-joined, literal)
+                    self._add_hard_clause(-joined, literal)
             else:
-                self._hard(-joined, *sorted(distinct))
+                self._add_hard_clause(-joined, *sorted(distinct))
         return self._joined[key]
 
     def _new_variable(self) -> int:
         self._last_variable += 1
         return self._last_variable
 
-    def _hard(self, *literals: int) -> None:
+    def _add_hard_clause(self, *literals: int) -> None:
         """Add a clause that must hold."""
         if YES not in literals:
             possible = [literal for literal in literals if literal != NO]
-            self._write(possible or [NO])
+            self._add_clause(possible or [NO])
 
-    def _write(self, clause: list[int], weight: int | None = None) -> None:
+    def _add_clause(self, clause: list[int], weight: int | None = None) -> None:
         """Add a clause. A clause with a weight may be violated at that cost."""
         if self._solver is None:
             self._formula.append(clause, weight)

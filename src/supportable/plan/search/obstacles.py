@@ -23,7 +23,7 @@ NO_CURE = "changing it would only lead to where this rule does not apply"
 
 
 class Obstacle(NamedTuple):
-    """A fact that a clause reads, with why it cannot be changed or what it could become. `later` are unreleased values."""
+    """A fact that a clause reads, with why it cannot be changed or what it could become."""
 
     field: str
     items: tuple[str, ...]
@@ -31,6 +31,7 @@ class Obstacle(NamedTuple):
     why: str
     could_be: tuple[Value | Absence, ...]
     later: tuple[tuple[Value, str], ...] = ()
+    """The values that are not released yet, with their dates."""
 
 
 class Blocked(NamedTuple):
@@ -44,14 +45,16 @@ def explain_blocked(space: SearchSpace, requirement: Requirement) -> Blocked:
     """Return a requirement with its obstacles. Items in the same situation share one."""
     fields = [field for field in requirement.fields if field not in LISTINGS]
     by_situation: dict[object, Obstacle] = {}
-    for slot in space.slots_of(fields):
-        field, current = slot[0], space.current_value(slot)
-        why, could_be = _why_fixed(space, slot), tuple(option.value for option in space.options(slot))
+    for fact_ref in space.slots_of(fields):
+        field, current = fact_ref[0], space.current_value(fact_ref)
+        why, could_be = _explain_unchangeable(space, fact_ref), tuple(option.value for option in space.options(fact_ref))
         situation = (field, why, could_be, current)
         if situation not in by_situation:
-            by_situation[situation] = Obstacle(field, (), space.fact(slot), why, could_be, _list_unreleased(space.model, field, current))
-        shared = by_situation[situation]
-        by_situation[situation] = shared._replace(items=shared.items + owners_of([slot]))
+            by_situation[situation] = Obstacle(
+                field, (), space.fact(fact_ref), why, could_be, _list_unreleased(space.model, field, current)
+            )
+        obstacle = by_situation[situation]
+        by_situation[situation] = obstacle._replace(items=obstacle.items + owners_of([fact_ref]))
     return Blocked(requirement, tuple(by_situation.values()))
 
 
@@ -64,23 +67,23 @@ def _list_unreleased(model: Model, field: str, current: Current) -> tuple[tuple[
     return tuple((value, model.released[field][value]) for value in values)
 
 
-def _why_fixed(space: SearchSpace, slot: FactRef) -> str:
-    """Return why a slot cannot be changed; empty where it can."""
-    field, _ = slot
+def _explain_unchangeable(space: SearchSpace, fact_ref: FactRef) -> str:
+    """Return why a fact cannot be changed; empty where it can."""
+    field, _ = fact_ref
     if field in space.keep:
         return KEPT
-    if CHECKED in space.excluded.get(slot, ()):
+    if CHECKED in space.excluded.get(fact_ref, ()):
         return FEATURE_STAYS if FIELDS[field].feature else NO_CURE
-    if space.options(slot):
+    if space.options(fact_ref):
         return ""
     move = space.move(field)
     if move is None:
         return space.model.given.get(field, "no way to change it is known; a file for `--cost` can add one")
-    now = space.current_value(slot)
-    if any(reaches(move, now, value) for value in space.not_yet(field)):
+    current = space.current_value(fact_ref)
+    if any(reaches(move, current, value) for value in space.not_yet(field)):
         return "no suitable value has been released yet"
     if field in space.allow:
         return ALLOWED
-    if move.later and not any(reaches(move, now, value) for value in space.requirement_set.values(field)):
+    if move.later and not any(reaches(move, current, value) for value in space.requirement_set.values(field)):
         return "it can only be upgraded, and no document names a later value"
     return "the documents treat all its other possible values the same"

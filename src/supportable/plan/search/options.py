@@ -1,4 +1,4 @@
-"""Lists the options of one slot: the values that a plan may give it, each with its cost.
+"""Lists the options of one fact: the values that a plan may give it, each with its cost.
 
 It takes three stages: collect the values that are worth trying, price those that can be reached, and keep one value of each class.
 A class has the values that every condition of the requirements treats alike, so the search need not try more than one of them.
@@ -21,26 +21,26 @@ from supportable.upgrades.releases import RELEASE_SPECIFIC, is_later, is_update,
 from supportable.verdict.deciding import FactRef
 
 CHECKED = "looked at"
-"""The pseudo-value of a slot that is only checked."""
+"""Stands in for the value of a fact that a plan only looks up, and does not change."""
 
 
 class OptionFinder:
-    """Finds the options of one slot.
+    """Finds the options of one fact.
 
-    `is_reset`: other work has wiped the slot's value, as a new operating system does with the service pack. A new value is then free.
+    `is_reset`: other work has wiped the fact's value, as a new operating system does with the service pack. A new value is then free.
     `find_unmet` returns the requirements that the unchanged deployment does not meet. It runs all packs, so it is called only if needed.
     """
 
-    def __init__(self, slots: Slots, slot: FactRef, is_reset: bool, find_unmet: Callable[[], list[Requirement]]) -> None:
-        self.slots = slots
-        self.requirement_set = slots.requirement_set
-        self.slot = slot
-        self.field, _ = slot
+    def __init__(self, facts: Slots, fact_ref: FactRef, is_reset: bool, find_unmet: Callable[[], list[Requirement]]) -> None:
+        self.slots = facts
+        self.requirement_set = facts.requirement_set
+        self.slot = fact_ref
+        self.field, _ = fact_ref
         self.is_reset = is_reset
         self.find_unmet = find_unmet
-        self.current = slots.current_value(slot)
-        self.move = slots.move(self.field)
-        self.allowed = slots.allow.get(self.field, ())
+        self.current = facts.current_value(fact_ref)
+        self.move = facts.move(self.field)
+        self.allowed = facts.allow.get(self.field, ())
         self.wanted = self.requirement_set.wanted.get(self.field, ())
 
     def find(self) -> tuple[Option, ...]:
@@ -60,10 +60,10 @@ class OptionFinder:
 
     def _list_candidates(self) -> list[Value | Absence]:
         """Return the released values that are worth trying."""
-        listed = self._list_product_releases()
-        values = self._list_named_values() if listed is None else listed
+        product_releases = self._list_product_releases()
+        values = self._list_named_values() if product_releases is None else product_releases
         values = list(self.slots.exceptions.doubted.get(self.slot, values))
-        if listed is None and not self._is_only_checked():
+        if product_releases is None and not self._is_only_checked():
             # A check may find a value that only stands for others, but work must set one that exists.
             existing = (*self.slots.values_of_items(self.field), *self._list_move_targets(), *self.allowed)
             values = [value for value in values if value in existing or not self._is_placeholder(value)]
@@ -79,7 +79,7 @@ class OptionFinder:
         return [value for value in values if value not in left_out]
 
     def _list_product_releases(self) -> list[Value | Absence] | None:
-        """Return the values that exist for the slot's product, or `None` if no pack lists them."""
+        """Return the values that exist for the fact's product, or `None` if no pack lists them."""
         installed = self.slots.product_releases(self.slot)
         products: Sequence[NumberedReleases] = ()
         if self.is_reset:
@@ -127,14 +127,14 @@ class OptionFinder:
         return [value for value in values if value in asked or not escapes_a_rule(value)]
 
     def _is_only_checked(self) -> bool:
-        """Whether the plan looks up the slot's unknown value, rather than setting one."""
+        """Whether the plan looks up the fact's unknown value, rather than setting one."""
         return not self.is_reset and self.current is None and not self.slots.is_set_by_plan(self.slot)
 
     def _is_placeholder(self, value: Value | Absence) -> bool:
         return self.requirement_set.is_placeholder(self.field, value)
 
     def _survives_reset(self) -> bool:
-        """Whether the current value still means something after other work has reset the slot."""
+        """Whether the current value still means something after other work has reset the fact."""
         return self.current is not None and self.field not in RELEASE_SPECIFIC and FIELDS[self.field].kind != "version"
 
     def _downgrades_a_node(self, release: Value | Absence) -> bool:
@@ -143,7 +143,7 @@ class OptionFinder:
     # What each value costs.
 
     def _price_values(self) -> list[Option]:
-        """Return each value that the slot can get, with its cost."""
+        """Return each value that the fact can get, with its cost."""
         if self.is_reset:
             return [Option(value, 0) for value in self._list_values_after_reset()]
         if self.slot in self.slots.exceptions.usual:
@@ -165,7 +165,7 @@ class OptionFinder:
         return [value for value in values if value in targets]
 
     def _price_checks(self) -> list[Option]:
-        """Return the values that a check of the unknown slot may find."""
+        """Return the values that a check of the unknown fact may find."""
         supposed = self.slots.exceptions.supposed
         if self.field in supposed:
             return [Option(supposed[self.field], self._cost_of_check())]
@@ -223,7 +223,7 @@ class OptionFinder:
         return option.cost, self._distance_to(option.value), position
 
     def _distance_to(self, value: Value | Absence) -> int:
-        """Return a value's distance from the current one. A reset slot prefers its current value, or the latest update."""
+        """Return a value's distance from the current one. A reset fact prefers its current value, or the latest update."""
         if self.is_reset and self.field in RELEASE_SPECIFIC:
             return -int(value) if isinstance(value, int) else 0
         if self.is_reset and value == self.current:

@@ -44,11 +44,11 @@ class Requirement(NamedTuple):
 
     @property
     def is_for_some_versions(self) -> bool:
-        """Whether the application's version decides that it applies."""
+        """Whether it applies only to some versions of the application."""
         return VERSION in self.fields and VERSION in fields_in(self.clause.applies, self.pack.matrices)
 
     def leaves_out(self, field: str, value: Value | Absence) -> bool:
-        """Whether it requires something for a list of a field's values, and says nothing of this one."""
+        """Whether it applies only to a list of values of this field, and this value is not among them."""
         if isinstance(self.clause.requires, Always):
             return False
         value_lists = [part for part in conjuncts(self.clause.applies) if isinstance(part, Is)]
@@ -79,7 +79,7 @@ class _FieldTests:
                 self.compared[condition.field] = None
 
 
-class _Index:
+class _PackIndex:
     """The requirements of one pack at a level. It is cached because a plan tries several end dates with the same packs."""
 
     def __init__(self, pack: Pack, level: Level) -> None:
@@ -105,7 +105,7 @@ class _Index:
 class Requirements:
     """The relevant packs, with the requirements that can keep a deployment below a level.
 
-    Each `named` issuer must have an applicable requirement and be at the level. If none is named, every issuer with an applicable
+    Each `named_issuers` issuer must have an applicable requirement and be at the level. If none is named, every issuer with an applicable
     requirement must be at the level, and there must be at least one.
     """
 
@@ -116,8 +116,8 @@ class Requirements:
         self.rules = _compiled_rules(rules)
         """The cost model's rules on what is impossible, as one more pack."""
         self.packs_and_rules = (*self.packs, self.rules)
-        pack_indexes = [compiled.derived(_Index, level) for compiled in self.packs]
-        rules_index = self.rules.derived(_Index, level)
+        pack_indexes = [compiled.derived(_PackIndex, level) for compiled in self.packs]
+        rules_index = self.rules.derived(_PackIndex, level)
 
         self._number_requirements(pack_indexes, rules_index)
         self._index_issuers(pack_indexes)
@@ -134,7 +134,7 @@ class Requirements:
         self.fitting: dict[object, frozenset[Current]] = {}
         """The cache of `Goals` for which values satisfy a condition. It depends only on the packs."""
 
-    def _number_requirements(self, pack_indexes: Sequence[_Index], rules_index: _Index) -> None:
+    def _number_requirements(self, pack_indexes: Sequence[_PackIndex], rules_index: _PackIndex) -> None:
         """Put the requirements of the packs and then the model's rules into one list, and record what they test."""
         self.requirements: list[Requirement] = []
         self._atoms: dict[str, dict[Atom, None]] = {}
@@ -148,7 +148,7 @@ class Requirements:
         self.by_rule = self._add_requirements(rules_index)
         self.rule_numbers = frozenset(number for _, number in self.by_rule)
 
-    def _index_issuers(self, pack_indexes: Sequence[_Index]) -> None:
+    def _index_issuers(self, pack_indexes: Sequence[_PackIndex]) -> None:
         """List the vendors, and where the policy of each applies: wherever any requirement does, even one that cannot lower the level."""
         issuers = dict.fromkeys(index.pack.issuer for index in pack_indexes)
         self.issuers = tuple(issuer for issuer in issuers if issuer != YOU)
@@ -158,7 +158,7 @@ class Requirements:
             self.applicability[pack.issuer] += [(clause.applies, pack) for clause in pack.clauses if clause.kind == "requirement"]
             self._add_field_tests(index.applicability_tests)
 
-    def _collect_named_values(self, indexes: Iterable[_Index]) -> dict[str, frozenset[Value | Absence]]:
+    def _collect_named_values(self, indexes: Iterable[_PackIndex]) -> dict[str, frozenset[Value | Absence]]:
         """Return the values of each field that the requirements so far name, and the limits of the packs."""
         names = {field: _values_named_by(atoms) for field, atoms in self._atoms.items()}
         for index in indexes:
@@ -166,7 +166,7 @@ class Requirements:
                 names[field] = names.get(field, frozenset()) | {limit}
         return names
 
-    def _add_requirements(self, index: _Index) -> list[tuple[int, int]]:
+    def _add_requirements(self, index: _PackIndex) -> list[tuple[int, int]]:
         """Add a pack's requirements, and return the position of each in the pack with its number."""
         self._add_field_tests(index.requirement_tests)
         numbered = []
@@ -187,7 +187,7 @@ class Requirements:
         return tuple(dict.fromkeys([*self._atoms, *self.compared]))
 
     def unmet(self, pack: int, codes: Sequence[int]) -> list[tuple[int, int]]:
-        """Return the number and outcome of each failed or unknown requirement, given the outcomes of the pack at a position."""
+        """Return the number and outcome of each failed or unknown requirement, given the outcomes of the pack at the position `pack`."""
         key = (pack, bytes(codes))
         if key not in self._unmet:
             if len(self._unmet) > UNMET_MAX:
@@ -247,7 +247,7 @@ def _list_wanted(requirements: Iterable[Requirement]) -> Iterator[Is]:
             yield from (condition for condition in conditions_read(requirement.clause, ()) if isinstance(condition, Is))
 
 
-def _index_readers(indexes: Iterable[_Index]) -> dict[str, list[int]]:
+def _index_readers(indexes: Iterable[_PackIndex]) -> dict[str, list[int]]:
     """Return the positions of the packs that read each field or listing."""
     readers: dict[str, list[int]] = {}
     for position, index in enumerate(indexes):
@@ -262,7 +262,7 @@ def _find_offers(pack: Pack) -> list[int]:
 
 
 def _values_named_by(atoms: Iterable[Atom]) -> frozenset[Value | Absence]:
-    """Return the values that conditions name. An exclusive upper bound on a version need not be a real version."""
+    """Return the values that conditions name. An exclusive upper bound on a version is left out, as it need not be a real version."""
     named: set[Value | Absence] = set()
     for atom in atoms:
         if isinstance(atom, Is):
@@ -328,7 +328,7 @@ def clause_of(rule: Rule, *, caps: str | None) -> Clause:
 
 
 class Option(NamedTuple):
-    """A value that a slot can take, and its cost."""
+    """A value that a fact can take, and its cost."""
 
     value: Value | Absence
     cost: int

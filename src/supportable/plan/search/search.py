@@ -1,9 +1,9 @@
 """Finds the cheapest changes that bring a deployment to a level, by A* search guided by the unmet requirements.
 
-The result is a choice: a new value for some slots, such as `{("nodes.os.release", "n1"): "rhel-9"}`. A slot is a field and its owner.
-A node of the search is a partial choice, not a node of the cluster. Each decides one slot of the most expensive unmet requirement, by
-keeping it or giving it a value, so no state is visited twice. The heuristic uses cost partitioning (Katz and Domshlak 2010), so the first
-plan found is a cheapest one. Cheapest does not mean fewest changes.
+The result is a choice: a new value for some facts, such as `{("nodes.os.release", "n1"): "rhel-9"}`. A fact is named by its field and its
+owner. A node of the search is a partial choice, not a node of the cluster. Each decides one fact of the most expensive unmet requirement,
+by keeping it or giving it a value, so no state is visited twice. The heuristic uses cost partitioning (Katz and Domshlak 2010), so the
+first plan found is a cheapest one. Cheapest does not mean fewest changes.
 """
 
 from __future__ import annotations
@@ -34,6 +34,7 @@ DIVE_MAX = 400
 """The most states that the greedy search visits, after the exact search has reached its limit."""
 
 Choice = Mapping[FactRef, Value | Absence]
+"""What a plan changes: the new value of each fact, by field and owner."""
 
 
 class SearchResult(NamedTuple):
@@ -52,35 +53,31 @@ class SearchResult(NamedTuple):
 class _NodeEvaluation(NamedTuple):
     """The evaluation of a node: its unmet requirements with their bounds, the total bound, and where to branch."""
 
-    blocking: dict[int, LowerBound]
+    unmet_bounds: dict[int, LowerBound]
     bound: int
     branch: LowerBound
 
 
-class _Node(NamedTuple):
-    """A partial choice.
+class _SearchNode(NamedTuple):
+    """A partial choice. Each of the `decided` facts either has one of the `new_values`, or keeps its value."""
 
-    `settled` are the decided slots, and `held` the new values of those that were not kept. `last` is the slot decided last, and `before`
-    the evaluation of the parent.
-    """
-
-    held: Choice
-    settled: frozenset[FactRef]
+    new_values: Choice
+    decided: frozenset[FactRef]
     direct_changes: tuple[FactRef, ...]
     cost: int
-    last: FactRef | None = None
-    before: _NodeEvaluation | None = None
+    last_decided: FactRef | None = None
+    parent_evaluation: _NodeEvaluation | None = None
 
 
 class Planner:
     """Runs any number of searches in one space.
 
-    `fall_back` is an exact solver. It takes over once a search exceeds `EVALUATIONS_MAX`, and then handles all later searches.
+    `solver` is an exact solver. It takes over once a search exceeds `EVALUATIONS_MAX`, and then handles all later searches.
     """
 
-    def __init__(self, space: SearchSpace, fall_back: Solver | None = None) -> None:
+    def __init__(self, space: SearchSpace, solver: Solver | None = None) -> None:
         self.space = space
-        self.fall_back = fall_back
+        self.fall_back = solver
         self._solver_started = False
         self.bounds = Bounds(space)
         self.goals = Goals(space)
@@ -93,8 +90,8 @@ class Planner:
         self._unchanged_listings = {
             name: (tuple(values for _, values in items), complete) for name, (items, complete) in self._items.items()
         }
-        self._slots_by_requirement: dict[int, dict[FactRef, None]] = {}
-        self._resets_by_slot: dict[FactRef, tuple[FactRef, ...]] = {}
+        self._facts_by_requirement: dict[int, dict[FactRef, None]] = {}
+        self._resets_by_fact: dict[FactRef, tuple[FactRef, ...]] = {}
         self._runs = space.runs
 
     def cheapest(
@@ -112,13 +109,13 @@ class Planner:
             return result
         if self.fall_back is not None:
             self._solver_started = True
-            proven = self.fall_back.cheapest(self, below, only)
-            return proven._replace(looked_at=result.looked_at + proven.looked_at)
+            solver_result = self.fall_back.cheapest(self, below, only)
+            return solver_result._replace(looked_at=result.looked_at + solver_result.looked_at)
         if not quickly:
             return result
-        quick = self._search(below, only, DIVE_MAX, GREED)
-        looked_at = result.looked_at + quick.looked_at
-        return quick._replace(proven=quick.cost <= result.at_least, at_least=result.at_least, looked_at=looked_at)
+        greedy_result = self._search(below, only, DIVE_MAX, greed=GREED)
+        nodes_visited = result.looked_at + greedy_result.looked_at
+        return greedy_result._replace(proven=greedy_result.cost <= result.at_least, at_least=result.at_least, looked_at=nodes_visited)
 
     def find_any(self, below: int, only: Collection[int], nodes_max: int) -> SearchResult:
         """Search for a choice that meets these requirements for less than `below`. It need not be the cheapest."""
@@ -131,61 +128,63 @@ class Planner:
         self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, evaluations_max: int | None = None
     ) -> SearchResult:
         """Search by cost plus `greed` times the lower bound. Only a `greed` of 1 proves the result."""
-        start = _Node(held={}, settled=frozenset(), direct_changes=(), cost=0)
+        start = _SearchNode(new_values={}, decided=frozenset(), direct_changes=(), cost=0)
         # The lowest rank comes first, then the deepest node, then the newest. A node is evaluated only when it leaves the queue.
-        queue: list[tuple[int, int, int, _Node, _NodeEvaluation | None]] = [(0, 0, 0, start, None)]
-        looked_at = pushed = 0
+        queue: list[tuple[int, int, int, _SearchNode, _NodeEvaluation | None]] = [(0, 0, 0, start, None)]
+        nodes_visited = pushed = 0
         while queue:
             rank, _, _, node, evaluation = heappop(queue)
             if evaluation is None:
-                looked_at += 1
+                nodes_visited += 1
                 is_time_for_solver = evaluations_max is not None and self.bounds.evaluations > evaluations_max
-                if looked_at > nodes_max or is_time_for_solver:
-                    return SearchResult(choice=None, cost=NEVER, proven=False, at_least=rank, looked_at=looked_at)
+                if nodes_visited > nodes_max or is_time_for_solver:
+                    return SearchResult(choice=None, cost=NEVER, proven=False, at_least=rank, looked_at=nodes_visited)
                 evaluation = self._evaluate(node, only)
                 if evaluation is None or node.cost + evaluation.bound >= below:
                     continue
-                if not evaluation.blocking:
-                    return SearchResult(choice=node.held, cost=node.cost, proven=greed == 1, at_least=node.cost, looked_at=looked_at)
+                if not evaluation.unmet_bounds:
+                    return SearchResult(
+                        choice=node.new_values, cost=node.cost, proven=greed == 1, at_least=node.cost, looked_at=nodes_visited
+                    )
                 estimate = node.cost + greed * evaluation.bound
                 if estimate > rank and queue and queue[0][0] < estimate:
                     # The evaluation has raised the node's rank above that of the next one, so it must wait again.
                     pushed += 1
-                    heappush(queue, (estimate, -len(node.settled), -pushed, node, evaluation))
+                    heappush(queue, (estimate, -len(node.decided), -pushed, node, evaluation))
                     continue
                 rank = max(rank, estimate)
             for child in self._children(node, evaluation):
                 if child.cost < below:
                     pushed += 1
                     child_rank = max(rank, child.cost) if greed == 1 else rank
-                    heappush(queue, (child_rank, -len(child.settled), -pushed, child, None))
-        return SearchResult(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=looked_at)
+                    heappush(queue, (child_rank, -len(child.decided), -pushed, child, None))
+        return SearchResult(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=nodes_visited)
 
     def cost(self, choice: Choice) -> int:
         """Return the cost of a choice of values."""
         direct_changes = self.direct_changes(choice)
         total = 0
-        for slot, value in choice.items():
-            options = self.space.options(slot, self.is_reset(slot, direct_changes))
+        for fact_ref, value in choice.items():
+            options = self.space.options(fact_ref, self.is_reset(fact_ref, direct_changes))
             total += next((option.cost for option in options if option.value == value), 0)
         return total
 
     def direct_changes(self, choice: Choice) -> tuple[FactRef, ...]:
-        """Return the slots that are changed directly, and so may reset others, in the order of the choice."""
+        """Return the facts that are changed directly, and so may reset others, in the order of the choice."""
 
-        def is_direct(slot: FactRef) -> bool:
-            if not self.space.is_change(slot):
+        def is_direct(fact_ref: FactRef) -> bool:
+            if not self.space.is_change(fact_ref):
                 return False
-            return not any(resetter in choice and is_direct(resetter) for resetter in self.space.resetters(slot))
+            return not any(resetter in choice and is_direct(resetter) for resetter in self.space.resetters(fact_ref))
 
         return tuple(filter(is_direct, choice))
 
     def unmet_after(self, choice: Choice) -> list[int]:
         """Return the requirements that are unmet after a choice."""
-        return self._unmet(choice, self.direct_changes(choice))
+        return self._list_unmet(choice, self.direct_changes(choice))
 
     def first(self) -> tuple[FactRef, ...]:
-        """Return the identifying slots that are unknown and that unmet requirements read. They must be known before planning."""
+        """Return the identifying facts that are unknown and that unmet requirements read. They must be known before planning."""
         unmet = self.unmet_after({})
         unknown = self.space.unknown_identity()
         if NO_POLICY_APPLIES in unmet:
@@ -194,32 +193,32 @@ class Planner:
         return tuple((field, owner) for field, owner in unknown if field in fields_read)
 
     def reset_slots(self, choice: Choice) -> list[FactRef]:
-        """Return the slots that a choice resets."""
-        slots: dict[FactRef, None] = {}
-        for slot in self.direct_changes(choice):
-            slots.update(dict.fromkeys(self._slots_reset_by(slot)))
-        return list(slots)
+        """Return the facts that a choice resets."""
+        fact_refs: dict[FactRef, None] = {}
+        for fact_ref in self.direct_changes(choice):
+            fact_refs.update(dict.fromkeys(self._facts_reset_by(fact_ref)))
+        return list(fact_refs)
 
-    def _slots_reset_by(self, slot: FactRef) -> tuple[FactRef, ...]:
-        reset = self._resets_by_slot.get(slot)
+    def _facts_reset_by(self, fact_ref: FactRef) -> tuple[FactRef, ...]:
+        reset = self._resets_by_fact.get(fact_ref)
         if reset is None:
-            field, _ = slot
+            field, _ = fact_ref
             move = self.space.model.moves.get(field)
-            slots = self.space.slots_of(move.resets) if move is not None else ()
-            reset = self._resets_by_slot[slot] = tuple(other for other in slots if slot in self.space.resetters(other))
+            fact_refs = self.space.slots_of(move.resets) if move is not None else ()
+            reset = self._resets_by_fact[fact_ref] = tuple(other for other in fact_refs if fact_ref in self.space.resetters(other))
         return reset
 
-    def _unmet(self, held: Mapping[FactRef, Current], direct_changes: Iterable[FactRef]) -> list[int]:
+    def _list_unmet(self, new_values: Mapping[FactRef, Current], direct_changes: Iterable[FactRef]) -> list[int]:
         """Return the unmet requirements. Only packs that read a changed field are run again."""
-        new: dict[FactRef, Current] = {}
-        for slot in direct_changes:
-            new.update(dict.fromkeys(self._slots_reset_by(slot)))
-        new.update(held)
+        changes: dict[FactRef, Current] = {}
+        for fact_ref in direct_changes:
+            changes.update(dict.fromkeys(self._facts_reset_by(fact_ref)))
+        changes.update(new_values)
         inputs: tuple[Mapping[str, Value | Absence], Listings] | None = None
         runs = []
         readers = self.space.requirement_set.readers
         changes_by_pack: dict[int, list[tuple[FactRef, Current]]] = {}
-        for change in new.items():
+        for change in changes.items():
             (field, _), _ = change
             for position in readers.get(field, ()):
                 changes_by_pack.setdefault(position, []).append(change)
@@ -227,21 +226,21 @@ class Planner:
             key = (compiled, frozenset(changes_by_pack.get(position, ())))
             run = self._runs.get(key)
             if run is None:
-                inputs = inputs or self._inputs(new)
+                inputs = inputs or self._build_pack_inputs(changes)
                 run = self._runs[key] = compiled.run(*inputs)
             runs.append(run)
         return self.space.left_by(runs)
 
-    def _inputs(self, new: Mapping[FactRef, Current]) -> tuple[Mapping[str, Value | Absence], Listings]:
+    def _build_pack_inputs(self, changes: Mapping[FactRef, Current]) -> tuple[Mapping[str, Value | Absence], Listings]:
         """Return the deployment's values and listings with these changes, in the form that a compiled pack reads."""
         changes_by_owner: dict[str | None, dict[str, Current]] = {}
-        for (field, owner), value in new.items():
+        for (field, owner), value in changes.items():
             changes_by_owner.setdefault(owner, {})[field] = value
         values = _apply_changes(self._values, changes_by_owner.pop(None, {}))
         listings: dict[str, tuple[tuple[Mapping[str, Value | Absence], ...], bool]] = dict(self._unchanged_listings)
-        changed_listings = {FIELDS[field].listing for (field, owner) in new if owner is not None}
+        changed_listings = {FIELDS[field].listing for (field, owner) in changes if owner is not None}
         for name, (items, complete) in self._items.items():
-            is_checked = (name, None) in new
+            is_checked = (name, None) in changes
             if name in changed_listings or is_checked:
                 new_items = tuple(
                     _apply_changes(old, changes_by_owner[owner]) if owner in changes_by_owner else old for owner, old in items
@@ -249,35 +248,35 @@ class Planner:
                 listings[name] = (new_items, complete or is_checked)
         return values, listings
 
-    def _evaluate(self, node: _Node, only: Collection[int] | None) -> _NodeEvaluation | None:
+    def _evaluate(self, node: _SearchNode, only: Collection[int] | None) -> _NodeEvaluation | None:
         """Evaluate a node, or return `None` if it is a dead end."""
-        unmet = select_requirements(self._unmet(node.held, node.direct_changes), only)
-        reset_slots = frozenset(slot for change in node.direct_changes for slot in self._slots_reset_by(change))
-        state = State(node.held, node.settled, reset_slots)
-        # Each bound claims its cost in `state.used`, so that no later bound counts the same work again.
+        unmet = select_requirements(self._list_unmet(node.new_values, node.direct_changes), only)
+        reset_fact_refs = frozenset(fact_ref for change in node.direct_changes for fact_ref in self._facts_reset_by(change))
+        state = State(node.new_values, node.decided, reset_fact_refs)
+        # Each bound claims its cost in `state.claimed_costs`, so that no later bound counts the same work again.
         bounds, outdated = self._inherit_bounds(unmet, node)
         for bound in bounds.values():
-            self._claim(bound, state.used)
+            self._claim(bound, state.claimed_costs)
         for number in outdated:
             bound = bounds[number] = self._bound_for(number, state)
             if bound.cost == NEVER:
                 return None
-            self._claim(bound, state.used)
+            self._claim(bound, state.claimed_costs)
 
-        with_slot = [bound for bound in bounds.values() if bound.slot is not None]
-        branch = max(with_slot, key=lambda bound: bound.cost, default=DONE)
-        if unmet and not with_slot:
-            slot = self._find_undecided_slot(unmet, node)
-            if slot is None:
+        branchable = [bound for bound in bounds.values() if bound.slot is not None]
+        branch = max(branchable, key=lambda bound: bound.cost, default=DONE)
+        if unmet and not branchable:
+            fact_ref = self._find_undecided_fact(unmet, node)
+            if fact_ref is None:
                 return None
-            branch = LowerBound(0, slot)
-        return _NodeEvaluation(blocking=bounds, bound=sum(bound.cost for bound in bounds.values()), branch=branch)
+            branch = LowerBound(cost=0, slot=fact_ref)
+        return _NodeEvaluation(unmet_bounds=bounds, bound=sum(bound.cost for bound in bounds.values()), branch=branch)
 
-    def _inherit_bounds(self, unmet: Sequence[int], node: _Node) -> tuple[dict[int, LowerBound], list[int]]:
+    def _inherit_bounds(self, unmet: Sequence[int], node: _SearchNode) -> tuple[dict[int, LowerBound], list[int]]:
         """Return the parent's bounds that the last decision does not affect, and the requirements to re-evaluate."""
         inherited: dict[int, LowerBound] = {}
         outdated: list[int] = []
-        parent_bounds = node.before.blocking if node.before is not None else {}
+        parent_bounds = node.parent_evaluation.unmet_bounds if node.parent_evaluation is not None else {}
         for number in unmet:
             bound = parent_bounds.get(number)
             if bound is None:
@@ -285,17 +284,17 @@ class Planner:
                 continue
             # A zero bound may rise now that other requirements claim less of the cost.
             may_rise = not bound.cost and (number == NO_POLICY_APPLIES or not bound.slots)
-            if may_rise or node.last in self._slots(number):
+            if may_rise or node.last_decided in self._facts_of_requirement(number):
                 outdated.append(number)
             else:
                 inherited[number] = bound
         return inherited, outdated
 
-    def _claim(self, bound: LowerBound, used: dict[FactRef, int]) -> None:
-        """Add a bound's cost to `used`, for each slot that the bound concerns."""
+    def _claim(self, bound: LowerBound, claimed_costs: dict[FactRef, int]) -> None:
+        """Add a bound's cost to `claimed_costs`, for each fact that the bound concerns."""
         if bound.cost:
-            for slot in self.bounds.slots(bound.slots):
-                used[slot] = used.get(slot, 0) + bound.cost
+            for fact_ref in self.bounds.slots(bound.slots):
+                claimed_costs[fact_ref] = claimed_costs.get(fact_ref, 0) + bound.cost
 
     def _bound_for(self, number: int, state: State) -> LowerBound:
         """Return a lower bound on the cost of meeting one requirement."""
@@ -308,68 +307,75 @@ class Planner:
             return bound if bound.cost == NEVER else bound._replace(cost=0, slots=0)
         return bound
 
-    def _slots(self, number: int) -> Mapping[FactRef, None]:
-        """Return the slots that could satisfy a requirement, and those that reset them."""
-        if number not in self._slots_by_requirement:
+    def _facts_of_requirement(self, number: int) -> Mapping[FactRef, None]:
+        """Return the facts that could satisfy a requirement, and those that reset them."""
+        if number not in self._facts_by_requirement:
             goal = self.goals.covered_by_policy() if number == NO_POLICY_APPLIES else self.goals.requirement(number)
-            slots = slots_in(goal)
-            self._slots_by_requirement[number] = dict.fromkeys(
-                [*slots, *(resetter for slot in slots for resetter in self.space.resetters(slot))]
+            fact_refs = slots_in(goal)
+            self._facts_by_requirement[number] = dict.fromkeys(
+                [*fact_refs, *(resetter for fact_ref in fact_refs for resetter in self.space.resetters(fact_ref))]
             )
-        return self._slots_by_requirement[number]
+        return self._facts_by_requirement[number]
 
-    def _find_undecided_slot(self, numbers: Iterable[int], node: _Node) -> FactRef | None:
-        """Return the first slot of these requirements that is not decided and has an option."""
+    def _find_undecided_fact(self, numbers: Iterable[int], node: _SearchNode) -> FactRef | None:
+        """Return the first fact of these requirements that is not decided and has an option."""
         for number in numbers:
-            for slot in self._slots(number):
-                if slot not in node.settled and self.space.options(slot, self.is_reset(slot, node.direct_changes)):
-                    return slot
+            for fact_ref in self._facts_of_requirement(number):
+                if fact_ref not in node.decided and self.space.options(fact_ref, self.is_reset(fact_ref, node.direct_changes)):
+                    return fact_ref
         return None
 
-    def is_reset(self, slot: FactRef, direct_changes: Collection[FactRef]) -> bool:
-        """Whether one of these changes resets a slot."""
-        return bool(direct_changes) and any(resetter in direct_changes for resetter in self.space.resetters(slot))
+    def is_reset(self, fact_ref: FactRef, direct_changes: Collection[FactRef]) -> bool:
+        """Whether one of these changes resets a fact."""
+        return bool(direct_changes) and any(resetter in direct_changes for resetter in self.space.resetters(fact_ref))
 
-    def _children(self, node: _Node, evaluation: _NodeEvaluation) -> Sequence[_Node]:
-        """Return the nodes with one more slot decided, the most promising last."""
-        target_slot, promising_value = evaluation.branch.slot, evaluation.branch.value
-        assert target_slot is not None
-        slot = self._find_slot_to_decide(target_slot, node)
-        settled = node.settled | {slot}
-        unchanged = _Node(held=node.held, settled=settled, direct_changes=node.direct_changes, cost=node.cost, last=slot, before=evaluation)
-        is_reset = self.is_reset(slot, node.direct_changes)
+    def _children(self, node: _SearchNode, evaluation: _NodeEvaluation) -> Sequence[_SearchNode]:
+        """Return the nodes with one more fact decided, the most promising last."""
+        target_fact_ref, promising_value = evaluation.branch.slot, evaluation.branch.value
+        assert target_fact_ref is not None
+        fact_ref = self._find_fact_to_decide(target_fact_ref, node)
+        decided = node.decided | {fact_ref}
+        unchanged = _SearchNode(
+            new_values=node.new_values,
+            decided=decided,
+            direct_changes=node.direct_changes,
+            cost=node.cost,
+            last_decided=fact_ref,
+            parent_evaluation=evaluation,
+        )
+        is_reset = self.is_reset(fact_ref, node.direct_changes)
         direct_changes = node.direct_changes
-        if self.space.is_change(slot) and not is_reset:
-            direct_changes = (*direct_changes, slot)
-        options = sorted(self.space.options(slot, is_reset), key=lambda option: (option.value == promising_value, -option.cost))
+        if self.space.is_change(fact_ref) and not is_reset:
+            direct_changes = (*direct_changes, fact_ref)
+        options = sorted(self.space.options(fact_ref, is_reset), key=lambda option: (option.value == promising_value, -option.cost))
         with_value = [
-            _Node(
-                held={**node.held, slot: option.value},
-                settled=settled,
+            _SearchNode(
+                new_values={**node.new_values, fact_ref: option.value},
+                decided=decided,
                 direct_changes=direct_changes,
                 cost=node.cost + option.cost,
-                last=slot,
-                before=evaluation,
+                last_decided=fact_ref,
+                parent_evaluation=evaluation,
             )
             for option in options
         ]
-        if slot == target_slot:
+        if fact_ref == target_fact_ref:
             return [unchanged, *with_value]
-        # This slot is decided only because it could reset the target, so keeping it is tried first.
+        # This fact is decided only because it could reset the target, so keeping it is tried first.
         return [*with_value, unchanged]
 
-    def _find_slot_to_decide(self, slot: FactRef, node: _Node) -> FactRef:
-        """Return the slot, or an undecided one that could reset it. That comes first, because a reset changes the options."""
-        while not self.is_reset(slot, node.direct_changes):
-            undecided = next((resetter for resetter in self.space.resetters(slot) if resetter not in node.settled), None)
+    def _find_fact_to_decide(self, fact_ref: FactRef, node: _SearchNode) -> FactRef:
+        """Return the fact, or an undecided one that could reset it. That comes first, because a reset changes the options."""
+        while not self.is_reset(fact_ref, node.direct_changes):
+            undecided = next((resetter for resetter in self.space.resetters(fact_ref) if resetter not in node.decided), None)
             if undecided is None:
                 break
-            slot = undecided
-        return slot
+            fact_ref = undecided
+        return fact_ref
 
 
 class Solver(Protocol):
-    """An exact solver for searches that take too long. `others` works like `alternatives.others`."""
+    """An exact solver for searches that take too long. `others` works like `alternatives.find_equally_cheap`."""
 
     def cheapest(
         self, planner: Planner, below: int = NEVER, only: Collection[int] | None = None, *, priced: bool = True
@@ -385,10 +391,10 @@ def select_requirements(numbers: list[int], only: Collection[int] | None) -> lis
     return [number for number in numbers if number in only or number == NO_POLICY_APPLIES]
 
 
-def _apply_changes(values: Mapping[str, Value | Absence], new: Mapping[str, Current]) -> Mapping[str, Value | Absence]:
+def _apply_changes(values: Mapping[str, Value | Absence], changes: Mapping[str, Current]) -> Mapping[str, Value | Absence]:
     """Return the values with these changes. A field that becomes unknown is left out."""
     merged = dict(values)
-    for field, value in new.items():
+    for field, value in changes.items():
         if value is None:
             merged.pop(field, None)
         else:

@@ -1,8 +1,8 @@
-"""The search space of a plan: the options of each slot, which slots reset others, and the requirements that are unmet.
+"""The search space of a plan: the options of each fact, which facts reset others, and the requirements that are unmet.
 
-A slot is a field of the deployment or of one item, such as the operating system of one node (`slots.py`). An option is a value for it,
-with its cost (`options.py`). A change can reset other slots: after a new operating system, the node's service pack is unknown until the
-plan chooses one. Requirements go by their numbers in `Requirements`.
+A fact is a field of the deployment or of one item, such as the operating system of one node. An option is a value for it, with its cost
+(`options.py`). A change can reset other facts: after a new operating system, the node's service pack is unknown until the plan chooses one.
+Requirements are identified by their numbers in `Requirements`.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ NO_POLICY_APPLIES = -1
 
 
 class SearchSpace(Slots):
-    """The slots of one deployment, with the options that a search chooses from."""
+    """The facts of one deployment, with the options that a search chooses from."""
 
     def __init__(
         self,
@@ -44,35 +44,35 @@ class SearchSpace(Slots):
         self.runs: dict[object, Outcomes] = {}
         """A cache of pack outcomes by changed values. All spaces of one deployment may share it while their packs are alive."""
         codes = requirement_set.rules.run(deployment.values, listings_of(deployment)).outcomes
-        self.broken = frozenset(number for place, number in requirement_set.by_rule if codes[place] == CODE_FALSE)
+        self.broken = frozenset(number for position, number in requirement_set.by_rule if codes[position] == CODE_FALSE)
         """The cost model's compatibility rules that are broken before any change. A plan need not meet them."""
         self._resetting_moves: dict[str, list[Move]] = {}
         for move in model.moves.values():
             for field in move.resets:
                 self._resetting_moves.setdefault(field, []).append(move)
 
-        # The options of these slots and fields depend on this space, so other spaces cannot share them.
-        self._unshared_slots = {*exceptions.usual, *exceptions.doubted}
+        # The options of these facts and fields depend on this space, so other spaces cannot share them.
+        self._unshared_fact_refs = {*exceptions.usual, *exceptions.doubted}
         self._unshared_fields = {*LISTINGS, *self.keep, *self.allow, *exceptions.supposed, *exceptions.fixed}
         if self.node_releases:
             self._unshared_fields.add(RELEASE)
 
         self._options: dict[tuple[FactRef, bool], tuple[Option, ...]] = {}
         self._states: dict[FactRef, tuple[Current, ...]] = {}
-        self._resetters: dict[FactRef, tuple[FactRef, ...]] = {}
+        self._facts_that_reset: dict[FactRef, tuple[FactRef, ...]] = {}
 
     def without(self, excluded: Iterable[tuple[FactRef, Value | Absence]]) -> SearchSpace:
-        """Return the space without these values for these slots. `CHECKED` excludes checking or changing the slot."""
-        values_by_slot = dict(self.excluded)
-        for slot, value in excluded:
-            values_by_slot[slot] = values_by_slot.get(slot, frozenset()) | {value}
+        """Return the space without these values for these facts. `CHECKED` excludes checking or changing the fact."""
+        values_by_fact_ref = dict(self.excluded)
+        for fact_ref, value in excluded:
+            values_by_fact_ref[fact_ref] = values_by_fact_ref.get(fact_ref, frozenset()) | {value}
         space = self._copy_with(self.allow, self.exceptions)
-        space.excluded = values_by_slot
+        space.excluded = values_by_fact_ref
         return space
 
-    def changing(self, slots: Collection[FactRef]) -> SearchSpace:
-        """Return the space in which a value for these slots is work, even if it is the one that was assumed."""
-        usual = {slot: values for slot, values in self.exceptions.usual.items() if slot not in slots}
+    def changing(self, fact_refs: Collection[FactRef]) -> SearchSpace:
+        """Return the space in which a value for these facts is work, even if it is the one that was assumed."""
+        usual = {fact_ref: values for fact_ref, values in self.exceptions.usual.items() if fact_ref not in fact_refs}
         return self._copy_with(self.allow, self.exceptions._replace(usual=usual))
 
     def allowing_only(self, field: str, value: Value) -> SearchSpace:
@@ -89,67 +89,67 @@ class SearchSpace(Slots):
         """Return the requirements with these numbers, skipping `NO_POLICY_APPLIES`."""
         return [self.requirement_set.requirements[number] for number in numbers if number != NO_POLICY_APPLIES]
 
-    def options(self, slot: FactRef, reset: bool = False) -> tuple[Option, ...]:
-        """Return a slot's options, cheapest first. With `reset`, those after other work has reset it."""
-        key = (slot, reset)
+    def options(self, fact_ref: FactRef, reset: bool = False) -> tuple[Option, ...]:
+        """Return a fact's options, cheapest first. With `reset`, those after other work has reset it."""
+        key = (fact_ref, reset)
         options = self._options.get(key)
         if options is None:
-            options = self._options[key] = self._find_options(slot, reset)
+            options = self._options[key] = self._find_options(fact_ref, reset)
         return options
 
-    def _find_options(self, slot: FactRef, reset: bool) -> tuple[Option, ...]:
-        """Return the options, if possible from a cache for all slots and deployments with the same field and current value."""
-        field, _ = slot
-        is_unshared = slot in self.excluded or slot in self._unshared_slots or field in self._unshared_fields
+    def _find_options(self, fact_ref: FactRef, reset: bool) -> tuple[Option, ...]:
+        """Return the options, if possible from a cache for all facts and deployments with the same field and current value."""
+        field, _ = fact_ref
+        is_unshared = fact_ref in self.excluded or fact_ref in self._unshared_fact_refs or field in self._unshared_fields
         if is_unshared or is_number_of_topic(field):
-            return OptionFinder(self, slot, reset, self._find_unmet_now).find()
+            return OptionFinder(self, fact_ref, reset, self._find_unmet_now).find()
         shared = self.requirement_set.options_of(self.model)
-        releases = self.product_releases(slot)
+        releases = self.product_releases(fact_ref)
         product = releases.when if releases else None
-        key = (field, self.current_value(slot), reset, self.certain, self.values_of_items(field), self.known_families(field), product)
+        key = (field, self.current_value(fact_ref), reset, self.certain, self.values_of_items(field), self.known_families(field), product)
         if key not in shared:
-            shared[key] = OptionFinder(self, slot, reset, self._find_unmet_now).find()
+            shared[key] = OptionFinder(self, fact_ref, reset, self._find_unmet_now).find()
         return shared[key]
 
     def _find_unmet_now(self) -> list[Requirement]:
         return self.requirements(self.blocking(self.deployment.values, listings_of(self.deployment)))
 
-    def options_after_reset(self, slot: FactRef) -> tuple[Option, ...]:
-        """Return a slot's options after a reset; none if no work resets it."""
-        return self.options(slot, True) if self.resetters(slot) else ()
+    def options_after_reset(self, fact_ref: FactRef) -> tuple[Option, ...]:
+        """Return a fact's options after a reset; none if no work resets it."""
+        return self.options(fact_ref, reset=True) if self.resetters(fact_ref) else ()
 
-    def states(self, slot: FactRef) -> tuple[Current, ...]:
-        """Return every value that a slot can have in a plan, `None` for unknown."""
-        states = self._states.get(slot)
+    def states(self, fact_ref: FactRef) -> tuple[Current, ...]:
+        """Return every value that a fact can have in a plan, `None` for unknown."""
+        states = self._states.get(fact_ref)
         if states is None:
-            after_reset = self.options_after_reset(slot)
-            values = [self.current_value(slot), *(option.value for option in (*self.options(slot), *after_reset))]
-            if self.resetters(slot):
+            after_reset = self.options_after_reset(fact_ref)
+            values = [self.current_value(fact_ref), *(option.value for option in (*self.options(fact_ref), *after_reset))]
+            if self.resetters(fact_ref):
                 values.append(None)
-            states = self._states[slot] = tuple(dict.fromkeys(values))
+            states = self._states[fact_ref] = tuple(dict.fromkeys(values))
         return states
 
     def unknown_identity(self) -> tuple[FactRef, ...]:
-        """Return the identifying slots that are unknown for every item. A plan never guesses them."""
+        """Return the identifying facts that are unknown for every item. A plan never guesses them."""
         unknown: list[FactRef] = []
         for field in self.model.first:
-            slots = self.slots_of((field,))
+            fact_refs = self.slots_of((field,))
             if self.certain or field in self.exceptions.supposed:
                 continue
-            is_unknown = all(self.current_value(slot) is None for slot in slots)
+            is_unknown = all(self.current_value(fact_ref) is None for fact_ref in fact_refs)
             if is_unknown and self.requirement_set.reads(field):
-                unknown += slots
+                unknown += fact_refs
         return tuple(unknown)
 
-    def resetters(self, slot: FactRef) -> tuple[FactRef, ...]:
-        """Return the slots whose change resets this one."""
-        if slot not in self._resetters:
-            self._resetters[slot] = tuple(self._resetters_of(slot))
-        return self._resetters[slot]
+    def resetters(self, fact_ref: FactRef) -> tuple[FactRef, ...]:
+        """Return the facts whose change resets this one."""
+        if fact_ref not in self._facts_that_reset:
+            self._facts_that_reset[fact_ref] = tuple(self._find_facts_that_reset(fact_ref))
+        return self._facts_that_reset[fact_ref]
 
-    def _resetters_of(self, slot: FactRef) -> Iterable[FactRef]:
-        field, owner = slot
-        if field in LISTINGS or field in self.keep or self.exceptions.usual.get(slot):
+    def _find_facts_that_reset(self, fact_ref: FactRef) -> Iterable[FactRef]:
+        field, owner = fact_ref
+        if field in LISTINGS or field in self.keep or self.exceptions.usual.get(fact_ref):
             # Kept and assumed values survive all other work.
             return
         for move in self._resetting_moves.get(field, ()):
@@ -157,15 +157,15 @@ class SearchSpace(Slots):
                 continue
             listing = FIELDS[move.field].listing
             if listing is not None and listing == FIELDS[field].listing:
-                # Work on one node resets only that node's slots.
+                # Work on one node resets only that node's facts.
                 sources: Sequence[FactRef] = [(move.field, owner)]
             else:
                 sources = self.slots_of((move.field,))
             yield from (source for source in sources if self.is_change(source) and self.options(source))
 
     def deployment_with(self, chosen: Mapping[FactRef, Value | Absence], reset: Iterable[FactRef] = ()) -> Deployment:
-        """Return the deployment after these choices, for the reference evaluator. Reset slots without a choice are unknown."""
-        unset = [slot for slot in reset if slot not in chosen]
+        """Return the deployment after these choices, for the reference evaluator. Reset facts without a choice are unknown."""
+        unset = [fact_ref for fact_ref in reset if fact_ref not in chosen]
         return changed(self.deployment, chosen, unset)
 
     def blocking(self, values: Mapping[str, Value | Absence], listings: Listings) -> list[int]:
@@ -181,10 +181,10 @@ class SearchSpace(Slots):
         unmet: list[int] = []
         policy_applies = dict.fromkeys(self.requirement_set.applicability, False)
         harmless: dict[str, list[int]] = {}  # By issuer, the requirements that hold, but may or may not apply.
-        for place, (compiled, run) in enumerate(zip(self.requirement_set.packs, runs, strict=False)):
+        for position, (compiled, run) in enumerate(zip(self.requirement_set.packs, runs, strict=False)):
             issuer = compiled.pack.issuer
             policy_applies[issuer] = policy_applies[issuer] or run.applies
-            for number, code in self.requirement_set.unmet(place, run.outcomes):
+            for number, code in self.requirement_set.unmet(position, run.outcomes):
                 may_stay_unknown = code != CODE_FALSE and number in self.exceptions.open
                 if may_stay_unknown or number in self.exceptions.lifted:
                     continue
@@ -193,8 +193,8 @@ class SearchSpace(Slots):
                 elif code == UNKNOWN_BUT_HARMLESS:
                     harmless.setdefault(issuer, []).append(number)
         rule_codes = runs[-1].outcomes  # The cost model's rules run last.
-        for place, number in self.requirement_set.by_rule:
-            if rule_codes[place] == CODE_FALSE and number not in self.broken:
+        for position, number in self.requirement_set.by_rule:
+            if rule_codes[position] == CODE_FALSE and number not in self.broken:
                 unmet.append(number)
         for issuer, numbers in harmless.items():
             if not policy_applies[issuer]:

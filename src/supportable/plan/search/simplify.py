@@ -1,7 +1,7 @@
-"""Simplifies a choice, the new value of each slot, without changing its cost.
+"""Simplifies a choice, the new value of each fact, without changing its cost.
 
 The search stops at the first cheapest choice. That may set values that nothing needs, or give two nodes different values where one would
-do for both. A slot that other work resets gets its new value for free, so it keeps its current one where possible.
+do for both. A fact that other work resets gets its new value for free, so it keeps its current one where possible.
 """
 
 from __future__ import annotations
@@ -21,10 +21,10 @@ from supportable.verdict.deciding import FactRef
 def simplified(planner: Planner, choice: Choice) -> Choice:
     """Return a choice with the same cost, without unneeded values, and with one value for all items where possible."""
     direct_changes = planner.direct_changes(choice)
-    assumed_slots = [slot for slot in choice if slot in planner.space.exceptions.usual]
-    reset_slots = [slot for slot in choice if planner.is_reset(slot, direct_changes)]
-    choice = _drop_unneeded(planner, choice, [*assumed_slots, *reset_slots])
-    choice = _unify_reset_slots(planner, choice, reset_slots)
+    assumed_fact_refs = [fact_ref for fact_ref in choice if fact_ref in planner.space.exceptions.usual]
+    reset_fact_refs = [fact_ref for fact_ref in choice if planner.is_reset(fact_ref, direct_changes)]
+    choice = _drop_unneeded(planner, choice, [*assumed_fact_refs, *reset_fact_refs])
+    choice = _unify_reset_fact_refs(planner, choice, reset_fact_refs)
     return _unify_changes(planner, choice)
 
 
@@ -34,49 +34,49 @@ def settled(planner: Planner, choice: Choice) -> Choice | None:
     if not unmet:
         return choice
     fields_read = {field for requirement in planner.space.requirements(unmet) for field in requirement.fields}
-    for slot, usual_values in planner.space.exceptions.usual.items():
-        field, _ = slot
+    for fact_ref, usual_values in planner.space.exceptions.usual.items():
+        field, _ = fact_ref
         if field not in fields_read:
             continue
         for value in usual_values:
-            extended = {**choice, slot: value}
+            extended = {**choice, fact_ref: value}
             if not planner.unmet_after(extended):
                 return extended
     return None
 
 
-def _drop_unneeded(planner: Planner, choice: Choice, slots: Iterable[FactRef]) -> Choice:
-    for slot in slots:
-        shorter = {other: value for other, value in choice.items() if other != slot}
+def _drop_unneeded(planner: Planner, choice: Choice, fact_refs: Iterable[FactRef]) -> Choice:
+    for fact_ref in fact_refs:
+        shorter = {other: value for other, value in choice.items() if other != fact_ref}
         if not planner.unmet_after(shorter):
             choice = shorter
     return choice
 
 
-def _unify_reset_slots(planner: Planner, choice: Choice, reset_slots: Iterable[FactRef]) -> Choice:
-    """Give the reset slots of each field the first value that works for all of them."""
-    for field, field_slots in group_by_field(reset_slots).items():
-        slots = [slot for slot in field_slots if slot in choice]
-        if not slots:
+def _unify_reset_fact_refs(planner: Planner, choice: Choice, reset_fact_refs: Iterable[FactRef]) -> Choice:
+    """Give the reset facts of each field the first value that works for all of them."""
+    for field, field_fact_refs in group_by_field(reset_fact_refs).items():
+        fact_refs = [fact_ref for fact_ref in field_fact_refs if fact_ref in choice]
+        if not fact_refs:
             continue
-        for value in _list_values_after_reset(planner.space, field, slots):
-            uniform = settled(planner, {**choice, **dict.fromkeys(slots, value)})
+        for value in _list_values_after_reset(planner.space, field, fact_refs):
+            uniform = settled(planner, {**choice, **dict.fromkeys(fact_refs, value)})
             if uniform is not None:
                 choice = uniform
                 break
     return choice
 
 
-def _list_values_after_reset(space: SearchSpace, field: str, slots: Sequence[FactRef]) -> Iterable[Value | Absence]:
-    """Return the values that all these slots could take: their current ones first, then those that documents name."""
+def _list_values_after_reset(space: SearchSpace, field: str, fact_refs: Sequence[FactRef]) -> Iterable[Value | Absence]:
+    """Return the values that all these facts could take: their current ones first, then those that documents name."""
     is_version = FIELDS[field].kind == "version"
     current_values = []
     # The number of an update, or a version, does not carry over to another release.
     if field not in RELEASE_SPECIFIC and not is_version:
-        current_values = [value for value in map(space.current_value, slots) if value is not None]
-    common = [option.value for option in space.options(slots[0], reset=True)]
-    for slot in slots[1:]:
-        possible = {option.value for option in space.options(slot, reset=True)}
+        current_values = [value for value in map(space.current_value, fact_refs) if value is not None]
+    common = [option.value for option in space.options(fact_refs[0], reset=True)]
+    for fact_ref in fact_refs[1:]:
+        possible = {option.value for option in space.options(fact_ref, reset=True)}
         common = [value for value in common if value in possible]
     if is_version and _is_read_by_open_requirement(space, field):
         # A requirement that stays unknown for lack of another fact cannot reject an old version, so the newest is the safest.
@@ -91,28 +91,28 @@ def _is_read_by_open_requirement(space: SearchSpace, field: str) -> bool:
 
 def _unify_changes(planner: Planner, choice: Choice) -> Choice:
     """Give all changed items the same value, and numbers the nearest one, if that costs the same."""
-    for field, slots in group_by_field(planner.direct_changes(choice)).items():
-        values = _list_values_for_change(planner.space, choice, field, slots)
+    for field, fact_refs in group_by_field(planner.direct_changes(choice)).items():
+        values = _list_values_for_change(planner.space, choice, field, fact_refs)
         if len(values) < 2:
             continue
         for value in values:
-            if not all(_is_option(planner.space, slot, value) for slot in slots):
+            if not all(_is_option(planner.space, fact_ref, value) for fact_ref in fact_refs):
                 continue
-            uniform = settled(planner, {**choice, **dict.fromkeys(slots, value)})
+            uniform = settled(planner, {**choice, **dict.fromkeys(fact_refs, value)})
             if uniform is not None and planner.cost(uniform) == planner.cost(choice):
                 choice = uniform
                 break
     return choice
 
 
-def _list_values_for_change(space: SearchSpace, choice: Choice, field: str, slots: Sequence[FactRef]) -> Sequence[Value | Absence]:
-    """Return the values that are chosen for these slots or, for a number, all options with the nearest first."""
-    current = space.current_value(slots[0])
+def _list_values_for_change(space: SearchSpace, choice: Choice, field: str, fact_refs: Sequence[FactRef]) -> Sequence[Value | Absence]:
+    """Return the values that are chosen for these facts or, for a number, all options with the nearest first."""
+    current = space.current_value(fact_refs[0])
     if type(current) is int and field not in RELEASE_SPECIFIC:  # Not `isinstance`, which would accept a boolean.
-        distances = {option.value: abs(option.value - current) for option in space.options(slots[0]) if isinstance(option.value, int)}
+        distances = {option.value: abs(option.value - current) for option in space.options(fact_refs[0]) if isinstance(option.value, int)}
         return [*sorted(distances, key=distances.__getitem__)]
-    return sorted({choice[slot] for slot in slots}, key=str, reverse=True)
+    return sorted({choice[fact_ref] for fact_ref in fact_refs}, key=str, reverse=True)
 
 
-def _is_option(space: SearchSpace, slot: FactRef, value: Value | Absence) -> bool:
-    return any(option.value == value for option in space.options(slot))
+def _is_option(space: SearchSpace, fact_ref: FactRef, value: Value | Absence) -> bool:
+    return any(option.value == value for option in space.options(fact_ref))

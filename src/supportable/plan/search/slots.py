@@ -1,7 +1,7 @@
-"""The slots of a deployment: their current values, whether a plan may change them, and at what price.
+"""The facts of a deployment as a search sees them: their current values, whether a plan may change them, and at what price.
 
-A slot is one place for a value: a field, and the item that owns it. `("nodes.os.release", "n1")` is the operating system of the node n1.
-A field of the whole deployment has the owner `None`. A listing has a slot too: `("nodes", None)` says whether all nodes are listed.
+A `FactRef` names a fact by its field and the item that owns it. `("nodes.os.release", "n1")` is the operating system of the node n1. A
+field of the whole deployment has the owner `None`. A listing counts as a fact too: `("nodes", None)` says whether all nodes are listed.
 """
 
 from __future__ import annotations
@@ -23,17 +23,16 @@ from supportable.verdict.deciding import FactRef
 
 
 class SearchExceptions(NamedTuple):
-    """Exceptions to the normal search.
-
-    `open`: requirements that may stay unknown, because no change can answer what a document leaves open. `lifted`: requirements waived
-    by extended support. `usual`: slots with an assumed value, and the other usual values that they may take at no cost. `doubted`:
-    unknown slots that the plan sets to one of these values instead of checking them.
-    """
+    """What a search may ignore or assume, beyond the known facts."""
 
     open: frozenset[int] = frozenset()
+    """Requirements that may stay unknown, because no change can answer what a document leaves open."""
     lifted: frozenset[int] = frozenset()
+    """Requirements that extended support waives."""
     usual: Mapping[FactRef, tuple[Value | Absence, ...]] = MappingProxyType({})
+    """Facts with an assumed value, and the other usual values that they may take at no cost."""
     doubted: Mapping[FactRef, tuple[Value | Absence, ...]] = MappingProxyType({})
+    """Unknown facts that the plan sets to one of these values instead of checking them."""
     supposed: Mapping[str, Value | Absence] = MappingProxyType({})
     """Unknown fields, each with the value with which the answer found a failure. Hoping for another value does not resolve that."""
     fixed: Mapping[str, tuple[Value | Absence, ...]] = MappingProxyType({})
@@ -41,10 +40,10 @@ class SearchExceptions(NamedTuple):
 
 
 class Slots:
-    """The slots of one deployment, within the user's limits.
+    """The facts of one deployment, within the user's limits.
 
     The fields in `keep` must not change, and those in `allow` only to the given values.
-    An unknown slot costs only a check, and may turn out to have any value. With `certain`, it also costs the change.
+    An unknown fact costs only a check, and may turn out to have any value. With `certain`, it also costs the change.
     """
 
     def __init__(
@@ -65,7 +64,7 @@ class Slots:
         self.certain = certain
         self.exceptions = exceptions
         self.excluded: Mapping[FactRef, frozenset[Value | Absence]] = {}
-        """The values that a slot must not get. `SearchSpace` sets this on a new copy, before any option is cached."""
+        """The values that a fact must not get. `SearchSpace` sets this on a new copy, before any option is cached."""
         self.listings = {name: deployment.listing(name) for name in LISTINGS}
         self.node_releases = tuple(deployment.nodes_by_release())
         """The releases of the application that single nodes state."""
@@ -74,14 +73,14 @@ class Slots:
         self._current_values: dict[FactRef, Current] = {}
         self._item_values: dict[str, tuple[Value, ...]] = {}
 
-    def current_value(self, slot: FactRef) -> Current:
-        """Return a slot's current value; for a listing, `True` if it is complete."""
-        if slot not in self._current_values:
-            self._current_values[slot] = self._read_value(slot)
-        return self._current_values[slot]
+    def current_value(self, fact_ref: FactRef) -> Current:
+        """Return a fact's current value; for a listing, `True` if it is complete."""
+        if fact_ref not in self._current_values:
+            self._current_values[fact_ref] = self._read_value(fact_ref)
+        return self._current_values[fact_ref]
 
-    def _read_value(self, slot: FactRef) -> Current:
-        field, owner = slot
+    def _read_value(self, fact_ref: FactRef) -> Current:
+        field, owner = fact_ref
         if field in LISTINGS:
             return True if self.listings[field].complete else None
         if owner is None:
@@ -91,32 +90,32 @@ class Slots:
                 return item.values.get(field)
         return None
 
-    def fact(self, slot: FactRef) -> Fact:
-        """Return a slot's current fact, which also has the sources of its value."""
-        field, owner = slot
+    def fact(self, fact_ref: FactRef) -> Fact:
+        """Return the current value with its sources."""
+        field, owner = fact_ref
         if owner is None:
             return self.deployment.fact(field)
         items = self.deployment.listing(FIELDS[field].listing or "").items
         return next(item.fact(field) for item in items if item.name == owner)
 
     def slots_of(self, fields: Iterable[str]) -> tuple[FactRef, ...]:
-        """Return the slots of these fields and listings, over all items."""
-        slots: list[FactRef] = []
+        """Return the facts of these fields and listings, over all items."""
+        fact_refs: list[FactRef] = []
         for field in fields:
             listing = None if field in LISTINGS else FIELDS[field].listing
             if listing is None:
-                slots.append((field, None))
+                fact_refs.append((field, None))
             else:
-                slots += [(field, item.name) for item in self.listings[listing].items]
-        return tuple(slots)
+                fact_refs += [(field, item.name) for item in self.listings[listing].items]
+        return tuple(fact_refs)
 
-    def is_change(self, slot: FactRef) -> bool:
-        """Whether choosing a value is real work, which may reset other slots, rather than a check or an assumption."""
-        return (self.current_value(slot) is not None or self.is_set_by_plan(slot)) and slot not in self.exceptions.usual
+    def is_change(self, fact_ref: FactRef) -> bool:
+        """Whether choosing a value is real work, which may reset other facts, rather than a check or an assumption."""
+        return (self.current_value(fact_ref) is not None or self.is_set_by_plan(fact_ref)) and fact_ref not in self.exceptions.usual
 
-    def is_set_by_plan(self, slot: FactRef) -> bool:
-        """Whether an unknown slot is set to a value rather than checked."""
-        return self.certain or slot in self.exceptions.doubted
+    def is_set_by_plan(self, fact_ref: FactRef) -> bool:
+        """Whether an unknown fact is set to a value rather than checked."""
+        return self.certain or fact_ref in self.exceptions.doubted
 
     def move(self, field: str) -> Move | None:
         """Return how a field can be changed, or `None` if the cost model or `--keep` excludes it."""
@@ -129,23 +128,23 @@ class Slots:
             return move.limit_to(self.exceptions.fixed[field])
         return move
 
-    def price(self, slot: FactRef, old: Current, new: Value | Absence) -> Price:
+    def price(self, fact_ref: FactRef, old: Current, new: Value | Absence) -> Price:
         """Return the price of one change, including a check if the old value is unknown."""
-        field, _ = slot
+        field, _ = fact_ref
         move = self.move(field)
         check_price = self.model.check_price if old is None else Price()
-        releases = self.product_releases(slot)
+        releases = self.product_releases(fact_ref)
         distance = None if releases is None else len(later_releases(releases, old, new))
         if move is None:
             return check_price
         return check_price.plus(self.model.price(move, old, new, distance))
 
-    def product_releases(self, slot: FactRef) -> NumberedReleases | None:
-        """Return the releases of the product whose version the slot holds now, if a pack lists them."""
-        field, owner = slot
+    def product_releases(self, fact_ref: FactRef) -> NumberedReleases | None:
+        """Return the releases of the product whose version the fact holds now, if a pack lists them."""
+        field, owner = fact_ref
         if not numbered_releases(field):
             return None
-        # For a slot of the whole deployment, the first node tells the product.
+        # For a fact of the whole deployment, the first node tells the product.
         nodes = (node.values for node in self.listings["nodes"].items if owner in (None, node.name))
         return releases_for(field, {**self.deployment.values, **next(nodes, {})})
 
@@ -174,21 +173,21 @@ class Slots:
         """Return the values of a field that are released after the date of the plan, except those that the user allows."""
         return frozenset(self.model.not_yet.get(field, ())).difference(self.allow.get(field, ()))
 
-    def avoided(self, slot: FactRef) -> frozenset[Value | Absence]:
-        """Return the short-term releases that a slot does not need, except those that the user asks for or that another node has."""
-        field, _ = slot
+    def avoided(self, fact_ref: FactRef) -> frozenset[Value | Absence]:
+        """Return the short-term releases that a fact does not need, except those that the user asks for or that another node has."""
+        field, _ = fact_ref
         asked = (*self.allow.get(field, ()), *self.requirement_set.wanted.get(field, ()), *self.values_of_items(field))
-        return releases_to_avoid(field, self.current_value(slot), self.model.day).difference(asked)
+        return releases_to_avoid(field, self.current_value(fact_ref), self.model.day).difference(asked)
 
 
-def group_by_field(slots: Iterable[FactRef]) -> dict[str, list[FactRef]]:
-    """Return the slots of each field, in their order."""
+def group_by_field(fact_refs: Iterable[FactRef]) -> dict[str, list[FactRef]]:
+    """Return the facts of each field, in their order."""
     by_field: dict[str, list[FactRef]] = {}
-    for field, owner in slots:
+    for field, owner in fact_refs:
         by_field.setdefault(field, []).append((field, owner))
     return by_field
 
 
-def owners_of(slots: Iterable[FactRef]) -> tuple[str, ...]:
-    """Return the names of the items that own these slots."""
-    return tuple(owner for _, owner in slots if owner is not None)
+def owners_of(fact_refs: Iterable[FactRef]) -> tuple[str, ...]:
+    """Return the names of the items that own these facts."""
+    return tuple(owner for _, owner in fact_refs if owner is not None)

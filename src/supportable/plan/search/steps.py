@@ -1,6 +1,6 @@
 """Turns a search result into a plan: steps with prices and reasons, the verdicts after them, and why nothing is cheaper.
 
-The search returns a choice: a value for some slots, each of which is a field of the deployment or of one item. Slots with the same work
+The search returns a choice: a value for some facts, each of which is a field of the deployment or of one item. Facts with the same work
 become one step, so the same upgrade on two nodes is one step with two items.
 
 A plan may rely on unknown facts, but says so: a step that checks a fact lists every value with which the plan still works, and the cost
@@ -51,8 +51,8 @@ class StepKind(StrEnum):
 class Step(NamedTuple):
     """One piece of work, for all items on which it is the same.
 
-    `unusual`: it relies on an unusual value. `otherwise` is the price of changing a fact that turns out differently, or `None` if it cannot
-    be changed. `needed` are the requirements that are unmet without the step.
+    `does` is the template of its title. `unmet_without` are the requirements that are unmet without the step. `price_otherwise` is the
+    price of changing a checked fact that turns out differently, or `None` if it cannot be changed.
     """
 
     kind: StepKind
@@ -75,7 +75,7 @@ class Step(NamedTuple):
 
 
 class Alternative(NamedTuple):
-    """One alternative: its steps and cost, the chosen values, and the resulting deployment with its verdicts."""
+    """One solution of the search: its steps and cost, the chosen values, and the resulting deployment with its verdicts."""
 
     steps: tuple[Step, ...]
     price: Price
@@ -88,11 +88,7 @@ class Alternative(NamedTuple):
 class Plan(NamedTuple):
     """The search result for one deployment.
 
-    `now` are the current verdicts; `met`: no change is needed. `ways` are alternatives with equal cost, the lowest possible if `proven`.
-    There are none if no plan exists, none was found, or no document applies and no issuer was named. `at_least` is a lower bound on the
-    cost. `core` cannot all be met more cheaply, or at all if there is no plan; `core_smallest`: no smaller such set exists. `issuers`
-    are those that the user named. `first` must be known before planning. `duties` are the customer's duties before or after the
-    changes, except those in a support case.
+    `current_verdicts` are the verdicts before any change. `issuers` are those that the user named.
     """
 
     deployment: Deployment
@@ -100,73 +96,79 @@ class Plan(NamedTuple):
     issuers: tuple[str, ...]
     now: tuple[Verdict, ...]
     met: bool = False
+    """Whether the deployment needs no change."""
     ways: tuple[Alternative, ...] = ()
+    """Equally cheap solutions. It is empty if no plan exists, none was found, or no document applies and no issuer was named."""
     proven: bool = True
+    """Whether the search has proven that nothing is cheaper."""
     all_listed: bool = True
     at_least: int = 0
     core: tuple[Blocked, ...] = ()
+    """Requirements that cannot all be met more cheaply, or at all if there is no plan."""
     core_smallest: bool = True
     first: tuple[Step, ...] = ()
+    """The facts that must be known before planning."""
     duties: tuple[Requirement, ...] = ()
+    """The customer's duties before or after the changes, except those in a support case."""
 
 
 def plan_of(
-    planner: Planner, packs: Sequence[Compiled], found: SearchResult, *, first: Sequence[str], must_ask: bool, reasons: bool
+    planner: Planner, packs: Sequence[Compiled], search_result: SearchResult, *, first: Sequence[str], must_ask: bool, reasons: bool
 ) -> Plan:
-    """Return the plan for what a search has `found`. `packs` are used for the verdicts before and after.
+    """Return the plan for a search result. `packs` are used for the verdicts before and after.
 
     `first` are fields that must be known before planning, unless something fails.
     With `must_ask`, they are asked for even then.
     Without `reasons`, neither alternatives nor the reason against a cheaper plan are searched for.
     """
     space = planner.space
-    level, named = space.requirement_set.level, space.requirement_set.named
-    now = judge_for(space.deployment, packs, named)
-    plan = Plan(space.deployment, level, issuers=named, now=now)
-    blocking = planner.unmet_after({})
-    has_unmet_requirement = any(number != NO_POLICY_APPLIES for number in blocking)
+    level, issuers = space.requirement_set.level, space.requirement_set.named
+    now = judge_for(space.deployment, packs, issuers)
+    plan = Plan(space.deployment, level, issuers=issuers, now=now)
+    unmet = planner.unmet_after({})
+    has_unmet_requirement = any(number != NO_POLICY_APPLIES for number in unmet)
     if first and (must_ask or not has_unmet_requirement):
-        return plan._replace(proven=False, all_listed=False, first=tuple(_list_first_steps(planner, space.slots_of(first))))
-    if not blocking:
+        return plan._replace(proven=False, all_listed=False, first=tuple(_list_identity_checks(planner, space.slots_of(first))))
+    if not unmet:
         return plan._replace(met=True)
-    if not named and not any(verdict.applies for verdict in now):
+    if not issuers and not any(verdict.applies for verdict in now):
         # The user did not ask for changes that merely make some policy apply.
         return plan
-    unknown = tuple(_list_first_steps(planner, planner.first()))
+    unknown = tuple(_list_identity_checks(planner, planner.first()))
     if unknown:
         return plan._replace(proven=False, all_listed=False, first=unknown)
-    return _with_search_result(plan, planner, packs, found, reasons=reasons)
+    return _with_search_result(plan, planner, packs, search_result, reasons=reasons)
 
 
-def _with_search_result(plan: Plan, planner: Planner, packs: Sequence[Compiled], found: SearchResult, *, reasons: bool) -> Plan:
-    """Return the plan with the ways that the search found, and with the requirements that rule out a cheaper one."""
+def _with_search_result(plan: Plan, planner: Planner, packs: Sequence[Compiled], search_result: SearchResult, *, reasons: bool) -> Plan:
+    """Return the plan with the solutions that the search found, and with the requirements that rule out a cheaper one."""
     choices: list[Choice] = []
     all_listed = False
-    if found.choice is not None:
-        choices.append(found.choice)
-        if found.proven and reasons:
-            equally_cheap, all_listed = others(planner, found, OTHERS_MAX, NODES_MAX // 3)
+    if search_result.choice is not None:
+        choices.append(search_result.choice)
+        if search_result.proven and reasons:
+            equally_cheap, all_listed = others(planner, search_result, OTHERS_MAX, NODES_MAX // 3)
             choices += equally_cheap
     simple_choices = [simplified(planner, choice) for choice in choices]
-    ways = tuple(alternative_of(planner, choice, packs, plan.issuers) for choice in simple_choices)
+    solutions = tuple(alternative_of(planner, choice, packs, plan.issuers) for choice in simple_choices)
 
-    core: tuple[int, ...] = ()
-    smallest = False
+    conflict: tuple[int, ...] = ()
+    is_smallest = False
     # That no plan exists is explained even without `reasons`.
-    if found.proven and (reasons or found.choice is None):
-        core, smallest = core_of(planner, found.cost, NODES_MAX // 3)
-    blocked = tuple(explain_blocked(planner.space, requirement) for requirement in planner.space.requirements(core))
+    if search_result.proven and (reasons or search_result.choice is None):
+        conflict, is_smallest = core_of(planner, search_result.cost, NODES_MAX // 3)
+    blocked = tuple(explain_blocked(planner.space, requirement) for requirement in planner.space.requirements(conflict))
 
     duties: tuple[Requirement, ...] = ()
-    if ways and any(step.kind is StepKind.CHANGE for step in ways[0].steps):
-        duties = tuple(list_duties((*plan.now, *ways[0].verdicts)))
+    if solutions and any(step.kind is StepKind.CHANGE for step in solutions[0].steps):
+        duties = tuple(list_duties((*plan.now, *solutions[0].verdicts)))
     return plan._replace(
-        ways=ways,
-        proven=found.proven,
+        ways=solutions,
+        proven=search_result.proven,
         all_listed=all_listed,
-        at_least=found.at_least,
+        at_least=search_result.at_least,
         core=blocked,
-        core_smallest=smallest,
+        core_smallest=is_smallest,
         duties=duties,
     )
 
@@ -183,25 +185,25 @@ def list_duties(verdicts: Iterable[Verdict]) -> Iterable[Requirement]:
 
 def _find_duties_in_pack(compiled: Compiled, deployment: Deployment) -> Iterator[Requirement]:
     pack = compiled.pack
-    places = [place for place, clause in enumerate(pack.clauses) if clause.kind == "duty"]
-    customer_places = [place for place in places if pack.clauses[place].party == "customer"]
-    if not customer_places:
+    duty_positions = [position for position, clause in enumerate(pack.clauses) if clause.kind == "duty"]
+    customer_positions = [position for position in duty_positions if pack.clauses[position].party == "customer"]
+    if not customer_positions:
         return
     codes = compiled.run(deployment.values, listings_of(deployment)).outcomes
-    for place in customer_places:
-        clause = pack.clauses[place]
+    for position in customer_positions:
+        clause = pack.clauses[position]
         is_due_on_change = all(occasion == "component-changed" for occasion in clause.when)  # Also if it names no occasion.
-        if codes[place] == CODE_TRUE and is_due_on_change:
-            yield Requirement(number=place, clause=clause, pack=pack, fields=())
+        if codes[position] == CODE_TRUE and is_due_on_change:
+            yield Requirement(number=position, clause=clause, pack=pack, fields=())
 
 
-def judge_for(deployment: Deployment, packs: Sequence[Compiled], named: Sequence[str]) -> tuple[Verdict, ...]:
-    """Return the verdicts of the `named` issuers, or of all."""
-    return tuple(verdict for verdict in judge(deployment, packs) if not named or verdict.issuer in named)
+def judge_for(deployment: Deployment, packs: Sequence[Compiled], issuers: Sequence[str]) -> tuple[Verdict, ...]:
+    """Return the verdicts of the `issuers` issuers, or of all."""
+    return tuple(verdict for verdict in judge(deployment, packs) if not issuers or verdict.issuer in issuers)
 
 
-def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], named: Sequence[str]) -> Alternative:
-    """Return a choice as steps, with the verdicts of the `named` issuers, or of all, after it."""
+def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], issuers: Sequence[str]) -> Alternative:
+    """Return a choice as steps, with the verdicts of the `issuers` issuers, or of all, after it."""
     space = planner.space
     steps = tuple(_list_steps(planner, choice))
     price = Price()
@@ -209,24 +211,26 @@ def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], 
         price = price.plus(step.price)
     after = space.deployment_with(choice, planner.reset_slots(choice))
     # A strict verdict needs the minor release, which a plan names only where a rule asks for one.
-    minors = {slot: minor for slot, minor in choose_new_minors(choice, space.model.roadmap_day) if slot not in choice}
-    verdicts = judge_for(changed(after, minors) if minors else after, packs, named)
+    minors = {fact_ref: minor for fact_ref, minor in choose_new_minors(choice, space.model.roadmap_day) if fact_ref not in choice}
+    verdicts = judge_for(changed(after, minors) if minors else after, packs, issuers)
     return Alternative(steps=steps, price=price, cost=sum(step.cost for step in steps), choice=choice, after=after, verdicts=verdicts)
 
 
-def _list_first_steps(planner: Planner, slots_asked: Iterable[FactRef]) -> Iterator[Step]:
+def _list_identity_checks(planner: Planner, asked_facts: Iterable[FactRef]) -> Iterator[Step]:
     """Yield the facts that must be known before planning, one step per field."""
     space = planner.space
-    blocking = space.requirements(planner.unmet_after({}))
-    for field, slots in group_by_field(slots_asked).items():
-        needed = tuple(requirement for requirement in blocking if field in requirement.fields)
-        price = space.model.check_price.times(len(slots))
-        old = _facts_by_owner(planner, slots)
-        yield Step(StepKind.FIRST, field, owners_of(slots), old, values=(), price=price, cost=space.model.cost(price), needed=needed)
+    unmet = space.requirements(planner.unmet_after({}))
+    for field, fact_refs in group_by_field(asked_facts).items():
+        unmet_without = tuple(requirement for requirement in unmet if field in requirement.fields)
+        price = space.model.check_price.times(len(fact_refs))
+        old = _facts_by_owner(planner, fact_refs)
+        yield Step(
+            StepKind.FIRST, field, owners_of(fact_refs), old, values=(), price=price, cost=space.model.cost(price), needed=unmet_without
+        )
 
 
 class _Work(NamedTuple):
-    """What the slots of one step have in common."""
+    """What the facts of one step have in common."""
 
     kind: StepKind
     field: str
@@ -238,53 +242,53 @@ def _list_steps(planner: Planner, choice: Choice) -> Iterable[Step]:
     """Yield the steps of a choice: checks, then changes, then reset fields, each in catalogue order."""
     space = planner.space
     fields = [*LISTINGS, *in_order({field for field, _ in choice})]
-    place_of = {field: place for place, field in enumerate(fields)}
+    position_of = {field: position for position, field in enumerate(fields)}
     # Assumed values need no step: they already hold, or come with the work.
-    slots = [slot for slot in choice if slot not in space.exceptions.usual]
-    slots_by_work: dict[_Work, list[FactRef]] = {}
-    for slot in sorted(slots, key=lambda slot: place_of[slot[0]]):
-        field, _ = slot
-        kind = _kind_of_step(planner, choice, slot)
-        values = _working_values(planner, choice, slot) if kind is StepKind.CHECK else (choice[slot],)
-        slots_by_work.setdefault(_Work(kind, field, values, space.current_value(slot)), []).append(slot)
-    for work in sorted(slots_by_work, key=lambda work: list(StepKind).index(work.kind)):
-        yield _make_step(planner, choice, work, slots_by_work[work])
+    fact_refs = [fact_ref for fact_ref in choice if fact_ref not in space.exceptions.usual]
+    fact_refs_by_work: dict[_Work, list[FactRef]] = {}
+    for fact_ref in sorted(fact_refs, key=lambda fact_ref: position_of[fact_ref[0]]):
+        field, _ = fact_ref
+        kind = _kind_of_step(planner, choice, fact_ref)
+        values = _working_values(planner, choice, fact_ref) if kind is StepKind.CHECK else (choice[fact_ref],)
+        fact_refs_by_work.setdefault(_Work(kind, field, values, space.current_value(fact_ref)), []).append(fact_ref)
+    for work in sorted(fact_refs_by_work, key=lambda work: list(StepKind).index(work.kind)):
+        yield _make_step(planner, choice, work, fact_refs_by_work[work])
 
 
-def _kind_of_step(planner: Planner, choice: Choice, slot: FactRef) -> StepKind:
+def _kind_of_step(planner: Planner, choice: Choice, fact_ref: FactRef) -> StepKind:
     space = planner.space
-    if planner.is_reset(slot, planner.direct_changes(choice)):
+    if planner.is_reset(fact_ref, planner.direct_changes(choice)):
         return StepKind.CHOOSE
-    if space.current_value(slot) is None and not space.is_set_by_plan(slot):
+    if space.current_value(fact_ref) is None and not space.is_set_by_plan(fact_ref):
         return StepKind.CHECK
     return StepKind.CHANGE
 
 
-def _working_values(planner: Planner, choice: Choice, slot: FactRef) -> tuple[Value | Absence, ...]:
-    """Return the values of a slot with which the rest of the choice still works."""
-    field, _ = slot
+def _working_values(planner: Planner, choice: Choice, fact_ref: FactRef) -> tuple[Value | Absence, ...]:
+    """Return the values of a fact with which the rest of the choice still works."""
+    field, _ = fact_ref
     if field in LISTINGS:
         return (True,)
     values = planner.space.requirement_set.values(field)
-    fitting = tuple(value for value in values if not planner.unmet_after({**choice, slot: value}))
-    return fitting or (choice[slot],)
+    fitting = tuple(value for value in values if not planner.unmet_after({**choice, fact_ref: value}))
+    return fitting or (choice[fact_ref],)
 
 
-def _make_step(planner: Planner, choice: Choice, work: _Work, slots: Sequence[FactRef]) -> Step:
+def _make_step(planner: Planner, choice: Choice, work: _Work, fact_refs: Sequence[FactRef]) -> Step:
     space, field = planner.space, work.field
     move = space.move(field) if field not in LISTINGS else None
     price = Price()
-    for slot in slots:
+    for fact_ref in fact_refs:
         if work.kind is StepKind.CHECK:
-            price = price.plus(space.model.price_of_checking(field, choice[slot]))
+            price = price.plus(space.model.price_of_checking(field, choice[fact_ref]))
         elif work.kind is StepKind.CHANGE:
-            price = price.plus(space.price(slot, work.old, choice[slot]))
-    without_step = {slot: value for slot, value in choice.items() if slot not in slots}
+            price = price.plus(space.price(fact_ref, work.old, choice[fact_ref]))
+    without_step = {fact_ref: value for fact_ref, value in choice.items() if fact_ref not in fact_refs}
     step = Step(
         kind=work.kind,
         field=field,
-        items=owners_of(slots),
-        old=_facts_by_owner(planner, slots),
+        items=owners_of(fact_refs),
+        old=_facts_by_owner(planner, fact_refs),
         values=work.values,
         does=move.does if move is not None else "",
         price=price,
@@ -294,11 +298,11 @@ def _make_step(planner: Planner, choice: Choice, work: _Work, slots: Sequence[Fa
     if work.kind is not StepKind.CHECK:
         return step
     possible = space.requirement_set.values(field) if field not in LISTINGS else ()
-    price_otherwise = _price_of_correcting(step, move, space.model, times=len(slots)) if move is not None else None
+    price_otherwise = _price_of_correcting(step, move, space.model, times=len(fact_refs)) if move is not None else None
     return step._replace(
         other_values=tuple(value for value in possible if value not in work.values),
         otherwise=price_otherwise,
-        unusual=any(space.model.is_unusual(field, choice[slot]) for slot in slots),
+        unusual=any(space.model.is_unusual(field, choice[fact_ref]) for fact_ref in fact_refs),
     )
 
 
@@ -308,5 +312,5 @@ def _price_of_correcting(check: Step, move: Move, model: Model, *, times: int) -
     return min(prices, key=model.cost).times(times) if prices else None
 
 
-def _facts_by_owner(planner: Planner, slots: Iterable[FactRef]) -> tuple[tuple[str | None, Fact], ...]:
-    return tuple((owner, planner.space.fact((field, owner))) for field, owner in slots)
+def _facts_by_owner(planner: Planner, fact_refs: Iterable[FactRef]) -> tuple[tuple[str | None, Fact], ...]:
+    return tuple((owner, planner.space.fact((field, owner))) for field, owner in fact_refs)

@@ -20,16 +20,16 @@ from supportable.policy.engine.clauses import Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import Compiled, compile_pack
 from supportable.upgrades.releases import find_end_of_updates
 
-_WISH = "--want "
+_WANT_PREFIX = "--want "
 
 
 def wanted(values: Mapping[str, tuple[Value | Absence, ...]], alike: tuple[Condition, ...] = ()) -> Compiled:
-    """Return the pack that requires one of these values for each field, and nodes that end `alike`."""
+    """Return the pack that requires one of these values for each field. `alike` are conditions that the nodes end on one release."""
     tiers = (
         Tier(id="wanted", label="as wanted", level=Level.FULL, why=""),
         Tier(id="not", label="not as wanted", level=Level.UNSUPPORTED, why=""),
     )
-    rules = [_state_wish(field, allowed) for field, allowed in values.items()]
+    rules = [_build_want_rule(field, allowed) for field, allowed in values.items()]
     for number, condition in enumerate(alike, 1):
         rules.append(
             Rule(f"unfinished-upgrade-{number}", Always(TRUE), condition, "The nodes must end on one release, and none goes back.")
@@ -40,10 +40,10 @@ def wanted(values: Mapping[str, tuple[Value | Absence, ...]], alike: tuple[Condi
 
 def is_wish(clause: Clause) -> bool:
     """Return whether a requirement states a value of `--want`."""
-    return clause.id.startswith(_WISH)
+    return clause.id.startswith(_WANT_PREFIX)
 
 
-def _state_wish(field: str, values: tuple[Value | Absence, ...]) -> Rule:
+def _build_want_rule(field: str, values: tuple[Value | Absence, ...]) -> Rule:
     listing = FIELDS[field].listing
     test: Condition = Is(field, values)
     for release in values:
@@ -51,4 +51,4 @@ def _state_wish(field: str, values: tuple[Value | Absence, ...]) -> Rule:
             test = Any((test, All((Order(field, "at_least", release), Order(field, "below", end)))))
     condition = test if listing is None else Every(listing, test)
     says = f"You requested: {FIELDS[field].meaning.partition(';')[0]}: {joined([name_of(field, value) for value in values], 'or')}."
-    return Rule(_WISH + field, Always(TRUE), condition, says)
+    return Rule(_WANT_PREFIX + field, Always(TRUE), condition, says)

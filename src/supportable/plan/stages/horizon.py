@@ -21,22 +21,22 @@ _GUEST_FIELDS = (RELEASE, SYSTEM)
 
 
 def find_nearer_horizon(request: Request, targets: Targets, order: Order) -> str:
-    """Return the day until which the route of `check` lasts in place, or "" to keep the plan."""
+    """Return an earlier horizon, until which the upgrades in place that `check` advises last; empty if the plan should stay."""
     if request.want or request.until:
         return ""  # The user has chosen the destination or the horizon.
 
-    route, answers = targets.route, targets.scope.answers
+    route, evaluator = targets.route, targets.scope.answers
     moves = (*route.unconfirmed, *route.targets)
     guest_moves = [move for move in moves if move.fields[0] in _GUEST_FIELDS]
     if not guest_moves or not route.keeps_cluster:
         return ""
 
-    soon = add_days(answers.as_of, NOTICE_DAYS)
+    soon = add_days(evaluator.as_of, NOTICE_DAYS)
     if not _builds_avoidable_machines(order, by=soon):
         return ""
 
     # Reversed, so that the earliest end of each field wins.
-    last_days = {end.field: end.day for end in reversed(answers.end_dates(answers.read))}
+    last_days = {end.field: end.day for end in reversed(evaluator.end_dates(evaluator.read))}
     for move in guest_moves:
         last_days[move.fields[0]] = move.until or ""
     guest_days = [last_days.get(field, "") for field in _GUEST_FIELDS]
@@ -50,6 +50,6 @@ def _builds_avoidable_machines(order: Order, *, by: str) -> bool:
     for phase in order.phases:
         if phase.by is None or phase.by <= by:  # A phase without a deadline is due now.
             due_steps.extend(phase.steps)
-    if any(due.step.field == SERVICE for due in due_steps):
+    if any(scheduled.step.field == SERVICE for scheduled in due_steps):
         return False  # Other cluster software needs new machines anyway.
-    return any(due.builds and due.step.field in _GUEST_FIELDS for due in due_steps)
+    return any(scheduled.builds and scheduled.step.field in _GUEST_FIELDS for scheduled in due_steps)

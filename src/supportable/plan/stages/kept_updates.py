@@ -16,40 +16,42 @@ from supportable.upgrades.successors import is_in_support, successors_of
 
 
 def exclude_ways_through_kept(order: Order, targets: Targets) -> set[str]:
-    """Keep later searches from the first target whose way changes kept fields. Return those fields; none if all steps respect them."""
+    """Find the first target whose upgrade path changes kept fields, and exclude it from later searches. Return those fields, if any."""
     search = targets.scope.search
-    changed: set[str] = set()
+    changed_fields: set[str] = set()
     for phase in (*order.phases, *order.meanwhile):
-        for done in phase.steps:
-            changed.update(part.field for part in (done.step, *done.along) if done.interim and part.field in search.terms.keep)
-            if not changed or done.interim:
+        for scheduled in phase.steps:
+            changed_fields.update(
+                part.field for part in (scheduled.step, *scheduled.along) if scheduled.interim and part.field in search.terms.keep
+            )
+            if not changed_fields or scheduled.interim:
                 continue
-            target = {(slot, value) for slot in slots_of(done.step) for value in done.step.values}
+            target = {(fact_ref, value) for fact_ref in slots_of(scheduled.step) for value in scheduled.step.values}
             if target <= search.excluded:
                 return set()  # It was not the search that chose this step, so another one would change nothing.
             search.excluded = search.excluded | target
-            return changed
+            return changed_fields
     return set()
 
 
 def drop_alternatives_through_kept(order: Order, targets: Targets) -> Order:
     """Return an order without the alternatives that change a kept field."""
-    kept = targets.scope.search.terms.keep
+    kept_fields = targets.scope.search.terms.keep
     phases = []
     for phase in order.phases:
-        changes_kept = any(done.step.field in kept for done in phase.instead)
+        changes_kept = any(scheduled.step.field in kept_fields for scheduled in phase.instead)
         phases.append(phase._replace(instead=()) if changes_kept else phase)
     return order._replace(phases=tuple(phases))
 
 
 def find_kept_obstacles(targets: Targets) -> set[str]:
-    """Return the kept updates that leave no plan, or that would move an end of support within the plan's time."""
-    answers, kept = targets.scope.answers, targets.scope.search.terms.keep
-    node = answers.known.node_views()[0]
+    """Return the kept update fields that leave no plan, or whose update would postpone an end of support before the horizon."""
+    evaluator, kept_fields = targets.scope.answers, targets.scope.search.terms.keep
+    node = evaluator.known.node_views()[0]
 
     def can_be_updated(release: str) -> bool:
         updates = [successor for successor in successors_of(release, node) if release not in dict(successor.facts)]
-        return any(update.out <= answers.as_of <= update.until for update in updates)
+        return any(update.out <= evaluator.as_of <= update.until for update in updates)
 
     fields = set()
     for blocked in targets.plan.core:
@@ -59,12 +61,12 @@ def find_kept_obstacles(targets: Targets) -> set[str]:
             if obstacle.why != KEPT or release is None or obstacle.field not in required:
                 continue
             # No update helps a release that has ended as a whole.
-            if can_be_updated(release) or is_in_support(release, node.get(release), answers.as_of):
+            if can_be_updated(release) or is_in_support(release, node.get(release), evaluator.as_of):
                 fields.add(obstacle.field)
-    for end in answers.end_dates(answers.read):
-        if end.field in kept and end.day < targets.scope.until and can_be_updated(end.field):
+    for end in evaluator.end_dates(evaluator.read):
+        if end.field in kept_fields and end.day < targets.scope.until and can_be_updated(end.field):
             fields.update(update for update, release in UPDATES_OF.items() if release == end.field)
-    stream_end = answers.stream_end(answers.read)
-    if stream_end is not None and stream_end.day < targets.scope.until and MINOR in kept:
+    stream_end = evaluator.stream_end(evaluator.read)
+    if stream_end is not None and stream_end.day < targets.scope.until and MINOR in kept_fields:
         fields.add(MINOR)
     return fields

@@ -18,28 +18,30 @@ from supportable.plan.stages.targets import Targets
 
 def put_in_order(targets: Targets) -> Order:
     """Group the changes by deadline, and add the releases that cannot be skipped."""
-    scope, way, planner = targets.scope, targets.way, targets.lasting.planner
-    offers = tuple(list_offers(way, planner, scope.answers, scope.answers_on, scope.until, before=scope.before))
-    if way is not None:
-        return Order(tuple(schedule_phases(way, planner, answers=scope.answers, route=targets.route, offers=offers)), offers)
+    scope, solution, planner = targets.scope, targets.way, targets.lasting.planner
+    offers = tuple(list_offers(solution, planner, scope.answers, scope.answers_on, scope.until, before=scope.before))
+    if solution is not None:
+        return Order(tuple(schedule_phases(solution, planner, evaluator=scope.answers, route=targets.route, offers=offers)), offers)
     if targets.partly is not None:
         return Order(offers=offers, meanwhile=tuple(phases_for(targets.partly, scope.answers, targets.route)))
     return Order(offers=offers)
 
 
 def check_each_state(order: Order, targets: Targets) -> Order:
-    """Return an order in which every state can run, or else this one with its hazards."""
+    """Return an order in which the system can run after every step. If there is none, return this one with its hazards."""
     if targets.way is not None:
         order = make_safe(order, targets.way, targets.lasting.planner, targets.scope.answers, targets.route)
-    return order._replace(phases=_check_first_nodes(order.phases, targets), meanwhile=_check_first_nodes(order.meanwhile, targets))
+    return order._replace(
+        phases=_add_mixed_node_problems(order.phases, targets), meanwhile=_add_mixed_node_problems(order.meanwhile, targets)
+    )
 
 
-def _check_first_nodes(phases: Sequence[Phase], targets: Targets) -> tuple[Phase, ...]:
+def _add_mixed_node_problems(phases: Sequence[Phase], targets: Targets) -> tuple[Phase, ...]:
     """Give each step the problems that last from its first node until its last."""
-    answers = targets.scope.answers
-    checked, state = [], answers.read
+    evaluator = targets.scope.answers
+    checked, state = [], evaluator.read
     for phase in phases:
-        steps, instead = (with_passing_problems(work, state, answers) for work in (phase.steps, phase.instead))
+        steps, instead = (with_passing_problems(work, state, evaluator) for work in (phase.steps, phase.instead))
         checked.append(phase._replace(steps=steps, instead=instead))
         state = phase.result
     return tuple(checked)

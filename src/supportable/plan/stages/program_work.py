@@ -1,7 +1,8 @@
 """Finds the steps for one program, and their place among the steps for the main application.
 
-The search knows one application, so it runs again for the program, alone on the system's machines. Their operating system is the main
-plan's business. A *part* of that plan is its steps up to the next state that was checked, and a *position* is a number of finished parts.
+The search knows one application, so it runs again for the program, alone on the system's machines. It leaves their
+operating system to the main plan. A *part* of that plan is its steps up to the next state that was checked, and a *position* is a number of
+finished parts.
 
 SQL Server 2017 ends in October 2027, and does not run on Windows Server 2025. If the main plan moves there in 2029, the upgrade of the
 program is due in October 2027. If it moves there today, the upgrade is due today, and comes first.
@@ -45,15 +46,15 @@ from supportable.upgrades.successors import longest_lasting
 from supportable.upgrades.way import way_between
 
 PlanMain = Callable[..., Planned]
-"""Plans for a request and a deployment as if it had no programs. It also takes `among_many`."""
-NOW = Deadline("", "")
+"""A function that plans for a request and a deployment as if it had no programs. It also takes `among_many`."""
+NOW = Deadline(day="", because="")
 """The deadline of what is due now. It sorts before every day."""
-_OF_MAIN_APPLICATION = (PRODUCT, TOPOLOGY, *OWN_FIELDS)
-_NEEDS_NEW_SYSTEM = "The new release needs the new operating system."
+_MAIN_APPLICATION_FIELDS = (PRODUCT, TOPOLOGY, *OWN_FIELDS)
+_NEEDS_NEW_OS = "The new release needs the new operating system."
 
 
 class ProgramWork(NamedTuple):
-    """Steps for a program that are `due` together. Without steps, the part before its `position` cures the program, and is due then."""
+    """Steps for a program that are `due` together. If there are none, the main plan's part before `position` fixes the program."""
 
     position: int
     due: Deadline
@@ -72,26 +73,26 @@ class ProgramPlanner:
     """Plans for the programs of a system that is at `start`, and then goes through `parts`."""
 
     def __init__(
-        self, shared: SharedWork, plan_main: PlanMain, answers: ResultEvaluator, start: Deployment, parts: Sequence[Phase]
+        self, shared: SharedWork, plan_main: PlanMain, evaluator: ResultEvaluator, start: Deployment, parts: Sequence[Phase]
     ) -> None:
-        self._shared, self._plan_main, self._answers, self._parts = shared, plan_main, answers, parts
+        self._shared, self._plan_main, self._answers, self._parts = shared, plan_main, evaluator, parts
         self._states = [start, *(part.result for part in parts)]
 
     def list_work(self, program: Program, limits: Limits) -> Iterator[ProgramWork]:
         """Yield the work for a program, each as late as its deadline and the main plan allow."""
-        waiting: _Need | None = None
+        unmet_need: _Need | None = None
         """A need that no release meets on the operating system so far."""
         for position in range(len(self._states)):
-            if waiting and not self._is_still_due(program, position, waiting.due):
-                yield ProgramWork(position, waiting.due)
-                waiting = None
-            while need := waiting or self._find_need(program, position, limits):
-                work = self._plan(program, position, limits, need)
+            if unmet_need and not self._is_still_due(program, position, unmet_need.due):
+                yield ProgramWork(position, unmet_need.due)
+                unmet_need = None
+            while need := unmet_need or self._find_need(program, position, limits):
+                work = self._plan_next_steps(program, position, limits, need)
                 if not work.steps:
-                    waiting = need._replace(reasons=tuple(dict.fromkeys((*need.reasons, _NEEDS_NEW_SYSTEM))))
+                    unmet_need = need._replace(reasons=tuple(dict.fromkeys((*need.reasons, _NEEDS_NEW_OS))))
                     break
                 yield work
-                program, waiting = follow_steps(program, work.steps), None
+                program, unmet_need = follow_steps(program, work.steps), None
 
     def plan_other_machines(self) -> Iterator[ProgramWork]:
         """Yield a step for each release of another machine, such as a witness. It goes to that of the nodes, if that is later."""
@@ -100,34 +101,39 @@ class ProgramPlanner:
         forgotten = [field for field in start.values if FIELDS[field].runs_on and field not in last.values]
         last = last.with_facts({field: start.facts[field] for field in forgotten})
         # A release that ends after that of the nodes would get no row.
-        others = last.keeping(lambda field, _: not field.startswith(OF_THE_SYSTEM) and field not in _OF_MAIN_APPLICATION)
+        others = last.keeping(lambda field, _: not field.startswith(OF_THE_SYSTEM) and field not in _MAIN_APPLICATION_FIELDS)
         for placed in place_other_machines(last):
             program, node = placed.program, placed.alone.node_views()[0]
             need = self._read_need(program, self._answers.answer_for(others))
             successor = longest_lasting(placed.field, node, self._answers.as_of)
             if need is None or successor is None:
                 continue
-            of_nodes = last.node_views()[0].get(placed.field)
-            release = of_nodes if of_nodes and is_later(placed.field, node[placed.field], of_nodes) else successor.facts[0][1]
+            release_of_nodes = last.node_views()[0].get(placed.field)
+            release = (
+                release_of_nodes
+                if release_of_nodes and is_later(placed.field, node[placed.field], release_of_nodes)
+                else successor.facts[0][1]
+            )
             field = next(name for name in last.values if FIELDS[name].runs_on == program.node)
-            step = _make_plain_step(program, name_of(placed.field, release), need, field=field, value=release)
+            step = _make_step_without_procedure(program, name_of(placed.field, release), need, field=field, value=release)
             earlier_parts = [part for part in self._parts if (part.by or "") <= need.due.day]
             yield ProgramWork(len(earlier_parts), need.due, (step,))
 
     def list_problems(self, program: Program, position: int = -1) -> list[Problem]:
         """Return what keeps a program below the level at a position, by default after all parts."""
-        return self._select_problems(program, self._answers.answer_for(self._place([program], position)))
+        return self._select_problems(program, self._answers.answer_for(self._state_with_programs([program], position)))
 
     def _select_problems(self, program: Program, answer: Answer) -> list[Problem]:
-        own = [problem for problem in answer.shown_findings if problem.application == program.full_name]
-        return [problem for problem in own if is_below(problem, self._shared.request.level)]
+        program_problems = [problem for problem in answer.shown_findings if problem.application == program.full_name]
+        return [problem for problem in program_problems if is_below(problem, self._shared.request.level)]
 
-    def _place(self, programs: Sequence[Program], position: int) -> Deployment:
+    def _state_with_programs(self, programs: Sequence[Program], position: int) -> Deployment:
+        """Return the machines as they are at a position, with only these programs on them."""
         # A program that has the release of the main application would count as that one.
-        return self._states[position].without(_OF_MAIN_APPLICATION).with_programs(programs)
+        return self._states[position].without(_MAIN_APPLICATION_FIELDS).with_programs(programs)
 
     def _find_own_need(self, program: Program, position: int) -> _Need | None:
-        return self._read_need(program, self._answers.answer_for(self._place([program], position)))
+        return self._read_need(program, self._answers.answer_for(self._state_with_programs([program], position)))
 
     def _read_need(self, program: Program, answer: Answer) -> _Need | None:
         """Return the program's problems, or else its end if that comes before the plan's last day."""
@@ -137,43 +143,43 @@ class ProgramPlanner:
         return _Need(end) if end and end.day < self._shared.until else None
 
     def _is_still_due(self, program: Program, position: int, due: Deadline) -> bool:
-        own = self._find_own_need(program, position)
-        return own is not None and own.due.day <= due.day
+        need = self._find_own_need(program, position)
+        return need is not None and need.due.day <= due.day
 
     def _find_need(self, program: Program, position: int, limits: Limits) -> _Need | None:
         """Return why a program must change before the next part. Of work that is due on the same day, the main plan's comes first."""
-        own = self._find_own_need(program, position)
-        if not is_as_wanted(program, limits) and (own is None or own.due != NOW):
-            own = _Need(NOW)
+        own_need = self._find_own_need(program, position)
+        if not is_as_wanted(program, limits) and (own_need is None or own_need.due != NOW):
+            own_need = _Need(NOW)
         if position == len(self._parts):
-            return own
+            return own_need
         part = self._parts[position]
         next_due = Deadline(part.by, part.because) if part.by else NOW
-        if own and own.due.day < next_due.day:
-            return own
+        if own_need and own_need.due.day < next_due.day:
+            return own_need
 
         failing = {problem.clause for problem in self.list_problems(program, position)}
         caused = [problem for problem in self.list_problems(program, position + 1) if problem.clause not in failing]
         if not caused:
             return None
-        reasons = [*(own.reasons if own else ()), *map(_describe_problem, caused)]
-        if own and own.due != NOW and not any(problem.last_day for problem in caused):
-            reasons.append(f"Its support ends on {day_in_words(own.due.day)}.")
+        reasons = [*(own_need.reasons if own_need else ()), *map(_describe_problem, caused)]
+        if own_need and own_need.due != NOW and not any(problem.last_day for problem in caused):
+            reasons.append(f"Its support ends on {day_in_words(own_need.due.day)}.")
         return _Need(next_due, tuple(reasons))
 
-    def _plan(self, program: Program, position: int, limits: Limits, need: _Need) -> ProgramWork:
+    def _plan_next_steps(self, program: Program, position: int, limits: Limits, need: _Need) -> ProgramWork:
         """Return the next steps for a program; none if it is kept, or no better release runs on the operating system."""
-        dated = self._answers.list_programs(self._place([program], position))
-        judged = next((each for each in dated if each.name == program.full_name), None)
-        if limits.keep or judged is None:
+        dated = self._answers.list_programs(self._state_with_programs([program], position))
+        judged_program = next((candidate for candidate in dated if candidate.name == program.full_name), None)
+        if limits.keep or judged_program is None:
             return ProgramWork(position, need.due)
-        if isinstance(judged, DatedProgram):
-            target = _choose_target(judged, limits)
-            steps_without_procedure = (_make_plain_step(program, target, need, field=RELEASE, value=target),) if target else ()
+        if isinstance(judged_program, DatedProgram):
+            target = _choose_target(judged_program, limits)
+            steps_without_procedure = (_make_step_without_procedure(program, target, need, field=RELEASE, value=target),) if target else ()
             return ProgramWork(position, need.due, steps_without_procedure)
 
-        assert isinstance(judged, RuledProgram), "a program is judged by its dates or by rules"
-        advice = self._plan_alone(program, judged.assessment.stated, position, limits)
+        assert isinstance(judged_program, RuledProgram), "a program is judged by its dates or by rules"
+        advice = self._plan_alone(program, judged_program.assessment.stated, position, limits)
         steps: list[ScheduledStep] = []
         for phase in advice.phases or advice.meanwhile:
             for step in phase.steps:
@@ -185,7 +191,7 @@ class ProgramPlanner:
             if steps and not limits.allow:
                 break  # A further upgrade has its own deadline and position.
         if len(steps) == 1 and self._is_due_with_move(position, need.due):
-            steps = [_migrate(steps[0], advice.start)]
+            steps = [_as_part_of_move(steps[0], advice.start)]
         return ProgramWork(position, need.due, tuple(steps), tuple(offer for offer in advice.offers if offer.field == RELEASE))
 
     def _plan_alone(self, program: Program, alone: Deployment, position: int, limits: Limits) -> Advice:
@@ -195,13 +201,20 @@ class ProgramPlanner:
 
         allow = dict(limits.allow)
         # The target must also run on each operating system that follows.
-        later = [at for at in range(position + 1, len(self._states)) if _changes_system(self._parts[at - 1])]
-        if later:
+        later_positions = [
+            later_position for later_position in range(position + 1, len(self._states)) if _changes_os(self._parts[later_position - 1])
+        ]
+        if later_positions:
             family = long_term_only(RELEASE, FIELDS[RELEASE].family(str(application[PRODUCT])))
             releases = limits.want.get(RELEASE) or allow.get(RELEASE) or family
             candidates = {release: Program(name_of(RELEASE, release), program.source) for release in releases}
-            for answer in (self._answers.answer_for(self._place(list(candidates.values()), at)) for at in later):
-                candidates = {release: named for release, named in candidates.items() if not self._select_problems(named, answer)}
+            for answer in (
+                self._answers.answer_for(self._state_with_programs(list(candidates.values()), later_position))
+                for later_position in later_positions
+            ):
+                candidates = {
+                    release: candidate for release, candidate in candidates.items() if not self._select_problems(candidate, answer)
+                }
             allow[RELEASE] = tuple(candidates)
         request = self._shared.request._replace(keep=(SYSTEM,), allow=allow, want=limits.want, issuers=(), path=False, reasons=False)
         return self._plan_main(request, alone).advice
@@ -214,7 +227,7 @@ class ProgramPlanner:
         return due.day <= (part.by or "") and any(step.builds and step.step.field == SYSTEM for step in part.steps)
 
 
-def _changes_system(part: Phase) -> bool:
+def _changes_os(part: Phase) -> bool:
     """Return whether a part installs another operating system, or an update of it."""
     return any(step.step.field.startswith(OF_THE_SYSTEM) for step in part.steps)
 
@@ -235,23 +248,25 @@ def _describe_problem(problem: Problem) -> str:
     return f"{problem.text.removesuffix('.')}, unless {problem.unless}." if problem.unless else problem.text
 
 
-def _choose_target(judged: DatedProgram, limits: Limits) -> str:
+def _choose_target(judged_program: DatedProgram, limits: Limits) -> str:
     """Return the release to move to for a program that has only end dates; empty if it has that already."""
-    if named := limits.want.get(RELEASE) or limits.allow.get(RELEASE):
-        return "" if judged.name in named or name_release(judged.name) in named else str(named[-1])
-    target = judged.support.target
+    if requested := limits.want.get(RELEASE) or limits.allow.get(RELEASE):
+        return "" if judged_program.name in requested or name_release(judged_program.name) in requested else str(requested[-1])
+    target = judged_program.support.target
     # A date of the distribution holds only for its own package.
-    return f"{target} (distribution's package)" if target and judged.end.system else target
+    return f"{target} (distribution's package)" if target and judged_program.end.system else target
 
 
-def _make_plain_step(program: Program, name: str, need: _Need, *, field: str, value: Value | Absence) -> ScheduledStep:
+def _make_step_without_procedure(program: Program, name: str, need: _Need, *, field: str, value: Value | Absence) -> ScheduledStep:
     """Return the step to the release of this name, without a procedure."""
     step = Step(StepKind.CHANGE, field, items=(), old=(), values=(value,))
     change = ProgramChange(program, program._replace(name=name, version=""), " ".join(need.reasons), is_alone=True)
-    return ScheduledStep(step, (), None, Price(), per_node=False, procedure=None, beside=False, settings=(), program=change)
+    return ScheduledStep(
+        step, along=(), after=None, price=Price(), per_node=False, procedure=None, beside=False, settings=(), program=change
+    )
 
 
-def _migrate(upgrade: ScheduledStep, start: Deployment) -> ScheduledStep:
+def _as_part_of_move(upgrade: ScheduledStep, start: Deployment) -> ScheduledStep:
     """Return an upgrade as a part of the move to new machines, if one migration reaches its release."""
     hops = way_between(start.node_views(), {upgrade.step.field: upgrade.step.values[0]}, new_cluster=True).hops
     if len(hops) != 1 or upgrade.step.field != RELEASE:

@@ -1,6 +1,7 @@
 """Adds the steps for a system's programs to the plan for its main application, and checks each state with all of them.
 
-The main plan is cut into parts, `program_work.py` places each program's steps between them, and what is due on one day becomes one phase.
+A program is any further application on the same machines. The main plan is cut into parts, each ending in a state that was checked.
+`program_work.py` places each program's steps between the parts, and what is due on one day becomes one phase.
 """
 
 from __future__ import annotations
@@ -37,31 +38,31 @@ from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import answer_with_warnings
 
 
-def plan_with_programs(shared: SharedWork, plan_main: PlanMain, known: Deployment, *, among_many: bool) -> Planned:
+def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Deployment, *, among_many: bool) -> Planned:
     """Return the plan for a system that has programs."""
     request, limits = shared.request, shared.request.limits.without_programs()
-    whole = with_most_urgent_instance(known, assessment_of(shared.judge(known)).normalised.context_for)
-    answers = shared.answers_on(shared.question.as_of, whole, involved=shared.issuers, brief=among_many)
-    answers.documents = shared.question.documents
+    whole_system = with_most_urgent_instance(deployment, assessment_of(shared.judge(deployment)).normalised.context_for)
+    evaluator = shared.answers_on(shared.question.as_of, whole_system, involved=shared.issuers, brief=among_many)
+    evaluator.documents = shared.question.documents
 
     def plan_allowing(allow: Allowed) -> Planned:
-        own = request._replace(keep=limits.keep, allow={**limits.allow, **allow}, want=limits.want)
-        return _add_programs(shared, plan_main, plan_main(own, whole.with_programs(()), among_many=among_many), answers)
+        main_request = request._replace(keep=limits.keep, allow={**limits.allow, **allow}, want=limits.want)
+        return _add_programs(shared, plan_main, plan_main(main_request, whole_system.with_programs(()), among_many=among_many), evaluator)
 
     planned = plan_allowing({})
     if SYSTEM not in limits.fields_by_option.values():
-        planned = _avoid_unfit_systems(planned, plan_allowing)
+        planned = _avoid_unfit_os(planned, plan_allowing)
     if among_many or shared.question.documents:
-        before, warnings = answers.answer_for(whole), tuple[str, ...]()
+        before, warnings = evaluator.answer_for(whole_system), tuple[str, ...]()
     else:
-        before, warnings = answer_with_warnings(shared.judge(whole), shared.asides)
+        before, warnings = answer_with_warnings(shared.judge(whole_system), shared.asides)
     advice = planned.advice._replace(before=before)
     return planned._replace(advice=advice, warnings=warnings, limits=request.limits, restrictions=tuple(request.limits.fields_by_option))
 
 
-def _avoid_unfit_systems(planned: Planned, plan_allowing: Callable[[Allowed], Planned]) -> Planned:
+def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[Allowed], Planned]) -> Planned:
     """If a program does not run on the plan's new operating system, return the plan with an earlier one on which it does."""
-    systems, attempt = list(long_term_only(SYSTEM, FIELDS[SYSTEM].values)), planned
+    os_releases, attempt = list(long_term_only(SYSTEM, FIELDS[SYSTEM].values)), planned
     while attempt.advice.phases:
         advice = attempt.advice
         problems = [problem for problem in attempt.remaining_problems if problem.application]
@@ -69,31 +70,33 @@ def _avoid_unfit_systems(planned: Planned, plan_allowing: Callable[[Allowed], Pl
         if all(problem.clause in old_rules for problem in problems):
             return attempt
         reached = advice.phases[-1].result.node_views()[0].get(SYSTEM)
-        if reached not in systems:
+        if reached not in os_releases:
             break
-        systems.remove(reached)
-        attempt = plan_allowing({SYSTEM: tuple(systems)})
+        os_releases.remove(reached)
+        attempt = plan_allowing({SYSTEM: tuple(os_releases)})
     return planned
 
 
-def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, answers: ResultEvaluator) -> Planned:
-    """Return the main plan with the steps for the programs of `answers.read`."""
-    advice, whole = main.advice, answers.read
+def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evaluator: ResultEvaluator) -> Planned:
+    """Return the main plan with the steps for the programs of `evaluator.read`."""
+    advice, whole_system = main.advice, evaluator.read
     parts = [part for phase in advice.phases or advice.meanwhile for part in _split_phase(phase)]
-    planner = ProgramPlanner(shared, plan_main, answers, advice.start, parts)
-    before = answers.answer_for(whole)
-    work, missed = _find_work(planner, answers, shared.request.limits)
+    planner = ProgramPlanner(shared, plan_main, evaluator, advice.start, parts)
+    before = evaluator.answer_for(whole_system)
+    work, missed_targets = _find_work(planner, evaluator, shared.request.limits)
 
-    phases = _join_by_day(list(_interleave(parts, work, advice.start, answers)))
+    phases = _join_by_day(list(_interleave(parts, work, advice.start, evaluator)))
     steps = [step for phase in phases for step in phase.steps]
     last = phases[-1].after if phases else before
-    offers_for_programs = [offer for each in work for offer in each.offers]
+    offers_for_programs = [offer for program_work in work for offer in program_work.offers]
     offers = {(offer.name, offer.product): offer for offer in (*advice.offers, *offers_for_programs)}
-    stopgap = advice.stopgap and advice.stopgap._replace(after=answers.answer_for(advice.stopgap.result.with_programs(whole.programs)))
-    plan = _count_steps_of_programs(main, has_steps=bool(steps), before=before)
+    stopgap = advice.stopgap and advice.stopgap._replace(
+        after=evaluator.answer_for(advice.stopgap.result.with_programs(whole_system.programs))
+    )
+    plan = _account_for_programs(main, has_steps=bool(steps), before=before)
     has_no_plan = not plan.ways and not plan.met
     advice = advice._replace(
-        start=advice.start.with_programs(whole.programs),
+        start=advice.start.with_programs(whole_system.programs),
         before=before,
         phases=() if has_no_plan else phases,
         meanwhile=phases if has_no_plan else (),
@@ -101,68 +104,76 @@ def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, answer
         stopgap=stopgap,
         expires=earliest([advice.expires, find_first_end(last.stack)]),
         hazards=tuple(_list_hazards(steps, advice, before)),
-        short_time=find_short_time(phases, answers),
+        short_time=find_short_time(phases, evaluator),
     )
-    return main._replace(plan=plan, advice=advice, ended_targets=(*main.ended_targets, *missed))
+    return main._replace(plan=plan, advice=advice, ended_targets=(*main.ended_targets, *missed_targets))
 
 
-def _find_work(planner: ProgramPlanner, answers: ResultEvaluator, limits: Limits) -> tuple[list[ProgramWork], list[EndedTarget]]:
-    """Return the work for all programs, and the wishes for them that it does not meet."""
+def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limits) -> tuple[list[ProgramWork], list[EndedTarget]]:
+    """Return the work for all programs, and the `--want` values for them that it does not meet."""
     work: list[ProgramWork] = []
-    missed: list[EndedTarget] = []
+    missed_targets: list[EndedTarget] = []
     # A program is judged for each node whose operating system gives it another date.
-    by_name = {judged.name: judged for judged in answers.list_further_programs(answers.read) if not judged.is_on_other_machine}
-    for judged in by_name.values():
-        program = judged.program
-        own_limits = _find_limits(limits, program, answers.read)
-        for each in planner.list_work(judged.program, own_limits):
-            program = follow_steps(program, each.steps)
-            steps = tuple(_with_names(step, judged.names) for step in each.steps)
-            work.append(each._replace(steps=steps))
+    by_name = {
+        judged_program.name: judged_program
+        for judged_program in evaluator.list_further_programs(evaluator.read)
+        if not judged_program.is_on_other_machine
+    }
+    for judged_program in by_name.values():
+        program = judged_program.program
+        own_limits = _find_limits(limits, program, evaluator.read)
+        for program_work in planner.list_work(judged_program.program, own_limits):
+            program = follow_steps(program, program_work.steps)
+            steps = tuple(_with_names(step, judged_program.names) for step in program_work.steps)
+            work.append(program_work._replace(steps=steps))
         if not is_as_wanted(program, own_limits):
-            missed.append(_explain_missed_wish(judged.program, limits, planner))
-    return [*work, *planner.plan_other_machines()], missed
+            missed_targets.append(_explain_missed_target(judged_program.program, limits, planner))
+    return [*work, *planner.plan_other_machines()], missed_targets
 
 
-def _count_steps_of_programs(main: Planned, *, has_steps: bool, before: Answer) -> Plan:
-    """Return the result of the search. If the main application needs no change, the programs' steps are the whole plan."""
+def _account_for_programs(main: Planned, *, has_steps: bool, before: Answer) -> Plan:
+    """Return the main search result, corrected for the programs. If the main application needs no change, their steps are the plan."""
     plan = main.plan
     has_own_problem = any(not problem.application for problem in before.findings)
     is_blocked = not plan.met and bool(plan.core or main.limits.want or has_own_problem)
     if plan.ways or is_blocked:
         return plan
     if not has_steps and before.findings:
-        return plan._replace(met=True, first=())  # No answer to a question cures the problem of a program.
+        return plan._replace(met=True, first=())  # No answer to a question fixes the problem of a program.
     if not has_steps:
         # No document applies to an appliance, and yet its date shows that it is supported.
         return plan._replace(met=plan.met or (before.status == SUPPORTED and not plan.first))
-    nothing = Alternative((), Price(), cost=0, choice={}, after=plan.deployment, verdicts=plan.now)
-    return plan._replace(met=False, first=(), proven=True, ways=(nothing,), at_least=0)
+    empty_solution = Alternative(steps=(), price=Price(), cost=0, choice={}, after=plan.deployment, verdicts=plan.now)
+    return plan._replace(met=False, first=(), proven=True, ways=(empty_solution,), at_least=0)
 
 
-def _find_limits(limits: Limits, program: Program, whole: Deployment) -> Limits:
+def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> Limits:
     """Return the limits on a program, as they would be if it were the main application."""
     product = name_product(program.full_name)
-    if is_other_instance(program, whole):
+    if is_other_instance(program, whole_system):
         # Another instance goes to the release that was chosen for the main one, but only by its own deadline.
         releases = limits.want.get(RELEASE) or limits.allow.get(RELEASE)
         return Limits(keep=(RELEASE,) if RELEASE in limits.keep else (), allow={RELEASE: releases} if releases else {})
 
-    def read(option: str, named: Allowed) -> Allowed:
-        if product not in named:
+    def parse_limit(option: str, values_by_product: Allowed) -> Allowed:
+        if product not in values_by_product:
             return {}
         if not read_application(program.full_name):
-            return {RELEASE: tuple(name_release(str(name)) for name in named[product])}
-        return values_by_field([f"{RELEASE}={name}" for name in named[product]], (), option, make_main(Deployment(""), program))
+            return {RELEASE: tuple(name_release(str(name)) for name in values_by_product[product])}
+        return values_by_field([f"{RELEASE}={name}" for name in values_by_product[product]], (), option, make_main(Deployment(""), program))
 
-    return Limits(keep=(RELEASE,) if product in limits.keep else (), allow=read("--allow", limits.allow), want=read("--want", limits.want))
+    return Limits(
+        keep=(RELEASE,) if product in limits.keep else (),
+        allow=parse_limit("--allow", limits.allow),
+        want=parse_limit("--want", limits.want),
+    )
 
 
 def _with_names(step: ScheduledStep, names: frozenset[str]) -> ScheduledStep:
     return step._replace(program=step.program and step.program._replace(other_names=names))
 
 
-def _explain_missed_wish(program: Program, limits: Limits, planner: ProgramPlanner) -> EndedTarget:
+def _explain_missed_target(program: Program, limits: Limits, planner: ProgramPlanner) -> EndedTarget:
     product = name_product(program.full_name)
     wanted = Program(str(limits.want[product][-1]), program.source)
     texts = (problem.text for problem in planner.list_problems(wanted))
@@ -180,35 +191,43 @@ def _split_phase(phase: Phase) -> Iterator[Phase]:
     yield phase._replace(steps=(*steps, phase.steps[-1]))
 
 
-def _interleave(parts: Sequence[Phase], work: Sequence[ProgramWork], start: Deployment, answers: ResultEvaluator) -> Iterator[Phase]:
+def _interleave(parts: Sequence[Phase], work: Sequence[ProgramWork], start: Deployment, evaluator: ResultEvaluator) -> Iterator[Phase]:
     """Yield the parts with the programs' work between them. Each state has the programs as they are by then."""
-    done: list[ScheduledStep] = []
-    of_other_machines = [step.step for each in work for step in each.steps if FIELDS[step.step.field].runs_on]
+    finished_steps: list[ScheduledStep] = []
+    other_machine_steps = [step.step for program_work in work for step in program_work.steps if FIELDS[step.step.field].runs_on]
 
     def add_programs(main: Deployment) -> Deployment:
-        forgotten = {step.field: start.fact(step.field) for step in of_other_machines if step.field not in main.values}
-        finished = [scheduled.step for scheduled in done]
-        upgraded = {step.field: fact_for(step.values[0], INFERRED) for step in of_other_machines if step in finished}
+        forgotten = {step.field: start.fact(step.field) for step in other_machine_steps if step.field not in main.values}
+        finished = [scheduled.step for scheduled in finished_steps]
+        upgraded = {step.field: fact_for(step.values[0], INFERRED) for step in other_machine_steps if step in finished}
         main = main.with_facts(forgotten | upgraded)
-        return main.with_programs(follow_steps(program, done) for program in answers.read.programs)
+        return main.with_programs(follow_steps(program, finished_steps) for program in evaluator.read.programs)
 
     def check(step: ScheduledStep) -> ScheduledStep:
         result = step.result and add_programs(step.result)
-        return step._replace(result=result, after=answers.answer_for(result)) if result else step
+        return step._replace(result=result, after=evaluator.answer_for(result)) if result else step
 
     for position, main in enumerate((start, *(part.result for part in parts))):
-        here = [each for each in work if each.position == position]
-        for each in sorted(here, key=_rank_work):
+        work_at_position = [program_work for program_work in work if program_work.position == position]
+        for program_work in sorted(work_at_position, key=_rank_work):
             steps = []
-            for step in each.steps:
-                done.append(step)
+            for step in program_work.steps:
+                finished_steps.append(step)
                 steps.append(check(step._replace(result=main)))
             state = add_programs(main)
-            yield Phase(each.due.day or None, tuple(steps), answers.answer_for(state), {}, state, expires=None, because=each.due.because)
+            yield Phase(
+                program_work.due.day or None,
+                tuple(steps),
+                evaluator.answer_for(state),
+                {},
+                state,
+                expires=None,
+                because=program_work.due.because,
+            )
         for part in parts[position : position + 1]:
-            own, instead, rebuilding = (tuple(map(check, way)) for way in (part.steps, part.instead, part.rebuilding))
+            main_steps, instead, rebuilding = (tuple(map(check, part_steps)) for part_steps in (part.steps, part.instead, part.rebuilding))
             state = add_programs(part.result)
-            yield part._replace(steps=own, instead=instead, rebuilding=rebuilding, result=state, after=answers.answer_for(state))
+            yield part._replace(steps=main_steps, instead=instead, rebuilding=rebuilding, result=state, after=evaluator.answer_for(state))
 
 
 def _rank_work(work: ProgramWork) -> tuple[bool, str]:

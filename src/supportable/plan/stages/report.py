@@ -1,4 +1,4 @@
-"""The last stage of a plan: gathers in one `Planned` all that the formats put into words. They run no rule themselves."""
+"""The last stage of a plan: gathers everything that the output formats need in one record, so that they run no rule themselves."""
 
 from __future__ import annotations
 
@@ -25,23 +25,23 @@ from supportable.plan.stages.targets import Targets
 
 def gather_report(request: Request, targets: Targets, order: Order, on_progress: Callable[[str], None]) -> Planned:
     """Add the remarks on the steps, and the rollout node by node if it was asked for."""
-    scope, plan, way = targets.scope, targets.plan, targets.way
-    answers = scope.answers
-    advice = advice_of(way, order, targets.lasting.planner, answers, before=scope.before)
-    advice = advice._replace(stopgap=stopgap_of(advice, targets.today, answers=answers))
+    scope, plan, solution = targets.scope, targets.plan, targets.way
+    evaluator = scope.answers
+    advice = advice_of(solution, order, targets.lasting.planner, evaluator, before=scope.before)
+    advice = advice._replace(stopgap=stopgap_of(advice, targets.today, evaluator=evaluator))
     if plan.met or _keeps_minor_release(advice):
-        advice = advice._replace(ended_fixes=find_ended_fixes(scope.start.baseline.context, as_of=answers.as_of))
+        advice = advice._replace(ended_fixes=find_ended_fixes(scope.start.baseline.context, as_of=evaluator.as_of))
     path = None
-    if request.path and way is not None:
+    if request.path and solution is not None:
         on_progress("ordering the steps")
-        path = order_rollout(request, scope, way, advice, targets.lasting.opened)
-    if way is not None:
-        plan = plan._replace(ways=(as_advised(way, advice), *plan.ways[1:]))
+        path = order_rollout(request, scope, solution, advice, targets.lasting.opened)
+    if solution is not None:
+        plan = plan._replace(ways=(as_advised(solution, advice), *plan.ways[1:]))
     return Planned(
         plan=plan,
         model=scope.start.model,
-        as_of=answers.as_of,
-        known=answers.published,
+        as_of=evaluator.as_of,
+        known=evaluator.published,
         certain=request.certain,
         path=path,
         until=scope.until,
@@ -56,7 +56,7 @@ def gather_report(request: Request, targets: Targets, order: Order, on_progress:
 
 
 def _keeps_minor_release(advice: Advice) -> bool:
-    """Return whether a plan has steps, and none of them ends the use of today's minor release soon."""
+    """Return whether a plan has steps, and leaves the nodes on today's minor release for now."""
     if not advice.phases:
         return False
     for phase in advice.phases:
@@ -73,16 +73,18 @@ def without_steps(planned: Planned) -> Planned:
     return planned._replace(plan=plan, advice=advice, path=None, barriers=(), kept_in_the_way=frozenset(), ended_targets=())
 
 
-def order_rollout(request: Request, scope: Scope, way: Alternative, advice: Advice, opened: frozenset[str] = frozenset()) -> Path:
+def order_rollout(
+    request: Request, scope: Scope, solution: Alternative, advice: Advice, inconclusive: frozenset[str] = frozenset()
+) -> Path:
     """Order the work that is due first, node by node. Later work is ordered by the plan that is made then."""
-    choice = advice.leading.choice if advice.leading is not None else way.choice
+    choice = advice.leading.choice if advice.leading is not None else solution.choice
     starts_with_update = any(step.field == MINOR for step in advice.first)
-    due = {}
-    for slot, value in choice.items():
-        field, _ = slot
-        is_added_update = field == MINOR and slot not in way.choice
+    due_values = {}
+    for fact_ref, value in choice.items():
+        field, _ = fact_ref
+        is_added_update = field == MINOR and fact_ref not in solution.choice
         if starts_with_update or not is_added_update:
-            due[slot] = value
+            due_values[fact_ref] = value
     before_migration = takewhile(lambda step: step.field not in MIGRATION_FIELDS, advice.first)
-    space, work = scope.search.rollout_space(opened, due, first=[step.field for step in before_migration])
+    space, work = scope.search.rollout_space(inconclusive, due_values, first=[step.field for step in before_migration])
     return path_to(space, work, request.out_at_once, scope.answers.find_last_day)

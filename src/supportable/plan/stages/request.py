@@ -10,7 +10,7 @@ from supportable.plan.schedule.limits import Limits, TargetChoice, UnreadLimit
 from supportable.policy.engine.clauses import Level
 
 LONGER = (6, 4)
-"""The lifetimes of a plan, in years, that are preferred to the usual one if they cost little more."""
+"""The lifetimes of a plan, in years, that are preferred to the default one if they cost little more."""
 
 
 class Request(NamedTuple):
@@ -21,8 +21,11 @@ class Request(NamedTuple):
     issuers: tuple[str, ...] = ()
     """The vendors whose rules count; if empty, all whose rules apply."""
     keep: tuple[str, ...] = ()
+    """The fields that must not change."""
     allow: Allowed = {}  # noqa: RUF012 - never changed
+    """The only values to which these fields may change."""
     cost: Path | None = None
+    """The user's own cost model."""
     certain: bool = False
     """Add steps for settings whose assumed values are often wrong."""
     want: Allowed = {}  # noqa: RUF012 - as above
@@ -45,5 +48,5 @@ class Request(NamedTuple):
 
     @property
     def limits(self) -> Limits:
-        """The limits that the plan repeats."""
+        """The options that restrict the plan."""
         return Limits(self.keep, self.allow, self.want, self.in_place, self.until)

@@ -1,7 +1,7 @@
 """Applies the user's limits: which vendors count, what may change, and how long the result must last.
 
 The options of `plan`, such as `--keep`, `--want` and `--in-place`, become the constraints of a `TargetSearch`. Some imply others:
-whoever wants only an update, such as CU15, keeps the release that it belongs to.
+if the user wants only an update, such as CU15, the plan keeps the release that it belongs to.
 """
 
 from __future__ import annotations
@@ -41,7 +41,10 @@ from supportable.upgrades.releases import UPDATES_OF, is_later, releases_for
 
 
 class Scope(NamedTuple):
-    """A start with the `search` that keeps to the limits. `answers` checks a state today, and `answers_on` on another day."""
+    """What the later stages work with: the starting point, and a `search` that keeps to the user's limits.
+
+    `evaluator` checks a state today, and `evaluator_on` gives the one for another day.
+    """
 
     start: Start
     before: Answer
@@ -58,42 +61,44 @@ class Scope(NamedTuple):
 
 
 def apply_limits(shared: SharedWork, start: Start, *, in_place: bool, joining: tuple[str, ...] = ()) -> Scope:
-    """Prepare the search. The rules of the `joining` vendors count although these are not involved yet."""
+    """Prepare the search. The rules of the `joining` vendors count too, because the plan will bring in their products."""
     request, question, baseline = shared.request, shared.question, start.baseline
-    alike = tuple(_require_alike(request, start))
-    terms = _list_constraints(request, start, alike, in_place=in_place)
-    if terms.issuers:
-        involved = terms.issuers
+    same_release_conditions = tuple(_require_same_release(request, start))
+    constraints = _build_constraints(request, start, same_release_conditions, in_place=in_place)
+    if constraints.issuers:
+        involved = constraints.issuers
     elif start.missing == baseline.first:
         involved = (*baseline.involved, *joining)
     else:
         # The cost model lets plans guess the fields that identify the system, so any vendor may turn out to be involved.
         involved = shared.issuers
-    answers_on = partial(shared.answers_on, deployment=start.in_effect, involved=involved, brief=start.among_many)
+    evaluator_on = partial(shared.answers_on, deployment=start.in_effect, involved=involved, brief=start.among_many)
     divisions = divisions_of(start.judgement.deployment, start.model, request.allow, request.want)
     carried = find_carried_rules(baseline.context, baseline.failures)
-    answers = answers_on(question.as_of)
+    evaluator = evaluator_on(question.as_of)
     # The systems of a fleet that have the same key share their compiled requirements and their dates.
-    key = (terms.issuers, involved, divisions, carried, alike)
+    key = (constraints.issuers, involved, divisions, carried, same_release_conditions)
 
     def packs_on(day: str) -> list[Compiled]:
-        return carried.apply_to(multiplied_out(answers_on(day).packs, divisions))
+        return carried.apply_to(multiplied_out(evaluator_on(day).packs, divisions))
 
-    search = TargetSearch(baseline, packs_on(question.as_of), packs_on, terms, planner_for, shared.requirement_sets.setdefault(key, {}))
+    search = TargetSearch(
+        baseline, packs_on(question.as_of), packs_on, constraints, planner_for, shared.requirement_sets.setdefault(key, {})
+    )
     _exclude_unwanted_changes(search, request, start)
     if not start.among_many:
         refuse_disputes(start.judgement, search.requirement_set.fields)
 
     if key not in shared.days:
         shared.days[key] = ExpiryFinder(search.requirement_set, shared.packs.dated(involved), question.as_of)
-    answers.documents, answers.days = question.documents, shared.days[key]
-    until = _find_last_day(shared, answers)
+    evaluator.documents, evaluator.days = question.documents, shared.days[key]
+    until = _find_last_day(shared, evaluator)
     # `check` has no answer for single documents, and a fleet shares its answers.
     if start.among_many or question.documents:
-        before, warnings = answers.answer_for(start.in_effect, start.answer), tuple[str, ...]()
+        initial_answer, warnings = evaluator.answer_for(start.in_effect, start.answer), tuple[str, ...]()
     else:
-        before, warnings = answer_with_warnings(start.judgement, shared.asides)
-    return Scope(start, before, warnings, involved, search, answers, answers_on, until)
+        initial_answer, warnings = answer_with_warnings(start.judgement, shared.asides)
+    return Scope(start, initial_answer, warnings, involved, search, evaluator, evaluator_on, until)
 
 
 def _exclude_unwanted_changes(search: TargetSearch, request: Request, start: Start) -> None:
@@ -105,11 +110,11 @@ def _exclude_unwanted_changes(search: TargetSearch, request: Request, start: Sta
         search.exclude_new_machines()
     limited_fields = request.limits.fields_by_option.values()
     if HYPERVISOR_VERSION in limited_fields and HYPERVISOR not in limited_fields:
-        # Whoever keeps or wants vSphere 8 does not mean KVM 8.
+        # A user who keeps or wants vSphere 8 does not mean KVM 8.
         search.exclude_changes(HYPERVISOR)
 
 
-def _require_alike(request: Request, start: Start) -> Iterator[Condition]:
+def _require_same_release(request: Request, start: Start) -> Iterator[Condition]:
     """Yield the conditions that keep a plan from ending halfway through an upgrade, even where the rules accept nodes that differ.
 
     A release on which the user sets a limit gets no such condition.
@@ -118,61 +123,61 @@ def _require_alike(request: Request, start: Start) -> Iterator[Condition]:
     limited_releases = {UPDATES_OF.get(field, field) for field in request.limits.fields_by_option.values()}
 
     # The application ends on the release of the newest node, or on a later one.
-    begun = find_catch_up(RELEASE, stated)
-    if begun and RELEASE in begun.change and RELEASE not in limited_releases:
-        newest = begun.change[RELEASE]
+    catch_up = find_catch_up(RELEASE, stated)
+    if catch_up and RELEASE in catch_up.change and RELEASE not in limited_releases:
+        newest = catch_up.change[RELEASE]
         avoided = short_term_releases(RELEASE).difference(request.want.get(RELEASE, ()), request.allow.get(RELEASE, ()))
         later = [release for release in FIELDS[RELEASE].values if is_later(RELEASE, newest, release)]
         yield Is(RELEASE, (newest, *(release for release in later if release not in avoided)))
 
     # Nodes that differ only in the minor release end on the same one, or all leave their operating system's release.
-    begun = find_catch_up(SYSTEM, stated)
-    differ_in_minor_only = begun is not None and begun.change.keys() == {MINOR}
-    systems = {node.get(SYSTEM, ABSENT) for node in stated.node_views()}
-    if differ_in_minor_only and len(systems) == 1 and SYSTEM not in limited_releases:
-        yield Any((Same(MINOR), Every(NODES, Not(Is(SYSTEM, tuple(systems))))))
+    catch_up = find_catch_up(SYSTEM, stated)
+    differ_in_minor_only = catch_up is not None and catch_up.change.keys() == {MINOR}
+    os_releases = {node.get(SYSTEM, ABSENT) for node in stated.node_views()}
+    if differ_in_minor_only and len(os_releases) == 1 and SYSTEM not in limited_releases:
+        yield Any((Same(MINOR), Every(NODES, Not(Is(SYSTEM, tuple(os_releases))))))
 
 
-def _list_constraints(request: Request, start: Start, alike: tuple[Condition, ...], *, in_place: bool) -> Constraints:
-    known = start.judgement.deployment
-    has_wishes = bool(request.want or alike)
+def _build_constraints(request: Request, start: Start, same_release_conditions: tuple[Condition, ...], *, in_place: bool) -> Constraints:
+    deployment = start.judgement.deployment
+    has_wanted_values = bool(request.want or same_release_conditions)
     # An update that is not known may still be looked up.
-    kept_updates = [field for field in request.limits.kept_updates if any(field in node for node in known.member_views())]
+    kept_updates = [field for field in request.limits.kept_updates if any(field in node for node in deployment.member_views())]
     return Constraints(
         level=request.level,
         issuers=() if start.among_many else request.issuers,
-        keep=kept_together((*request.keep, *kept_updates, *_releases_of_wanted_updates(request, known)), known),
-        allow={**_find_unplanned_versions(request, known, start.model), **request.allow},
+        keep=kept_together((*request.keep, *kept_updates, *_releases_of_wanted_updates(request, deployment)), deployment),
+        allow={**_find_unplanned_versions(request, deployment, start.model), **request.allow},
         model=start.model,
-        wanted=(wanted(request.want, alike),) if has_wishes else (),
+        wanted=(wanted(request.want, same_release_conditions),) if has_wanted_values else (),
         has_own_prices=request.cost is not None,
         in_place=in_place,
     )
 
 
-def _find_last_day(shared: SharedWork, answers: ResultEvaluator) -> str:
+def _find_last_day(shared: SharedWork, evaluator: ResultEvaluator) -> str:
     """Return the day until which a plan must last. A migration at the end of extended support must gain at least a year."""
     last_day = shared.until
     if shared.request.until:
         return last_day
-    for end in answers.end_dates(answers.read):
+    for end in evaluator.end_dates(evaluator.read):
         if end.kind is EndKind.OFFER and end.day < shared.until:
             last_day = max(last_day, years_after(end.day, 1))
     return last_day
 
 
-def _releases_of_wanted_updates(request: Request, known: Deployment) -> tuple[str, ...]:
+def _releases_of_wanted_updates(request: Request, deployment: Deployment) -> tuple[str, ...]:
     """Return the releases of which only an update is wanted. The same number means nothing in another release."""
     updated = {RELEASE if field == VERSION else UPDATES_OF.get(field) for field in request.want}
     updated -= {*request.want, *request.allow}
-    return tuple(release for release in (RELEASE, SYSTEM) if release in updated and release in known.node_views()[0])
+    return tuple(release for release in (RELEASE, SYSTEM) if release in updated and release in deployment.node_views()[0])
 
 
-def _find_unplanned_versions(request: Request, known: Deployment, model: Model) -> Allowed:
+def _find_unplanned_versions(request: Request, deployment: Deployment, model: Model) -> Allowed:
     """Return the wanted versions that a plan would not change by itself, such as those of which no pack lists the releases."""
     unplanned = {}
     for field, values in request.want.items():
-        is_unlisted = field in model.listed_only and releases_for(field, known.node_views()[0]) is None
+        is_unlisted = field in model.listed_only and releases_for(field, deployment.node_views()[0]) is None
         if FIELDS[field].kind == "version" and (is_unlisted or field not in model.moves):
             unplanned[field] = values
         elif FIELDS[field].kind == "integer" and field in model.moves and model.moves[field].to == (ABSENT,):

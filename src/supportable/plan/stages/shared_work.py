@@ -75,15 +75,15 @@ class SharedWork:
         self.days: dict[object, ExpiryFinder] = {}
         self.main_plans: dict[object, Planned] = {}
         """In a fleet, the plans for one application: the main one of systems that have programs, or a program alone."""
-        self._shared: dict[tuple[str, bool], SharedAnswers] = {}
-        self._answering: dict[object, Callable[[Deployment], ResultEvaluator]] = {}
+        self._answer_caches: dict[tuple[str, bool], SharedAnswers] = {}
+        self._evaluator_factories: dict[object, Callable[[Deployment], ResultEvaluator]] = {}
 
     def with_request(self, request: Request) -> Self:
         """Return the same work for a request with other limits. Its level, prices and last day must be the same."""
         other = copy(self)
         other.request = request
         if request.want != self.request.want:
-            # The compiled requirements include the wishes.
+            # The compiled requirements include the `--want` values.
             other.requirement_sets, other.days = {}, {}
         return other
 
@@ -96,8 +96,8 @@ class SharedWork:
         """Return the status of each waiver on a day."""
         if not self._waivers:
             return ()
-        then = self.question if day == self.question.as_of else self.question._replace(as_of=day, now="")
-        return status_of(self._waivers, [compiled.pack for compiled in self.packs.on(day)], self._name, then)
+        query_on_day = self.question if day == self.question.as_of else self.question._replace(as_of=day, now="")
+        return status_of(self._waivers, [compiled.pack for compiled in self.packs.on(day)], self._name, query_on_day)
 
     def judge(self, deployment: Deployment) -> Judgement:
         """Judge a deployment on the date of the plan."""
@@ -106,22 +106,22 @@ class SharedWork:
 
     def shared_on(self, day: str, *, brief: bool) -> SharedAnswers:
         """Return the cache of answers for a day."""
-        return self._shared.setdefault((day, brief), SharedAnswers(brief=brief))
+        return self._answer_caches.setdefault((day, brief), SharedAnswers(brief=brief))
 
     def answers_on(self, day: str, deployment: Deployment, *, involved: tuple[str, ...], brief: bool) -> ResultEvaluator:
-        """Return what checks a deployment, and the states of its plan, on a day."""
+        """Return the evaluator that checks a deployment, and the states of its plan, on a day."""
         key = (day, involved, brief)
-        if key not in self._answering:
+        if key not in self._evaluator_factories:
             waivers = self.waivers_on(day)
             packs = [waive(compiled, waivers) for compiled in self.packs.on(day, involved)]
-            shared = self.shared_on(day, brief=brief)
-            self._answering[key] = partial(
+            cache = self.shared_on(day, brief=brief)
+            self._evaluator_factories[key] = partial(
                 ResultEvaluator,
                 packs=packs,
                 as_of=day,
                 published=self.question.known,
                 waivers=waivers,
-                shared=shared,
+                shared=cache,
                 available=self.selected_packs,
             )
-        return self._answering[key](deployment)
+        return self._evaluator_factories[key](deployment)

@@ -34,6 +34,7 @@ class Start(NamedTuple):
     baseline: Baseline
     model: Model
     among_many: bool
+    """Whether the system is one of a fleet."""
     answer: Answer | None
     """The answer of `check`, if the caller has it already."""
 
@@ -43,16 +44,16 @@ class Start(NamedTuple):
         return self.baseline.first if self.model.first else ()
 
 
-def find_start(shared: SharedWork, known: Deployment, answer: Answer | None, *, among_many: bool) -> Start:
+def find_start(shared: SharedWork, deployment: Deployment, answer: Answer | None, *, among_many: bool) -> Start:
     """Judge a deployment on the date of the plan."""
     request, question = shared.request, shared.question
-    model = without_false_resets(without_guessed_numbers(shared.model, known), known)
-    judgement = shared.judge(with_unused(known, shared.topics))
-    memory = shared.shared_on(question.as_of, brief=among_many).memory
-    baseline = baseline_of(judgement, model, request.want, request.certain, memory=memory)
-    model = with_origins_reset(model, known, {field for failure in baseline.failures for field in failure.judged.fields})
+    model = without_false_resets(without_guessed_numbers(shared.model, deployment), deployment)
+    judgement = shared.judge(with_unused(deployment, shared.topics))
+    cache = shared.shared_on(question.as_of, brief=among_many).memory
+    baseline = baseline_of(judgement, model, request.want, request.certain, memory=cache)
+    model = with_origins_reset(model, deployment, {field for failure in baseline.failures for field in failure.judged.fields})
     # The answer and the route are those of `check`, which is not told of unused topics.
-    return Start(judgement._replace(deployment=known), judgement.in_effect, baseline, model, among_many, answer)
+    return Start(judgement._replace(deployment=deployment), judgement.in_effect, baseline, model, among_many, answer)
 
 
 def answer_with_warnings(judgement: Judgement, asides: Asides) -> tuple[Answer, tuple[str, ...]]:

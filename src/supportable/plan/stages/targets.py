@@ -1,6 +1,6 @@
 """Chooses the releases and settings on which a plan ends, without their order.
 
-The search runs twice: for the cheapest cure of today's problems, and then for a result that lasts. Nothing fails on Windows Server 2019
+The search runs twice: for the cheapest fix of today's problems, and then for a result that lasts. Nothing fails on Windows Server 2019
 in January 2027, but it ends in January 2029, so the second search chooses a later release. It follows the *route* where it can: the
 releases that `check` advises for the same system.
 """
@@ -32,7 +32,7 @@ from supportable.upgrades.releases import UPDATES_OF
 
 
 class Targets(NamedTuple):
-    """The cheapest cure for `today`, the changes that are `lasting`, and the latter as a `plan` with prices and reasons."""
+    """The cheapest fix for today, the changes that last until the horizon, and the latter as a `plan` with prices and reasons."""
 
     scope: Scope
     route: Route
@@ -40,74 +40,74 @@ class Targets(NamedTuple):
     lasting: TargetResult
     plan: Plan
     ended: tuple[EndedTarget, ...] = ()
-    """If there is no plan: the wishes whose own support has ended."""
+    """If there is no plan: the wanted releases whose own support has ended."""
     partly: TargetResult | None = None
     """If there is no plan for another reason: the changes that resolve the other problems."""
 
     @property
     def way(self) -> Alternative | None:
-        """The advised one of the plan's alternatives."""
+        """The solution to advise, of those that are equally cheap."""
         return self.plan.ways[0] if self.plan.ways else None
 
 
 def choose_targets(shared: SharedWork, scope: Scope, on_progress: Callable[[str], None]) -> Targets:
-    """Cure today's problems, and then make the result last, on the releases that `check` names."""
+    """Fix today's problems, and then make the result last, on the releases that `check` names."""
     request, start = shared.request, scope.start
     on_progress(f"searching for changes that stay supported until {scope.until}")
-    scope, today = _cure_today(shared, scope)
-    search, answers = scope.search, scope.answers
+    scope, today = _find_fix_for_today(shared, scope)
+    search, evaluator = scope.search, scope.answers
 
     route = _choose_route(request, scope)._replace(offers_new_cluster=not request.in_place and not start.among_many)
-    longer = () if request.until else tuple(years_after(answers.as_of, years) for years in LONGER)
-    make_last = partial(lasting_plan, search, until=scope.until, longer=longer, answers=answers, route=route)
-    lasting = make_last(today)
+    later_horizons = () if request.until else tuple(years_after(evaluator.as_of, years) for years in LONGER)
+    plan_long_term = partial(lasting_plan, search, until=scope.until, later_horizons=later_horizons, evaluator=evaluator, route=route)
+    long_term = plan_long_term(today)
 
     if request.reasons:
         on_progress("searching for alternatives and ruling out cheaper plans")
     must_ask = start.baseline.waits_for_system
-    plan = plan_of(lasting.planner, answers.packs, lasting.found, first=start.missing, must_ask=must_ask, reasons=request.reasons)
-    plan = with_due_update(plan, lasting.planner, answers, scope.until)
-    plan = plan._replace(ways=tuple(_name_allowed_updates(way, request, lasting.planner, scope) for way in plan.ways))
-    targets = Targets(scope, route, today, lasting, plan)
+    plan = plan_of(long_term.planner, evaluator.packs, long_term.found, first=start.missing, must_ask=must_ask, reasons=request.reasons)
+    plan = with_due_update(plan, long_term.planner, evaluator, scope.until)
+    plan = plan._replace(ways=tuple(_name_allowed_updates(solution, request, long_term.planner, scope) for solution in plan.ways))
+    targets = Targets(scope, route, today, long_term, plan)
 
     is_blocked = bool(plan.core) and not plan.ways
     if not is_blocked or start.among_many:
         return targets
-    if ended := find_ended_targets(request.want, answers):
+    if ended := find_ended_targets(request.want, evaluator):
         return targets._replace(ended=ended)
-    return targets._replace(partly=make_last(plan_despite_blockers(search, today, answers, scope.before)))
+    return targets._replace(partly=plan_long_term(plan_despite_blockers(search, today, evaluator, scope.before)))
 
 
-def _cure_today(shared: SharedWork, scope: Scope) -> tuple[Scope, TargetResult]:
-    """Return the cheapest cure, and the scope with any vendors that it brings in. Their rules must hold too."""
+def _find_fix_for_today(shared: SharedWork, scope: Scope) -> tuple[Scope, TargetResult]:
+    """Return the cheapest fix, and the scope with any vendors that it brings in. Their rules must hold too."""
     joining: tuple[str, ...] = ()
     while True:
-        cure = plan_for_today(scope.search, scope.answers, scope.before)
-        new = [issuer for issuer in _list_vendors_after(cure, shared, scope) if issuer not in (*scope.involved, *joining)]
-        if not new:
-            return scope, cure
-        joining = (*joining, *new)
+        fix = plan_for_today(scope.search, scope.answers, scope.before)
+        new_issuers = [issuer for issuer in _list_vendors_after(fix, shared, scope) if issuer not in (*scope.involved, *joining)]
+        if not new_issuers:
+            return scope, fix
+        joining = (*joining, *new_issuers)
         scope = apply_limits(shared, scope.start._replace(answer=scope.before), in_place=scope.search.terms.in_place, joining=joining)
 
 
-def _list_vendors_after(cure: TargetResult, shared: SharedWork, scope: Scope) -> Sequence[str]:
-    """Return the vendors after a move to another platform, system or service pack, unless the user named the vendors."""
-    if scope.search.terms.issuers or not cure.exists or cure.changed_fields.isdisjoint((*PLATFORMS, SYSTEM, SYSTEM_SERVICE_PACK)):
+def _list_vendors_after(fix: TargetResult, shared: SharedWork, scope: Scope) -> Sequence[str]:
+    """Return the vendors after a move to another platform, operating system or service pack, unless the user named the vendors."""
+    if scope.search.terms.issuers or not fix.exists or fix.changed_fields.isdisjoint((*PLATFORMS, SYSTEM, SYSTEM_SERVICE_PACK)):
         return ()
-    result = result_of(scope.answers.read, cure.planner, cure.choice)
+    result = result_of(scope.answers.read, fix.planner, fix.choice)
     return context_for_packs(result, shared.selected_packs, applying=()).involved
 
 
-def _name_allowed_updates(way: Alternative, request: Request, planner: Planner, scope: Scope) -> Alternative:
+def _name_allowed_updates(solution: Alternative, request: Request, planner: Planner, scope: Scope) -> Alternative:
     """Give a new release the update that the user allows. The search chooses one only where a rule asks for it."""
-    choice = dict(way.choice)
+    choice = dict(solution.choice)
     for update, release in UPDATES_OF.items():
         if update not in request.allow:
             continue
-        for field, node in planner.direct_changes(way.choice):
+        for field, node in planner.direct_changes(solution.choice):
             if field == release:
                 choice.setdefault((update, node), request.allow[update][-1])
-    return way if choice == way.choice else alternative_of(planner, choice, scope.answers.packs, scope.search.terms.issuers)
+    return solution if choice == solution.choice else alternative_of(planner, choice, scope.answers.packs, scope.search.terms.issuers)
 
 
 def _choose_route(request: Request, scope: Scope) -> Route:
