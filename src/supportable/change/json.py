@@ -45,4 +45,8 @@ def _prerequisite(prerequisite: Prerequisite) -> dict[str, str]:
 def _ruling(ruling: Ruling | None) -> dict[str, Any] | None:
     if ruling is None:
         return None
-    return {"permission": str(ruling.permission), "reasons": [reason._asdict() for reason in ruling.reasons]}
+    reasons = [
+        {"text": reason.text, "document": reason.document, "address": reason.address, "clause": reason.clause, "fix": reason.fix}
+        for reason in ruling.reasons
+    ]
+    return {"permission": str(ruling.permission), "reasons": reasons}

@@ -109,5 +109,13 @@ def _event(event: Event) -> dict[str, Any]:
 
 
 def _document(document: Document) -> dict[str, Any]:
-    names = ("id", "title", "address", "revision", "published", "not_before", "retrieved", "confidence")
-    return {name: getattr(document, name) for name in names}
+    return {
+        "id": document.id,
+        "title": document.title,
+        "address": document.address,
+        "revision": document.revision,
+        "published": document.published,
+        "not_before": document.not_before,
+        "retrieved": document.retrieved,
+        "confidence": document.confidence,
+    }

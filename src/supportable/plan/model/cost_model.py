@@ -23,6 +23,9 @@ from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.moves import Move as Move
 from supportable.policy.tables.moves import Rule as Rule
 
+PRICE_KEYS = ("effort", "downtime", "risk", "licence")
+"""The keys of a price in cost files and in output, in the order of the fields of `Price`."""
+
 
 class Price(NamedTuple):
     """The cost of work in non-negative points: effort, downtime, risk and licence fees."""
@@ -31,6 +34,9 @@ class Price(NamedTuple):
     downtime: int = 0
     risk: int = 0
     licence: int = 0
+
+    def by_key(self) -> dict[str, int]:
+        return dict(zip(PRICE_KEYS, self, strict=True))
 
     def plus(self, other: Price) -> Price:
         return Price(*(amount + added for amount, added in zip(self, other, strict=True)))

@@ -11,14 +11,14 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, date_of, known_keys, near, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
-from supportable.plan.model.cost_model import LOOK, UNUSUAL, Model, Move, Price, Rule, Work
+from supportable.plan.model.cost_model import LOOK, PRICE_KEYS, UNUSUAL, Model, Move, Price, Rule, Work
 from supportable.policy.parsing.parse_entries import is_field
 from supportable.policy.parsing.parse_moves import MOVE_KEYS, field_list, parse_move, parse_rule_condition, parse_value_list, yes_of
 from supportable.policy.tables.moves import resets_itself
 
 _TOP_KEYS = ("model", "weights", "work", "fields", "given", "first", "usual", "released", "rules")
 _RULE_KEYS = ("if", "then", "why", "before")
-_WORK_KEYS = ("says", *Price._fields, "further", "takes_node_out")
+_WORK_KEYS = ("says", *PRICE_KEYS, "further", "takes_node_out")
 _SPECIAL_CASES = {"fencing": "cluster-setting"}
 """Kinds of work that take a file's price for a more general kind, unless it prices them too."""
 POINTS_MAX = 1_000_000
@@ -140,7 +140,7 @@ def _parse_work(tree: Table, problems: Problems) -> dict[str, Work]:
             continue
         known_keys(node, _WORK_KEYS, problems)
         says, further = required_scalar(node, "says", problems), node.get("further")
-        price_table = Table([(part, value) for part, value in node.pairs if part.text in Price._fields], node.place)
+        price_table = Table([(part, value) for part, value in node.pairs if part.text in PRICE_KEYS], node.place)
         work[key.text] = Work(
             name=key.text,
             says=says.text if says else "",
@@ -156,18 +156,18 @@ def _parse_work(tree: Table, problems: Problems) -> dict[str, Work]:
 
 def _parse_price(node: Node, problems: Problems) -> Price:
     if not isinstance(node, Table):
-        problems.add("a price must be a mapping", node.place, f"write `{{{', '.join(f'{field}: 1' for field in Price._fields)}}}`")
+        problems.add("a price must be a mapping", node.place, f"write `{{{', '.join(f'{field}: 1' for field in PRICE_KEYS)}}}`")
         return Price()
-    known_keys(node, Price._fields, problems)
+    known_keys(node, PRICE_KEYS, problems)
     points = {}
     for key, value in node.pairs:
         text = value.text if isinstance(value, Scalar) else ""
         is_short_number = text.isascii() and text.isdigit() and len(text) < 8
         if not is_short_number or int(text) > POINTS_MAX:
             problems.add(f"`{key.text}` is not a valid number of points", value.place, f"write a whole number from 0 to {POINTS_MAX}")
-        elif key.text in Price._fields:
+        elif key.text in PRICE_KEYS:
             points[key.text] = int(text)
-    return Price(**points)
+    return Price(*(points.get(name, 0) for name in PRICE_KEYS))
 
 
 def _parse_field_move(key: Scalar, node: Node, work: dict[str, Work], problems: Problems) -> Move | None:

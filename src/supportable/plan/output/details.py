@@ -171,7 +171,7 @@ def _unknown_facts_note(steps: Sequence[Step]) -> str:
 
 def _model_note(model: Model) -> str:
     terms = []
-    for name, weight in model.weights._asdict().items():
+    for name, weight in model.weights.by_key().items():
         if weight:
             terms.append(name if weight == 1 else f"{weight} x {name}")
     total = " + ".join(terms)
@@ -378,5 +378,5 @@ def _describe_price(price: Price, cost: int) -> str:
 
 
 def _describe_price_parts(price: Price) -> str:
-    parts = [f"{name} {points}" for name, points in price._asdict().items() if points]
+    parts = [f"{name} {points}" for name, points in price.by_key().items() if points]
     return ", ".join(parts) or "nothing"

@@ -135,6 +135,7 @@ def _scheduled_step(scheduled: ScheduledStep, step_summary: StepSummary) -> Json
         # `workload.release` would be taken for that of the main application.
         old, new = scheduled.program.old, scheduled.program.new
         change = {"field": "programs", "items": [printable(old.full_name)], "values": [printable(new.name)]}
+    checklist = step_summary.checklist
     return {
         **change,
         "interim": scheduled.interim,
@@ -142,7 +143,12 @@ def _scheduled_step(scheduled: ScheduledStep, step_summary: StepSummary) -> Json
         "heading": step_summary.heading,
         "reason": step_summary.reason,
         "how": step_summary.how,
-        "checklist": {name: list(texts) for name, texts in step_summary.checklist._asdict().items()},
+        "checklist": {
+            "warnings": list(checklist.warnings),
+            "before": list(checklist.before),
+            "do": list(checklist.do),
+            "after": list(checklist.after),
+        },
         "source": step_summary.source,
         "documented": step_summary.documented,
         "guide": step_summary.guide,
@@ -179,7 +185,7 @@ def _verdict(verdict: Verdict) -> Json:
 def _solution(solution: Alternative) -> Json:
     return {
         "cost": solution.cost,
-        "price": solution.price._asdict(),
+        "price": solution.price.by_key(),
         "steps": [_step(step) for step in solution.steps],
         "after": _verdicts(solution.verdicts),
     }
@@ -195,8 +201,8 @@ def _step(step: Step) -> Json:
         "unusual": step.unusual,
         "does": step.does,
         "cost": step.cost,
-        "price": step.price._asdict(),
-        "otherwise": step.otherwise._asdict() if step.otherwise is not None else None,
+        "price": step.price.by_key(),
+        "otherwise": step.otherwise.by_key() if step.otherwise is not None else None,
         "asked_by": [_requirement(needed) for needed in step.needed],
     }
 
