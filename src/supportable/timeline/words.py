@@ -56,7 +56,7 @@ def level(verdict: Verdict) -> str:
 
 
 def state(verdict: Verdict) -> str:
-    """Return the state of a span as pictures and programs name it: a level, `undecided` or `describe_uncovering_vendors`."""
+    """Return the state of a span as pictures and programs name it: a level, "undecided" or "silent"."""
     if not verdict.applies:
         return "silent"
     return verdict.level.word if verdict.level is not None else "undecided"

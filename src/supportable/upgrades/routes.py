@@ -2,7 +2,7 @@
 
 The packs list upgrade paths. Each says that some change cannot be made directly, and names the release to go `via`. A Pacemaker cluster on
 SLES 15 SP3 stops at SP6 on its way to SP7, because at most two service packs may be skipped. A route is a list of such hops, still without
-their procedures; `way.py` adds those.
+their procedures; `upgrade_paths.py` adds those.
 """
 
 from __future__ import annotations

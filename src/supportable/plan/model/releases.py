@@ -1,6 +1,6 @@
 """Adds to the cost model which releases exist, and since when, so that a plan installs only what is available on its date.
 
-A release with a name, such as Windows Server 2025, gets a date in `Model.released`. Everything else that does not exist, such as a
+A release with a name, such as Windows Server 2025, gets a date in `CostModel.release_dates`. Everything else that does not exist, such as a
 service pack before its date or a version of another product, is forbidden by a rule that the search must not break.
 """
 
@@ -28,7 +28,7 @@ from supportable.verdict.deciding import FactRef
 
 
 def with_release_dates(model: Model) -> Model:
-    """Add the packs' release dates: those of named releases as `released`, and those of their updates as rules."""
+    """Add the packs' release dates: those of named releases as `release_dates`, and those of their updates as rules."""
     released: dict[str, dict[Value, str]] = {}
     rules = []
     for release in dated_releases():

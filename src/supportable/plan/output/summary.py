@@ -59,8 +59,8 @@ class PhaseSummary(NamedTuple):
 class PlanSummary(NamedTuple):
     """The summary of a plan, in display order.
 
-    `answer` is the outcome. `order` has one line per rollout stage, if requested. `vendor_questions` has the questions for the vendor, and
-    `notes` further remarks on how long the result lasts. `stack` belongs to the headline: both are about the system before the plan.
+    `answer` is the outcome. `order` has one line per rollout stage, if requested. `notes` has
+    further remarks on how long the result lasts. `stack` belongs to the headline: both are about the system before the plan.
     """
 
     name: str

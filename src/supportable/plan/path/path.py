@@ -61,7 +61,7 @@ class UnmetRequirement(NamedTuple):
 
 
 class EvaluatedState(NamedTuple):
-    """An intermediate deployment with its evaluation. `last_day` is `None` if it is below the level or no dates were requested."""
+    """An intermediate deployment with its evaluation. Its `last` day is `None` if it is below the level or no dates were requested."""
 
     deployment: Deployment
     levels_by_issuer: tuple[IssuerLevels, ...]
@@ -98,7 +98,7 @@ class StageKind(StrEnum):
 
 
 class PathStep(NamedTuple):
-    """One step, and the deployment after it. `offline_nodes` are the nodes that are offline then."""
+    """One step, and the deployment after it. The `offline_nodes` are those at that moment."""
 
     number: int
     kind: PathStepKind

@@ -1,7 +1,7 @@
 """Simulates a plan hop by hop, to give the deployment and the answer of `check` at any point.
 
 The search's solution says only where each field ends. The vendor's upgrade path may have several hops: SLES 15 SP3 reaches SP7 through
-SP6. `Schedule.on_the_way` applies an intermediate hop, and `Schedule.finish` the last one. `carrying_out.py` decides their order.
+SP6. `apply_interim_hop` applies an intermediate hop, and `finish` the last one. `carrying_out.py` decides their order.
 """
 
 from __future__ import annotations

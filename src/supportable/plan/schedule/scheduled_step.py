@@ -75,7 +75,7 @@ class ScheduledStep(NamedTuple):
     pair: Pair | None = None
     """What the vendor's tables say about the application on its operating system, if the step makes a new pair of them."""
     failures: tuple[Failure, ...] = ()
-    """The failures behind the answer `answer_after` it."""
+    """The failures behind the answer `after` it."""
     is_due: bool = False
     """Whether it is an interim update that the end of an update stream calls for."""
     behind: tuple[str, ...] = ()
@@ -87,7 +87,7 @@ class ScheduledStep(NamedTuple):
     facts: Known = {}  # noqa: RUF012 - never mutated
     """What is known of its first node afterwards."""
     result: Deployment | None = None
-    """The deployment behind the answer `answer_after` it."""
+    """The deployment behind the answer `after` it."""
     program: ProgramChange | None = None
     """Set if the step upgrades a program other than the main application. Its `step` then treats that program as the application."""
 

@@ -1,4 +1,4 @@
-"""Runs single searches for one deployment, each for a date until which the level must hold. `today.py` and `lasting.py` combine them.
+"""Runs single searches for one deployment, each for a date until which the level must hold. `today.py` and `long_term.py` combine them.
 
 The level is the degree of support that the user asks for. A search gets today's clauses and those of the target date, and returns the
 cheapest values that meet both. An `inconclusive` clause may stay unknown, because its document does not mention the case. It stays a

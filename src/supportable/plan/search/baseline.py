@@ -1,6 +1,6 @@
 """Builds the starting point of a plan: the known facts, with assumptions in place of missing ones.
 
-`baseline_of` starts from the answer of `check`. An assumed fact may change to any other usual value at no cost (`assumed_slots.py`).
+`baseline_of` starts from the answer of `check`. An assumed fact may change to any other usual value at no cost (`assumed_facts.py`).
 If only one node of a cluster is known, an identical placeholder represents the others.
 `build_search_exceptions` then tells a search what these assumptions allow, and which requirements it need not meet
 (`excused_requirements.py`).
@@ -70,7 +70,7 @@ PLACEHOLDER_NODES = frozenset((UNNAMED, ANOTHER))
 class Baseline(NamedTuple):
     """The starting point of a plan, with the failures that `check` found.
 
-    `deployment` has every named node and the assumed values. Nothing is assumed for the `unassumed_fields` fields. A plan sets the
+    `deployment` has every named node and the assumed values. Nothing is assumed for the `unassumed_fields`. A plan sets the
     `doubted_fields` to their usual value. The `missing_identity` fields identify the system, and must be known before planning. `successor`
     is the starting point of the same deployment on the operating system that replaces a discontinued one.
     """

@@ -105,7 +105,7 @@ class _PackIndex:
 class Requirements:
     """The relevant packs, with the requirements that can keep a deployment below a level.
 
-    Each `named_issuers` issuer must have an applicable requirement and be at the level. If none is named, every issuer with an applicable
+    Each of the `named_issuers` must have an applicable requirement and be at the level. If none is named, every issuer with an applicable
     requirement must be at the level, and there must be at least one.
     """
 

@@ -78,7 +78,7 @@ def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[Allowed], Planned
 
 
 def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evaluator: ResultEvaluator) -> Planned:
-    """Return the main plan with the steps for the programs of `evaluator.read`."""
+    """Return the main plan with the steps for the programs of `evaluator.deployment`."""
     advice, whole_system = main.advice, evaluator.read
     parts = [part for phase in advice.phases or advice.meanwhile for part in _split_phase(phase)]
     planner = ProgramPlanner(shared, plan_main, evaluator, advice.start, parts)
