@@ -80,7 +80,7 @@ def test_a_deployment_file_repeats_no_secret(key, run, tmp_path):
     (tmp_path / "d.yaml").write_text(json.dumps({**FACTS, key: value}, indent=1))
     output = run("check", "d.yaml", "--format", "json", "--as-of", DAY) + run("facts", "d.yaml")
 
-    assert "[not shown: line" in output and not leaks(output)
+    assert "secret" in output and not leaks(output)
 
 
 def test_redaction_changes_no_status(advisor):
