@@ -46,12 +46,15 @@ class Component(NamedTuple):
 
     def plain(self) -> dict[str, Any]:
         """Return the component as JSON-compatible values."""
-        return {name: value for name, value in {**self._asdict(), "kinds": list(self.kinds)}.items() if value or name != "formerly"}
+        plain = {"id": self.id, "kinds": list(self.kinds), "noun": self.noun, "party": self.party}
+        plain |= {"product": self.product, "maker": self.maker, "issuer": self.issuer}
+        return {**plain, "formerly": self.formerly} if self.formerly else plain
 
 
 def component_from(plain: Mapping[str, Any]) -> Component:
     """Rebuild a component from the output of `Component.plain`."""
-    return Component(**{**{name: plain[name] for name in Component._fields if name in plain}, "kinds": tuple(plain["kinds"])})
+    product, maker, issuer, formerly = (plain.get(key, "") for key in ("product", "maker", "issuer", "formerly"))
+    return Component(plain["id"], tuple(plain["kinds"]), plain["noun"], plain["party"], product, maker, issuer, formerly)
 
 
 CLUSTER_SERVICE = Component("cluster-service", ("cluster-service",), "cluster service", "cluster-vendor")

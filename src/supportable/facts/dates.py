@@ -27,6 +27,11 @@ class Dates(NamedTuple):
         """Whether it ended before `as_of`."""
         return self.until is not None and self.until < as_of
 
+    def __repr__(self) -> str:
+        # The digests in stored waivers hash this text, so it must stay the same when the class or a field is renamed.
+        since, until, published, withdrawn = self
+        return f"Dates(since={since!r}, until={until!r}, published={published!r}, withdrawn={withdrawn!r})"
+
 
 UNDATED = Dates()
 

@@ -58,10 +58,21 @@ def plain_judgement(judgement: Judgement) -> dict[str, Any]:
 
 def _waiver_of(waiver_status: WaiverStatus) -> dict[str, Any]:
     waiver = waiver_status.waiver
-    names = ("clause", "issuer", "reference", "approver", "reason", "granted", "until", "clause_digest")
-    values: dict[str, Any] = {name: getattr(waiver, name) for name in names}
-    values |= {"deployments": list(waiver.deployments), "leaves": waiver.leaves or None}
-    return {**values, "counts": waiver_status.counts, "why_not": waiver_status.why, "source": waiver.source.as_json()}
+    return {
+        "clause": waiver.clause,
+        "issuer": waiver.issuer,
+        "reference": waiver.reference,
+        "approver": waiver.approver,
+        "reason": waiver.reason,
+        "granted": waiver.granted,
+        "until": waiver.until,
+        "clause_digest": waiver.clause_digest,
+        "deployments": list(waiver.deployments),
+        "leaves": waiver.leaves or None,
+        "counts": waiver_status.counts,
+        "why_not": waiver_status.why,
+        "source": waiver.source.as_json(),
+    }
 
 
 def _levels_of(verdict: Verdict) -> dict[str, Any]:
@@ -103,9 +114,18 @@ def verdict_of(verdict: Verdict, *, search: bool = True) -> dict[str, Any]:
 
 
 def _document_of(document: Document) -> dict[str, Any]:
-    names = ("id", "title", "address", "revision", "published", "retrieved", "confidence")
-    provenance = {"current_on": document.last_current or None, "final": document.final, "pinned": document.pinned or None}
-    return {name: getattr(document, name) for name in names} | provenance
+    return {
+        "id": document.id,
+        "title": document.title,
+        "address": document.address,
+        "revision": document.revision,
+        "published": document.published,
+        "retrieved": document.retrieved,
+        "confidence": document.confidence,
+        "current_on": document.last_current or None,
+        "final": document.final,
+        "pinned": document.pinned or None,
+    }
 
 
 def finding_of(finding: Finding) -> dict[str, Any]:
