@@ -66,7 +66,7 @@ if TYPE_CHECKING:
     from supportable.evidence.read import Reading
     from supportable.facts.component import Component
 
-DATES_CACHED = 8
+_DATES_CACHED = 8
 """The number of dates whose compiled policies are cached; each takes a few MB."""
 
 
@@ -130,13 +130,13 @@ class Advisor:
     """Answers using the installed policies, their updates, and your own `packs` folders. Create one and reuse it."""
 
     def __init__(self, *, packs: Paths = ()) -> None:
-        own = as_paths("packs", packs)
-        newer = updated_packs(updates_folder(os.environ), own)
-        self._question = PolicyQuery(packs=(*newer, *own), cache=cache_folder(os.environ))
+        own_folders = as_paths("packs", packs)
+        updated_folders = updated_packs(updates_folder(os.environ), own_folders)
+        self._question = PolicyQuery(packs=(*updated_folders, *own_folders), cache=cache_folder(os.environ))
         self._scope = open_scope(self._question.packs)
         self._index = index_for(self._question, os.environ)
         self._lock = Lock()
-        self._compile_packs = lru_cache(DATES_CACHED)(compiled_packs)
+        self._compile_packs = lru_cache(_DATES_CACHED)(compiled_packs)
         self._rule_catalogue: RuleCatalogue | None = None
 
     def ask(
@@ -160,11 +160,13 @@ class Advisor:
         if rule is not None and not isinstance(rule, (int, str)):
             raise wrong_type("rule", rule, "the number or the id of a rule")
         with self.scope():
-            question, given = self.question(as_of, known), _as_answers(answers)
-            made = reply(words, question, packs=lambda day, _: self.packs(day), index=self._index, issuers=issuers, given=given, rule=rule)
-            if rule is None and not given:
-                made = with_demand_advice(made, words, question, self.packs)
-            return _advice(made.finish(), given)
+            question, answers = self.question(as_of, known), _as_answers(answers)
+            draft = reply(
+                words, question, packs=lambda day, _: self.packs(day), index=self._index, issuers=issuers, given=answers, rule=rule
+            )
+            if rule is None and not answers:
+                draft = with_demand_advice(draft, words, question, self.packs)
+            return _advice(draft.finish(), answers)
 
     def advise(
         self,
@@ -191,8 +193,8 @@ class Advisor:
         ticket = as_optional_text("ticket", ticket)
         with self.scope():
             question = self.question(as_of, known)
-            about, reading = as_component(component, kind, maker), read_described(system, question)
-            return advise(reading, demand, question, self.packs(question), component=about, issuer=issuer_called(issuer), ticket=ticket)
+            subject, reading = as_component(component, kind, maker), read_described(system, question)
+            return advise(reading, demand, question, self.packs(question), component=subject, issuer=issuer_called(issuer), ticket=ticket)
 
     def list_rulings(
         self,
@@ -211,8 +213,8 @@ class Advisor:
         issuer = as_optional_text("issuer", issuer)
         with self.scope():
             question = self.question(as_of, known)
-            about, reading = as_component(component, kind, maker), read_described(system, question)
-            return make_table(reading, question, self.packs(question), component=about, issuer=issuer_called(issuer))
+            subject, reading = as_component(component, kind, maker), read_described(system, question)
+            return make_table(reading, question, self.packs(question), component=subject, issuer=issuer_called(issuer))
 
     def search(
         self,
@@ -253,11 +255,11 @@ class Advisor:
         focus = as_texts("focus", focus)
         with self.scope():
             question = self.question(as_of, known)
-            given = _as_answers(answers)
+            answers = _as_answers(answers)
             reading = as_reading("facts", facts)
-            reading = reading._replace(deployment=with_answers(reading.deployment, given))
+            reading = reading._replace(deployment=with_answers(reading.deployment, answers))
             judgement = check_reading(reading, question, issuers=issuers, packs=self.packs(question), open_index=lambda: self._index)
-            advice = _advice(judgement, given)
+            advice = _advice(judgement, answers)
             return advice._replace(focus=Inspection(judgement, advice.answer).focus(focus)) if focus else advice
 
     def rule(self, rule_id: str, *, product: str = "", as_of: str | date | None = None, known: str | date | None = None) -> RuleDetails:

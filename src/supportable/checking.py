@@ -67,7 +67,7 @@ def check_reading(
     decision = decide(assessment, as_of=query.as_of)
     decision = complete_decision(decision, assessment, judgement, reading.asides)
 
-    # The words.
+    # The wording of the answer.
     frame = _suggest_rule(decision, reading.deployment, query, open_index) if suggest_rule else NO_FRAME
     answer = put_into_words(decision, frame)
     return judgement._replace(answer=answer)
@@ -104,19 +104,19 @@ def _suggest_rule(decision: Decision, deployment: Deployment, query: PolicyQuery
     """Return the rule that is closest to the first value that was not recognised, for the `passages` that programs read."""
     if decision.needs_action or not decision.involved:
         return NO_FRAME
-    for written in deployment.words:
+    for phrase in deployment.words:
         # It was written under a key, but gave no fact.
-        is_unrecognised = written.field and written.is_unread
-        is_accepted = NotChecked(written.words, accepted=True) in decision.words.not_checked
+        is_unrecognised = phrase.field and phrase.is_unread
+        is_accepted = NotChecked(phrase.words, accepted=True) in decision.words.not_checked
         # No rule is close to a product that no pack knows.
-        if not is_unrecognised or is_accepted or written.field in PRODUCT_FIELDS:
+        if not is_unrecognised or is_accepted or phrase.field in PRODUCT_FIELDS:
             continue
         # Imported lazily for fast startup: most checks search nothing.
         from supportable.search.closest import find_closest_rule
         from supportable.search.index import index_for
 
         index = open_index() if open_index else index_for(query, {})
-        rule = find_closest_rule(written.words, deployment, index, query, decision.involved)
+        rule = find_closest_rule(phrase.words, deployment, index, query, decision.involved)
         return Frame(passages=(rule,), asked_about=rule.clause) if rule else NO_FRAME
     return NO_FRAME
 

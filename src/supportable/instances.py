@@ -37,7 +37,7 @@ def rank_instances(reading: Reading, query: PolicyQuery) -> dict[str, Reading]:
 
 
 def keep_worst_instance(reading: Reading, query: PolicyQuery) -> Reading:
-    """Return a reading for whatever holds one deployment. The other instances are listed with the unread files."""
+    """Return only the worst instance, for callers that take one deployment. The others are listed with the unread files."""
     if not reading.instances:
         return reading
     ranked = rank_instances(reading, query)
@@ -61,8 +61,8 @@ def _decide_each(
         decision = decide(assessment, as_of=query.as_of)
         if decision.gaps and (foreign := find_foreign_features(judgement, judgements.values())):
             # A feature that was stated about another instance is no gap of this one.
-            own = instance._replace(deployment=judgement.deployment.without(foreign))
-            judgement = judge_strictly(own, packs, query, issuers)
+            without_foreign = instance._replace(deployment=judgement.deployment.without(foreign))
+            judgement = judge_strictly(without_foreign, packs, query, issuers)
             assessment = assessment_of(judgement, SharedCache())
             decision = decide(assessment, as_of=query.as_of)
         decisions[name] = complete_decision(decision, assessment, judgement, reading.asides)

@@ -1,4 +1,7 @@
-"""Checks the systems that one input holds, so that telling them apart hides no problem of the input as a whole."""
+"""Checks an input that holds several systems, each one alone.
+
+Splitting the files may be a mistake, so they are also checked together. That result is shown only if it has a further problem.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +44,7 @@ def _names_operating_system(system: Reading) -> bool:
 
 
 def _shows_more(whole: Answer, parts: Sequence[Answer]) -> bool:
-    """Return whether the whole has a problem that no part has as urgently. That the parts' contradiction makes it Unknown is none."""
+    """Return whether the whole has a problem that no equally urgent part has. Being Unknown does not count: the parts may conflict."""
     as_urgent = [part for part in parts if not _is_more_urgent(whole, part)]
     if _list_problems(whole).difference(*map(_list_problems, as_urgent)):
         return True
@@ -51,10 +54,14 @@ def _shows_more(whole: Answer, parts: Sequence[Answer]) -> bool:
 def _is_replaced(part: _Checked, whole: _Checked) -> bool:
     """Return whether a part is Unknown, and the whole gives a verdict on every fault that it found."""
     (part_reading, part_judgement), (whole_reading, whole_judgement) = part, whole
-    own, joint = part_judgement.answer, whole_judgement.answer
-    if own is None or joint is None or not set(part_reading.read) <= set(whole_reading.read):
+    part_answer, whole_answer = part_judgement.answer, whole_judgement.answer
+    if part_answer is None or whole_answer is None or not set(part_reading.read) <= set(whole_reading.read):
         return False
-    return own.group is Group.UNKNOWN and _is_more_urgent(joint, own) and _list_faults(own) <= _list_faults(joint)
+    return (
+        part_answer.group is Group.UNKNOWN
+        and _is_more_urgent(whole_answer, part_answer)
+        and _list_faults(part_answer) <= _list_faults(whole_answer)
+    )
 
 
 def _list_faults(answer: Answer) -> set[str]:

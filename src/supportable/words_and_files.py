@@ -34,9 +34,7 @@ from supportable.language.phrases import END_OF_SUPPORT, MOST_NODES, WHICH
 from supportable.pages.words import shortened
 from supportable.search.query import TEXT_MAX
 
-TEXT = TYPED_TEXT
-"""The name under which unused words are listed in `Reading.unread`."""
-SENTENCES_MAX = 30
+_SENTENCES_MAX = 30
 _UNUSED_NAMED = 6
 _BEFORE_REQUEST = re.compile(
     r"(?i)(?:[,;:]|,? (?:and|but|so)) (?=(?:can|could|may|should) (?:we|i) |what |how |we (?:plan|want|will|need) )"
@@ -69,16 +67,16 @@ def with_words(reading: System, words: str, *, today: str | date) -> WithWords:
     text = " ".join(redact_typed(words, accounts=True).split())[: TEXT_MAX + 1]
     if not text:
         return WithWords(reading)
-    about = context_in(reading.deployment)
+    context = context_in(reading.deployment)
     demand = _demand_in(text)
-    sentences = _sort_sentences(text, today, about, demand)
-    reading = _add_statements(reading, sentences, today, about)
+    sentences = _sort_sentences(text, today, context, demand)
+    reading = _add_statements(reading, sentences, today, context)
 
     # `demand` is what the text seems to report. It is passed on only if the text as a whole reads as a demand too.
     kind = read_asked_demand(text) if demand else None
-    certain = demand._replace(demand=kind) if demand and kind else None
-    has_unclear_demand = demand is not None and certain is None
-    return WithWords(reading, tuple(sentences.changes), certain, sentences.lookup, sentences.day, has_unclear_demand)
+    confirmed_demand = demand._replace(demand=kind) if demand and kind else None
+    has_unclear_demand = demand is not None and confirmed_demand is None
+    return WithWords(reading, tuple(sentences.changes), confirmed_demand, sentences.lookup, sentences.day, has_unclear_demand)
 
 
 class _Sentences(NamedTuple):
@@ -92,31 +90,31 @@ class _Sentences(NamedTuple):
     day: str
 
 
-def _sort_sentences(text: str, today: str, about: Values, demand: AskedDemand | None) -> _Sentences:
-    """Decide what each sentence is for. `about` holds what the files say of the system, as context for the parser."""
+def _sort_sentences(text: str, today: str, context: Values, demand: AskedDemand | None) -> _Sentences:
+    """Decide what each sentence is for. `context` holds what the files say of the system, which the parser needs."""
     # "It runs SQL Server 2017, can we go to RHEL 9.8?" counts as two sentences.
     sentences = [part for sentence in sentences_of(text) for part in _BEFORE_REQUEST.split(sentence)]
     statements: list[str] = []
     unanswered: list[str] = []
     changes: list[str] = []
     lookup = day = ""
-    if len(sentences) > SENTENCES_MAX:
-        unanswered.append(sentences[SENTENCES_MAX])
+    if len(sentences) > _SENTENCES_MAX:
+        unanswered.append(sentences[_SENTENCES_MAX])
     if len(text) > TEXT_MAX:
         unanswered.append(f"everything after {TEXT_MAX:,} characters")
 
-    for sentence in sentences[:SENTENCES_MAX]:
+    for sentence in sentences[:_SENTENCES_MAX]:
         if demand and (demand_in(sentence) or asks(sentence)):
             # A demand to remove something names what the user runs. In other demands, a name may be what support proposes.
             if demand.demand in (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP):
                 statements.append(system_named(sentence))
             continue
-        parsed = parse(sentence, today, about=about)
+        parsed = parse(sentence, today, about=context)
         if parsed.day and (asks(sentence) or _is_general_question(parsed)):
             day = parsed.day
         if _OPENS_LOOKUP.match(sentence) and not parsed.cues.isdisjoint((WHICH, MOST_NODES)):
-            given = {field: value for field, value in about.items() if field not in _list_lookup_fields(parsed)}
-            lookup = f"{describe_values(given)}: {sentence}"
+            other_values = {field: value for field, value in context.items() if field not in _list_lookup_fields(parsed)}
+            lookup = f"{describe_values(other_values)}: {sentence}"
         elif proposes_change(sentence) and not _is_general_question(parsed):
             proposed = targets_in(sentence) or list(_changes_in(parsed))
             changes += proposed
@@ -129,18 +127,18 @@ def _sort_sentences(text: str, today: str, about: Values, demand: AskedDemand | 
     return _Sentences(statements, unanswered, changes, lookup, day)
 
 
-def _add_statements(reading: Reading, sentences: _Sentences, today: str, about: Values) -> Reading:
+def _add_statements(reading: Reading, sentences: _Sentences, today: str, context: Values) -> Reading:
     """Return the reading with the facts that the text states, and with notes on the words that gave none."""
-    parsed = parse(" ".join(sentences.statements), today, about=about)
+    parsed = parse(" ".join(sentences.statements), today, about=context)
     rival = find_rival_product(reading.deployment, parsed)
     deployment = with_stated(reading.deployment, parsed)
     deployment = deployment.with_words((*deployment.words, *map(unrecognised, sentences.unanswered)))
     new_phrases = (phrase for phrase in deployment.words if phrase not in reading.deployment.words)
     if any(phrase == rival or suggests_another_system(phrase) for phrase in new_phrases):
-        notes = [Unread(TEXT, "not used, because it may describe another system")]
+        notes = [Unread(TYPED_TEXT, "not used, because it may describe another system")]
     else:
-        notes = _note_unused_words(parsed, sentences.statements, about)
-    unread_files = [entry for entry in reading.unread if entry.file != TEXT]
+        notes = _note_unused_words(parsed, sentences.statements, context)
+    unread_files = [entry for entry in reading.unread if entry.file != TYPED_TEXT]
     return reading._replace(deployment=deployment, unread=(*unread_files, *notes))
 
 
@@ -151,8 +149,8 @@ def _demand_in(text: str) -> AskedDemand | None:
         demand = demand_in(text)
     if demand is None:
         return None
-    named = components_named(" ".join(filter(demand_in, sentences_of(text))))
-    return AskedDemand(demand, "", named[0].name if named else "", vendor_in(text))
+    components = components_named(" ".join(filter(demand_in, sentences_of(text))))
+    return AskedDemand(demand, "", components[0].name if components else "", vendor_in(text))
 
 
 def _list_lookup_fields(parsed: Parsed) -> set[str]:
@@ -165,9 +163,9 @@ def _list_lookup_fields(parsed: Parsed) -> set[str]:
 
 def _names_nothing(parsed: Parsed) -> bool:
     """Whether a sentence has no count of nodes, no choice of releases, no program, and no phrase that the user typed."""
-    said = parsed.deployment
-    has_count = said.node_list.complete and len(said.nodes) > 1
-    return not (has_count or parsed.systems[0].candidates or said.programs or said.typed_phrases)
+    deployment = parsed.deployment
+    has_count = deployment.node_list.complete and len(deployment.nodes) > 1
+    return not (has_count or parsed.systems[0].candidates or deployment.programs or deployment.typed_phrases)
 
 
 def _is_not_understood(parsed: Parsed) -> bool:
@@ -193,11 +191,11 @@ def _changes_in(parsed: Parsed) -> Iterator[str]:
                 yield f"{field}={written}"
 
 
-def _note_unused_words(parsed: Parsed, statements: list[str], about: Values) -> list[Unread]:
+def _note_unused_words(parsed: Parsed, statements: list[str], context: Values) -> list[Unread]:
     """Return the note on words that were taken for background, if there are any. `parsed` is all statements together."""
     unused_sentences = []
     for statement in statements:
-        alone = parse(statement, about=about)
+        alone = parse(statement, about=context)
         if alone.text and _is_not_understood(alone):
             unused_sentences.append(alone.text)
     unused = list(unused_sentences)
@@ -207,4 +205,4 @@ def _note_unused_words(parsed: Parsed, statements: list[str], about: Values) -> 
     if not unused:
         return []
     quoted = [f"`{unrecognised(words).words}`" for words in unused]
-    return [Unread(TEXT, f"not used: {', '.join(shortened(quoted, _UNUSED_NAMED))}")]
+    return [Unread(TYPED_TEXT, f"not used: {', '.join(shortened(quoted, _UNUSED_NAMED))}")]

@@ -12,7 +12,7 @@ def is_address(name: str) -> bool:
     return name.count(".") == 3 and not name.strip("0123456789.:")
 
 
-def drop_address_nodes(observations: list[Observation], listed: list[Listed]) -> tuple[list[Observation], list[Listed]]:
+def drop_address_nodes(observations: list[Observation], name_lists: list[Listed]) -> tuple[list[Observation], list[Listed]]:
     """Return the observations and lists without address-only nodes, if other nodes have names.
 
     A list of addresses still gives the node count, so it is replaced by the named nodes plus a placeholder for each remaining one.
@@ -31,13 +31,13 @@ def drop_address_nodes(observations: list[Observation], listed: list[Listed]) ->
             host_names[item_key(NODES, observation.item)] = observation.item
         elif observation.field != NODES:
             # A node is known by its address and has facts of its own, which must not be lost.
-            return observations, listed
+            return observations, name_lists
 
-    node_lists = [entry for entry in listed if entry.listing == NODES]
+    node_lists = [entry for entry in name_lists if entry.listing == NODES]
     address_lists = [entry for entry in node_lists if all(map(is_address, entry.names))]
     if address_lists or host_names:
         observations = [observation for observation in observations if not _only_gives_address(observation)]
-    other_lists = [entry for entry in listed if entry not in address_lists]
+    other_lists = [entry for entry in name_lists if entry not in address_lists]
     has_list_of_names = len(address_lists) < len(node_lists)
     if has_list_of_names:
         return observations, other_lists

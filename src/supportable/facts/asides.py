@@ -1,17 +1,17 @@
-"""What evidence has beside the facts of the deployment. An answer may mention it, but no rule reads it."""
+"""What the input files contain besides facts, such as lines of prose. An answer may mention it, but no rule reads it."""
 
 from typing import NamedTuple
 
 from supportable.facts.fact import Observation, Source
 
 OTHER_GROUP = "cluster.name"
-"""The field of an outsider that names another DAG of the organisation."""
+"""The field of a non-member's observation that names another of the organisation's Exchange groups (DAGs)."""
 NO_MEMBER = "nodes"
-"""The field of an outsider whose own files were set aside."""
+"""The field of an observation that names a non-member whose own files were left out."""
 
 
 class Remark(NamedTuple):
-    """A line in words that names a product. `is_labelled` if it has the form `OS: ...`, which says more than a sentence does."""
+    """A line of prose that names a product. `is_labelled` if it has the form `OS: ...`, which says more than a sentence does."""
 
     text: str
     source: Source
@@ -35,7 +35,7 @@ class KeyNotes(NamedTuple):
 class Asides(NamedTuple):
     """`remarks` are lines that are not interpreted yet, and `mentioned` the values that such lines name.
 
-    `outsiders` are the values of servers that are not members of the cluster; the `item` of each is its machine, if that is known.
+    `non_member_servers` are the values of servers that are not members of the cluster; the `item` of each is its machine, if that is known.
     """
 
     remarks: tuple[Remark, ...] = ()

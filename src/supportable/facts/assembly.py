@@ -74,20 +74,20 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     entries = _drop_overruled_inferences(list(tell_apart(list(observations))))
     if displaced_names():
         entries = [entry._replace(field=field_for(entry.field, entry.value)) if type(entry) is Observation else entry for entry in entries]
-    listed = [entry for entry in entries if isinstance(entry, Listed)]
+    name_lists = [entry for entry in entries if isinstance(entry, Listed)]
     # The texts under these two keys of a deployment file arrive as lists too, but are no listings.
-    listed = [entry for entry in listed if entry.listing not in (ACCEPT_UNCHECKED, UNCLEAR)]
-    collected = [entry for entry in entries if isinstance(entry, Collected)]
-    entries = _rename_hosts_to_nodes(entries, collected)
-    named, unattributed = attributed([entry for entry in entries if isinstance(entry, Observation)], listed, collected)
-    named, listed = drop_address_nodes(named, listed)
+    name_lists = [entry for entry in name_lists if entry.listing not in (ACCEPT_UNCHECKED, UNCLEAR)]
+    node_reports = [entry for entry in entries if isinstance(entry, Collected)]
+    entries = _rename_hosts_to_nodes(entries, node_reports)
+    assigned, unattributed = attributed([entry for entry in entries if isinstance(entry, Observation)], name_lists, node_reports)
+    assigned, name_lists = drop_address_nodes(assigned, name_lists)
 
-    facts = facts_by_field(observation for observation in named if observation.item is None)
-    drafts = _draft_listings(named, listed)
+    facts = facts_by_field(observation for observation in assigned if observation.item is None)
+    drafts = _draft_listings(assigned, name_lists)
     if any(map(is_unknown_value, entries)):
         # An unrecognised value is assigned to its node in the same way as a fact.
         values: list[Observation | Unsettled] = [entry for entry in entries if isinstance(entry, Observation) or is_unknown_value(entry)]
-        on_nodes, on_no_node = attributed(values, listed, collected)
+        on_nodes, on_no_node = attributed(values, name_lists, node_reports)
         _record_unrecognised(drafts[NODES].facts, on_nodes, on_no_node)
     _add_derived_facts(facts, drafts)
 
@@ -97,8 +97,8 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     return deployment._replace(
         words=(*_list_interpretations(entries), *_list_unknown_releases(entries, deployment)),
         programs=_list_programs(entries),
-        collected=tuple(collected),
-        unsettled=_gather_unsettled(entries, collected),
+        collected=tuple(node_reports),
+        unsettled=_gather_unsettled(entries, node_reports),
     )
 
 
@@ -112,9 +112,9 @@ def _drop_overruled_inferences(entries: list[_Entry]) -> list[_Entry]:
     return entries
 
 
-def _rename_hosts_to_nodes(entries: list[_Entry], collected: Sequence[Collected]) -> list[_Entry]:
+def _rename_hosts_to_nodes(entries: list[_Entry], node_reports: Sequence[Collected]) -> list[_Entry]:
     """Replace a bundle's host name with its node's name in the cluster, where the two differ."""
-    for bundle in collected:
+    for bundle in node_reports:
         if bundle.machine and item_key(NODES, bundle.host) != item_key(NODES, bundle.machine):
             entries = [with_node_name(entry, bundle) if isinstance(entry, (Observation, Unsettled)) else entry for entry in entries]
     return entries
@@ -128,7 +128,7 @@ def facts_by_field(observations: Iterable[Observation]) -> dict[str, Fact]:
     return {field: fact_of(of_field) for field, of_field in by_field.items()}
 
 
-def _draft_listings(observations: Sequence[Observation], listed: Sequence[Listed]) -> dict[str, _DraftListing]:
+def _draft_listings(observations: Sequence[Observation], name_lists: Sequence[Listed]) -> dict[str, _DraftListing]:
     """Return a draft of every listing: the observed items with their facts, then the items that only a list names."""
     drafts = {listing: _DraftListing() for listing in LISTINGS}
     by_item_and_field: dict[tuple[str, str, str], list[Observation]] = {}
@@ -144,7 +144,7 @@ def _draft_listings(observations: Sequence[Observation], listed: Sequence[Listed
     for (listing, key, field), of_field in by_item_and_field.items():
         drafts[listing].facts[key][field] = fact_of(of_field)
 
-    for entry in listed:
+    for entry in name_lists:
         drafts[entry.listing].lists.append(entry)
         for name in entry.names:
             drafts[entry.listing].add_item(item_key(entry.listing, name), name)
@@ -181,9 +181,9 @@ def _list_programs(entries: Sequence[_Entry]) -> tuple[Program, ...]:
     return tuple(by_content.values())
 
 
-def _gather_unsettled(entries: Sequence[_Entry], collected: Sequence[Collected]) -> tuple[Unsettled, ...]:
+def _gather_unsettled(entries: Sequence[_Entry], node_reports: Sequence[Collected]) -> tuple[Unsettled, ...]:
     """Return each unsettled record once, without secrets. Unrecognised values are left out, because they became unknown facts."""
-    records = [record for report in collected for record in report.unsettled]
+    records = [record for report in node_reports for record in report.unsettled]
     unsettled = [entry for entry in entries if type(entry) is Unsettled]
     records += [entry for entry in unsettled if not is_unknown_value(entry)]
     redacted = (record._replace(reason=redact_with_accounts(record.reason), words=redact_with_accounts(record.words)) for record in records)
@@ -222,10 +222,10 @@ def _is_overridden(unrecognised: Unsettled, deployment: Deployment) -> bool:
 
 
 def _record_unrecognised(
-    nodes: Mapping[str, dict[str, Fact]], named: Iterable[Observation | Unsettled], unattributed: Iterable[Observation | Unsettled]
+    nodes: Mapping[str, dict[str, Fact]], assigned: Iterable[Observation | Unsettled], unattributed: Iterable[Observation | Unsettled]
 ) -> None:
     """Record unrecognised values as unknown facts of existing nodes. A known value wins, so that users can override them."""
-    for entry in named:
+    for entry in assigned:
         if not isinstance(entry, Unsettled):
             continue
         key = item_key(NODES, entry.item or "")

@@ -26,8 +26,8 @@ def ages(facts: Mapping[str, Fact], as_of: str) -> tuple[Age, ...]:
     """Return the age of each attestation on a date. The age is negative if the attestation was made later."""
 
     attested = []
-    for field, dated in MADE_ON.items():
-        fact, made_on = facts.get(field), facts.get(dated)
+    for field, date_field in MADE_ON.items():
+        fact, made_on = facts.get(field), facts.get(date_field)
         if isinstance(fact, Known) and isinstance(made_on, Known):
             attested.append(Age(field, str(fact.value), str(made_on.value), days_between(str(made_on.value), as_of)))
     return tuple(attested)

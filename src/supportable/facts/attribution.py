@@ -14,12 +14,12 @@ from supportable.facts.fact import THIS_MACHINE, Collected, Listed, Observation,
 from supportable.facts.field_names import FROM_ANY_MEMBER
 from supportable.facts.item_names import UNNAMED_MACHINE, item_key
 
-_Finding = TypeVar("_Finding", bound=Observation | Unsettled)
+_Entry = TypeVar("_Entry", bound=Observation | Unsettled)
 _Machines = dict[str, str]
 """The names of machines, by `item_key`."""
 
 
-def attributed(observations: list[_Finding], listed: list[Listed], collected: Sequence[Collected]) -> tuple[list[_Finding], list[_Finding]]:
+def attributed(observations: list[_Entry], name_lists: list[Listed], collected: Sequence[Collected]) -> tuple[list[_Entry], list[_Entry]]:
     """Assign `THIS_MACHINE` observations to a node; return the assigned observations, in order, and the remaining ones.
 
     The node is the one that collected the folder, or else the only one named nearest to the file, or else the only one listed. A folder
@@ -27,36 +27,36 @@ def attributed(observations: list[_Finding], listed: list[Listed], collected: Se
     """
     if all(observation.item != THIS_MACHINE for observation in observations):
         return observations, []
-    members = {item_key("nodes", name): name for entry in listed if entry.listing == "nodes" for name in entry.names}
-    near = _find_machines_near(observations, members)
+    members = {item_key("nodes", name): name for entry in name_lists if entry.listing == "nodes" for name in entry.names}
+    machines_by_path = _find_machines_near(observations, members)
     collectors: dict[str, _Machines] = {}
     for bundle in collected:
         if bundle.machine != THIS_MACHINE:
             collectors.setdefault(bundle.folder, {}).setdefault(item_key("nodes", bundle.machine), bundle.machine)
-    named, left = [], []
+    assigned, unassigned = [], []
     for observation in observations:
         if observation.item != THIS_MACHINE:
-            named.append(observation)
+            assigned.append(observation)
             continue
         file = observation.source.file
-        candidates = _look_up_nearest(file, collectors) or _look_up_nearest(file, near) or members
+        candidates = _look_up_nearest(file, collectors) or _look_up_nearest(file, machines_by_path) or members
         if len(candidates) > 1:
-            left.append(observation)
+            unassigned.append(observation)
         else:
             machine = next(iter(candidates.values()), UNNAMED_MACHINE)
-            named.append(cast("_Finding", observation._replace(item=machine)))
-    return named, left
+            assigned.append(cast("_Entry", observation._replace(item=machine)))
+    return assigned, unassigned
 
 
 def _look_up_nearest(file: str, machines_by_path: Mapping[str, _Machines]) -> _Machines:
     """Return the machines of a file, or else those of the nearest folder above it that has any."""
-    for path in _folders(file):
+    for path in _list_path_and_parents(file):
         if path in machines_by_path:
             return machines_by_path[path]
     return {}
 
 
-def _find_machines_near(observations: Sequence[_Finding], members: Mapping[str, str]) -> dict[str, _Machines]:
+def _find_machines_near(observations: Sequence[_Entry], members: Mapping[str, str]) -> dict[str, _Machines]:
     """Return the machines that each file and folder may be from, by key."""
     in_file: dict[str, _Machines] = {}
     for observation in observations:
@@ -65,7 +65,7 @@ def _find_machines_near(observations: Sequence[_Finding], members: Mapping[str, 
     mentioned: dict[str, _Machines] = {}
     identified: dict[str, _Machines] = {}
     for file, machines in in_file.items():
-        for folder in _folders(file):
+        for folder in _list_path_and_parents(file):
             for key, name in machines.items():
                 mentioned.setdefault(folder, {}).setdefault(key, name)
                 # A file that names several machines, such as a cluster's status, is the same on each of them.
@@ -73,24 +73,24 @@ def _find_machines_near(observations: Sequence[_Finding], members: Mapping[str, 
                     identified.setdefault(folder, {}).setdefault(key, name)
     # A folder that is called like a node is from that node, unless a file in it identifies another.
     files = {observation.source.file for observation in observations if observation.item == THIS_MACHINE}
-    for folder in {folder for file in files for folder in _folders(file)[1:]}:
+    for folder in {folder for file in files for folder in _list_path_and_parents(file)[1:]}:
         key = item_key("nodes", folder.rpartition("/")[2])
         if member := members.get(key) or mentioned.get(folder, {}).get(key):
             identified.setdefault(folder, {key: member})
     return mentioned | identified
 
 
-def with_node_name(entry: _Finding, bundle: Collected) -> _Finding:
+def with_node_name(entry: _Entry, bundle: Collected) -> _Entry:
     """Replace a bundle's host name with its node name in an observation, so that the machine is not counted twice."""
     if not entry.item or not entry.field.startswith("nodes"):
         return entry
     is_host = item_key("nodes", entry.item) == item_key("nodes", bundle.host)
-    if is_host and bundle.folder in _folders(entry.source.file):
-        return cast("_Finding", entry._replace(item=bundle.machine))
+    if is_host and bundle.folder in _list_path_and_parents(entry.source.file):
+        return cast("_Entry", entry._replace(item=bundle.machine))
     return entry
 
 
-def _folders(file: str) -> list[str]:
+def _list_path_and_parents(file: str) -> list[str]:
     """Return the file's path and those of all its parent folders, nearest first."""
     parts = file.split("/")
     return ["/".join(parts[:count]) for count in range(len(parts), -1, -1)]

@@ -20,23 +20,23 @@ def find_levels(product: str, version: str) -> dict[str, Value]:
     """
     facts: Facts = {PRODUCT: Known(product), VERSION: Known(version)}
     numbers = version.split(".")
-    named = (f"{product}-{'.'.join(numbers[:count])}" for count in (2, 1))
-    if release := next((name for name in named if name in FIELDS[RELEASE].values), None):
+    possible_releases = (f"{product}-{'.'.join(numbers[:count])}" for count in (2, 1))
+    if release := next((name for name in possible_releases if name in FIELDS[RELEASE].values), None):
         facts[RELEASE] = Known(release)
     conclude(facts, ())
     return {field: fact.value for field in LEVELS_ON_NODE if isinstance(fact := facts.get(field), Known)}
 
 
 def list_contradicting_packs(observations: Sequence[Observation]) -> list[Observation]:
-    """Return the service pack of each version, if one of them contradicts a stated service pack. Otherwise it is derived later."""
-    stated = {entry.source: entry.value for entry in observations if entry.field == SERVICE_PACK}
-    if not stated:
+    """Return the service packs that version numbers imply, but only if they contradict a stated one or each other."""
+    stated_by_source = {entry.source: entry.value for entry in observations if entry.field == SERVICE_PACK}
+    if not stated_by_source:
         return []
     product = next((str(entry.value) for entry in observations if entry.field == PRODUCT), "")
     implied = []
     for entry in observations:
-        if entry.field == VERSION and entry.source not in stated:
+        if entry.field == VERSION and entry.source not in stated_by_source:
             levels = find_levels(product, str(entry.value))
             if SERVICE_PACK in levels:
                 implied.append(entry._replace(field=SERVICE_PACK, value=levels[SERVICE_PACK]))
-    return implied if len({*stated.values(), *(entry.value for entry in implied)}) > 1 else []
+    return implied if len({*stated_by_source.values(), *(entry.value for entry in implied)}) > 1 else []

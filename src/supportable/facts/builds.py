@@ -38,7 +38,7 @@ def dotted(numbers: Numbers) -> str:
 
 
 class Build(NamedTuple):
-    """A released build. The name of its `update` and the day on which it came `out` are empty if no source gives them."""
+    """A released build. The name of its `update` and its release date are empty if no source gives them."""
 
     numbers: Numbers
     update: str = ""
@@ -47,7 +47,7 @@ class Build(NamedTuple):
     """A line of builds that is updated separately; empty for the main one."""
 
     def named_level(self, field: str) -> int | None:
-        """Return the number that the name has for one of the `LEVELS`."""
+        """Return the number of a service pack, cumulative update or rollup in the update's name, such as 12 for `CU12`."""
         match = re.search(rf"\b{LEVELS[field]}([0-9]{{1,3}})", self.update)
         return int(match[1]) if match else None
 
@@ -55,7 +55,7 @@ class Build(NamedTuple):
 class ReleaseBuilds(NamedTuple):
     """The builds of a release in ascending order, as they were known on the day `as_of`.
 
-    Its version numbers run from `start` to just below `end`. `levels` are those of the `LEVELS` that it has.
+    Its version numbers run from `start` to just below `end`. `levels` are the fields for the kinds of update that it has.
     """
 
     product: str
@@ -77,17 +77,17 @@ class ReleaseBuilds(NamedTuple):
 
     def listed(self, numbers: Numbers) -> Build | None:
         """Return the entry of a build, or else the closest one that differs only in the fourth number."""
-        alike = [build for build in self.builds if build.numbers[:3] == numbers[:3]]
-        if not alike or self.is_preview(numbers):
+        same_three_numbers = [build for build in self.builds if build.numbers[:3] == numbers[:3]]
+        if not same_three_numbers or self.is_preview(numbers):
             return None
-        return next((build for build in reversed(alike) if build.numbers <= numbers), alike[0])
+        return next((build for build in reversed(same_three_numbers) if build.numbers <= numbers), same_three_numbers[0])
 
     def released_by(self, day: str) -> list[Build]:
         """Return the builds that were out on a day. One without a date counts from the date of the table."""
         return [build for build in self.builds if (build.out or self.as_of) <= day]
 
     def level(self, field: str, build: Build) -> int | None:
-        """Return one of the `LEVELS` of an entry."""
+        """Return a listed build's number of one kind of update, such as its service pack."""
         if field not in self.levels or not build.update:
             return None
         number = build.named_level(field)
@@ -95,11 +95,11 @@ class ReleaseBuilds(NamedTuple):
         return 0 if number is None and field != ROLLUP else number
 
     def value(self, field: str, numbers: Numbers) -> int | None:
-        """Return what a build shows about one of the `LEVELS` or about `PREVIEW`, if anything."""
+        """Return a build's number of one kind of update, or whether it is a preview; `None` if the table does not say."""
         if field == PREVIEW:
             return self.is_preview(numbers) or None
-        if listed := self.listed(numbers):
-            return self.level(field, listed)
+        if build := self.listed(numbers):
+            return self.level(field, build)
         place = bisect_right(self.builds, numbers, key=lambda build: build.numbers)
         before = self.level(field, self.builds[place - 1]) if place else None
         if before is None or field == SERVICE_PACK:
@@ -109,7 +109,7 @@ class ReleaseBuilds(NamedTuple):
         return before if after is not None and after <= before + 1 else None
 
     def first_with_newest(self, field: str) -> Build:
-        """Return the first build that has the highest number for one of the `LEVELS`."""
+        """Return the first build that has the highest number of one kind of update."""
         return max(self.builds, key=lambda build: build.named_level(field) or 0)
 
 

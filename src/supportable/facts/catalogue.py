@@ -69,7 +69,7 @@ class Catalogue:
         self.listings = listings
         self.added = added
         self.displaced: Mapping[str, str] = {}
-        """The new names of the built-in fields that gave way to a user's: see `shared_names.py`."""
+        """The new names of the built-in fields that were renamed because a user's pack defines the same name differently."""
         self.caches: dict[object, Callable[..., Any]] = {}
 
     def copy(self) -> "Catalogue":

@@ -59,35 +59,37 @@ def _map_built_in_owners(catalogue: Catalogue) -> dict[str, str]:
     return {field.name: loaded.pack for loaded in built_in for field in loaded.definitions if field.name not in catalogue.displaced}
 
 
-def _define(field: Field, known: Field | None, vocabulary: Vocabulary, owners: Mapping[str, str]) -> Field:
-    """Return what the catalogue holds for a field or topic of a vocabulary, if it has `known` under that name."""
-    if known is None:
+def _define(field: Field, existing: Field | None, vocabulary: Vocabulary, owners: Mapping[str, str]) -> Field:
+    """Return what the catalogue holds for a field or topic of a vocabulary, if it has `existing` under that name."""
+    if existing is None:
         return field
     owner = owners.get(field.name)
     is_revision = owner is None or (owner == vocabulary.pack and is_built_in(vocabulary))
     if not is_revision:
         # What can neither join nor displace a built-in field is refused by the parser.
-        return _join(field, known) if can_join(field, known) else known
-    if field.kind != known.kind:
+        return _join(field, existing) if can_join(field, existing) else existing
+    if field.kind != existing.kind:
         return field
-    return _with_families(field._replace(built_on=known.built_on, family_aliases=known.family_aliases), _families_of(known))
+    return _with_families(field._replace(built_on=existing.built_on, family_aliases=existing.family_aliases), _families_of(existing))
 
 
-def _join(own: Field, built_in: Field) -> Field:
+def _join(users_field: Field, built_in: Field) -> Field:
     """Return a built-in field or topic that also has the values, keys and names of a user's."""
-    families = _families_of(own)
-    if built_in.ordered and not own.ordered:
-        families = [Family(own.name, value, (value,)) for value in own.values if value not in built_in.values]
-    keys = [key for key in (own.label, *own.keys) if key and key != built_in.label]
+    families = _families_of(users_field)
+    if built_in.ordered and not users_field.ordered:
+        families = [Family(users_field.name, value, (value,)) for value in users_field.values if value not in built_in.values]
+    keys = [key for key in (users_field.label, *users_field.keys) if key and key != built_in.label]
     joined = _with_families(built_in, families)._replace(
         keys=_unite(built_in.keys, keys),
-        or_else=_unite(built_in.or_else, own.or_else),
-        exclusive_limits=_unite(built_in.exclusive_limits, own.exclusive_limits),
+        or_else=_unite(built_in.or_else, users_field.or_else),
+        exclusive_limits=_unite(built_in.exclusive_limits, users_field.exclusive_limits),
     )
-    if own.like:
-        joined = joined._replace(takes=None if own.takes is None or built_in.takes is None else _unite(built_in.takes, own.takes))
-    if own.name.startswith(USES):
-        names = [name for name in (own.meaning, *own.formerly) if name != built_in.meaning]
+    if users_field.like:
+        joined = joined._replace(
+            takes=None if users_field.takes is None or built_in.takes is None else _unite(built_in.takes, users_field.takes)
+        )
+    if users_field.name.startswith(USES):
+        names = [name for name in (users_field.meaning, *users_field.formerly) if name != built_in.meaning]
         joined = joined._replace(formerly=_unite(built_in.formerly, names))
     return joined
 
@@ -120,11 +122,11 @@ def _sort_fields(fields: dict[str, Field], order: Mapping[str, Sequence[str]]) -
         fields[name] = _sort_values(field, order[name]) if name in order else field
 
 
-def _sort_values(field: Field, listed: Sequence[str]) -> Field:
+def _sort_values(field: Field, order: Sequence[str]) -> Field:
     """Sort the values of a field as listed, and the others after them. An ordered field has its families sorted instead."""
 
     def place(name: str) -> int:
-        return listed.index(name) if name in listed else len(listed)
+        return order.index(name) if name in order else len(order)
 
     if not field.ordered:
         return field._replace(families=(tuple(sorted(field.values, key=place)),))

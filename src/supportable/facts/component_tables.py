@@ -135,8 +135,8 @@ def product_named(text: str) -> Product | None:
 @per_catalogue
 def _products_by_name() -> dict[str, Product]:
     # Of two equal spellings the later wins, so user packs come last.
-    named = [product for product in reversed(products()) if product.name]
-    unconditional = [product for product in named if product.when is None]
+    named_products = [product for product in reversed(products()) if product.name]
+    unconditional = [product for product in named_products if product.when is None]
     by_fact = {pair: product for product in unconditional for pair in product.fact.items()}
     spellings: list[tuple[str, Product]] = []
     # A product that a field's value identifies also goes by the names of that value.
@@ -187,7 +187,7 @@ def products_in(text: str) -> list[tuple[int, int, Product]]:
     """
     # East Asian scripts put no space around a name in Latin letters. Their large range is slow to compile.
     word_pattern = r"[^\W_]+" if text.isascii() else r"[^\W_\u3040-\ud7af]+|[\u3040-\ud7af]+"
-    words, known = list(re.finditer(word_pattern, text)), _installed_by_name()
+    words, name_by_key = list(re.finditer(word_pattern, text)), _installed_by_name()
     mentioned: list[tuple[int, int, Product]] = []
     end_of_mention = 0
     for first, word in enumerate(words):
@@ -201,8 +201,8 @@ def products_in(text: str) -> list[tuple[int, int, Product]]:
         longest: tuple[int, int, Product] | None = None
         for last in following:
             key += last[0].casefold()
-            if key in known and not _is_ordinary(text[word.start() : last.end()], known[key]):
-                longest = word.start(), last.end(), known[key].product
+            if key in name_by_key and not _is_ordinary(text[word.start() : last.end()], name_by_key[key]):
+                longest = word.start(), last.end(), name_by_key[key].product
         if longest:
             mentioned.append(longest)
             _, end_of_mention, _ = longest

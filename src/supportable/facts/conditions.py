@@ -35,15 +35,18 @@ class Is(NamedTuple):
 
     @property
     def matching(self) -> tuple[Value | Absence, ...]:
-        """The values for which it holds. An upgrade of both layers is one of each, and no list with `none` that leaves out either.
+        """The values for which it holds.
+
+        A rolling upgrade of both the operating system and the application matches a condition that lists either of them. If the
+        condition also lists `none`, it must list both.
 
         >>> BOTH_LAYERS in Is(ROLLING, ("workload",)).matching, BOTH_LAYERS in Is(ROLLING, (ABSENT, "workload")).matching
         (True, False)
         """
         if self.field != ROLLING:
             return self.values
-        listed = [layer in self.values for layer in (LAYER_OF_SYSTEM, LAYER_OF_APPLICATION)]
-        admits_both = all(listed) if ABSENT in self.values else any(listed)
+        has_layer = [layer in self.values for layer in (LAYER_OF_SYSTEM, LAYER_OF_APPLICATION)]
+        admits_both = all(has_layer) if ABSENT in self.values else any(has_layer)
         return (*self.values, BOTH_LAYERS) if admits_both else self.values
 
 
@@ -269,9 +272,9 @@ def fold(condition: Condition, rewrite: Callable[[Condition], Condition]) -> Con
     return rewrite(condition)
 
 
-def shared(condition: Condition, known: dict[Condition, Condition]) -> Condition:
-    """Return the condition with equal subtrees interned in `known`, which can be shared between conditions."""
-    return fold(condition, lambda node: known.setdefault(node, node))
+def shared(condition: Condition, interned: dict[Condition, Condition]) -> Condition:
+    """Return the condition with equal subtrees interned in `interned`, which can be shared between conditions."""
+    return fold(condition, lambda node: interned.setdefault(node, node))
 
 
 def with_renamed_matrices(condition: Condition, names: Mapping[str, str]) -> Condition:
@@ -284,7 +287,7 @@ def with_renamed_matrices(condition: Condition, names: Mapping[str, str]) -> Con
 
 
 def is_for_later_releases(condition: Condition) -> bool:
-    """Return whether a part leaves releases undecided that its document could not know: `policy/parsing/later_releases.py`."""
+    """Return whether the parser added this part so that releases newer than the rule's document stay undecided."""
     return isinstance(condition, All) and condition.parts[1:] == (Always(UNKNOWN),)
 
 
@@ -295,9 +298,9 @@ def conjuncts(condition: Condition) -> list[Condition]:
 
 def walk(condition: Condition) -> Iterator[Condition]:
     """Yield the condition and all its descendants."""
-    left = [condition]
-    while left:
-        node = left.pop()
+    pending = [condition]
+    while pending:
+        node = pending.pop()
         yield node
         if type(node) in _WITH_PARTS:
-            left += parts_of(node)[::-1]
+            pending += parts_of(node)[::-1]

@@ -15,11 +15,11 @@ UNTIL = "contracts.until"
 def with_active_contracts(deployment: Deployment, as_of: str) -> Deployment:
     """Return the deployment without the contracts that ended before `as_of`."""
     contracts = deployment.listing(CONTRACTS)
-    ended = tuple(contract for contract in contracts.items if _ended(contract, as_of))
+    ended = tuple(contract for contract in contracts.items if _has_ended(contract, as_of))
     if not ended or as_of == NO_DATE:
         return deployment
-    lasting = tuple(contract for contract in contracts.items if not _ended(contract, as_of))
-    return deployment.with_listing(CONTRACTS, contracts._replace(items=lasting, ended=ended))
+    active = tuple(contract for contract in contracts.items if not _has_ended(contract, as_of))
+    return deployment.with_listing(CONTRACTS, contracts._replace(items=active, ended=ended))
 
 
 def list_expiry_days(deployment: Deployment) -> list[str]:
@@ -28,6 +28,6 @@ def list_expiry_days(deployment: Deployment) -> list[str]:
     return [next_date(end) for end in ends if isinstance(end, str)]
 
 
-def _ended(contract: Item, as_of: str) -> bool:
+def _has_ended(contract: Item, as_of: str) -> bool:
     until = contract.values.get(UNTIL)
     return isinstance(until, str) and until < as_of

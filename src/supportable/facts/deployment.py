@@ -34,8 +34,8 @@ from supportable.facts.programs import Presence, Program
 
 Values = dict[str, Value | Absence]
 """The values of known and absent fields. Unknown fields are omitted."""
-_SET_ON_NODES = {field: own for field, own in ON_NODE.items() if field != VERSION}
-"""The cluster's version may only name a release, so it does not replace a node's build."""
+_SET_ON_NODES = {field: node_field for field, node_field in ON_NODE.items() if field != VERSION}
+"""The node fields that are set along with a cluster's field. The cluster's version may only name a release, so a node keeps its build."""
 
 
 class Item(NamedTuple):
@@ -101,13 +101,13 @@ class Deployment(NamedTuple):
     words: tuple[Interpretation, ...] = ()
     """The distinct phrases that the user typed, with their interpretations."""
     collected: tuple[Collected, ...] = ()
-    """The `collect` bundles in the evidence."""
+    """The bundles and support archives in the evidence, one for each machine."""
     from_question: bool = False
-    """Whether it only stands for a question in words, so that the names of its nodes are invented."""
+    """Whether it was built from a typed question, so that the names of its nodes are invented."""
     other_names: tuple[tuple[str, str], ...] = ()
     """The kind and name of whatever else the evidence names, such as a witness server. No rule reads them; a packet hides them."""
     unsettled: tuple[Unsettled, ...] = ()
-    """The input that spoke of a fact and left it open. `list_unsettled` omits what other input settles."""
+    """The input that mentions a fact without giving its value. Other input may have given the value since."""
     accepted: tuple[str, ...] = ()
     """The names under `accept_unchecked`. The answer decides which of them count."""
     unchecked: tuple[str, ...] = ()
@@ -120,7 +120,7 @@ class Deployment(NamedTuple):
 
     @property
     def typed_phrases(self) -> list[Interpretation]:
-        """The `words` without those that were only inferred."""
+        """The parsed phrases without those that were only inferred."""
         return [phrase for phrase in self.words if not phrase.implied]
 
     @property
@@ -186,9 +186,9 @@ class Deployment(NamedTuple):
         for field, fact in facts.items():
             by_listing.setdefault(FIELDS[field].listing, {})[field] = fact
         changed = self
-        for field, own in _SET_ON_NODES.items():
+        for field, node_field in _SET_ON_NODES.items():
             if field in facts:
-                changed = changed.with_facts({own: facts[field]}, on={node.name for node in self.nodes if own in node.facts})
+                changed = changed.with_facts({node_field: facts[field]}, on={node.name for node in self.nodes if node_field in node.facts})
         for listing, new in by_listing.items():
             if listing is None:
                 changed = changed._replace(facts=dict(self.facts, **new), values=_values_with(self.values, new))
@@ -198,7 +198,7 @@ class Deployment(NamedTuple):
 
     def without(self, fields: Collection[str], *, on: Collection[str] | None = None) -> "Deployment":
         """Return the deployment with nothing known of these fields. `on` and the application's release are as for `with_facts`."""
-        removed = {*fields, *(own for field, own in _SET_ON_NODES.items() if field in fields)}
+        removed = {*fields, *(node_field for field, node_field in _SET_ON_NODES.items() if field in fields)}
         changed = self.with_own_facts({field: fact for field, fact in self.facts.items() if field not in removed})
         for listing in self.listings:
             changed = changed.map_items(listing, partial(Item.without, fields=removed), on=on)
@@ -214,7 +214,7 @@ class Deployment(NamedTuple):
         return self._replace(name=name, from_question=False)
 
     def with_words(self, words: Iterable[Interpretation]) -> "Deployment":
-        """Return the deployment with another account of how its written values were read."""
+        """Return the deployment with exactly these parsed phrases."""
         return self._replace(words=tuple(words))
 
     def with_programs(self, programs: Iterable[Program]) -> "Deployment":
@@ -226,7 +226,7 @@ class Deployment(NamedTuple):
         return self._replace(accepted=tuple(dict.fromkeys((*self.accepted, *names))))
 
     def without_unknown_words(self, is_explained: Callable[[str], bool]) -> "Deployment":
-        """Return a copy without those words that have no known meaning, and that the caller can account for."""
+        """Return a copy without the unrecognised phrases that have no possible meaning and pass the test."""
         return self.with_words(tuple(phrase for phrase in self.words if phrase.fields or phrase.text or not is_explained(phrase.words)))
 
     def with_unchecked(self, clauses: Iterable[str]) -> "Deployment":

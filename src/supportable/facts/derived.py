@@ -5,7 +5,7 @@ Database has Real Application Clusters". The derived fact cites the sources of t
 is also how `is_derived` recognises the fact later.
 
 A stated fact takes precedence over a derived one. Verdicts use only facts that follow by definition; rules marked `usual` apply only to the
-answer. `conclude` is the entry point. Throughout, `whole` holds the deployment's own facts, and `nodes` those of each node.
+answer. `add_derived_facts` is the entry point. `whole` holds the deployment's own facts, and `nodes` those of each node.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -108,12 +108,12 @@ def _link_topics_of_one_name() -> list[Rule]:
     """Return rules by which a user's topic and a built-in one follow from each other, if they differ in id but are called the same."""
     own_topics = [topic for vocabulary in own_vocabularies() for topic in vocabulary.topics if topic.name not in BUILT_IN.topics]
     links = []
-    for own in own_topics:
-        topic_id = USES + "-".join(own.meaning.lower().split())
+    for users_topic in own_topics:
+        topic_id = USES + "-".join(users_topic.meaning.lower().split())
         for built_in in BUILT_IN.topics.values():
-            has_its_name = built_in.name == topic_id or built_in.meaning.lower() == own.meaning.lower()
-            if has_its_name and TOPICS[own.name].kind == built_in.kind == "boolean" and built_in.name not in displaced_names():
-                links += [_link(own.name, built_in.name), _link(built_in.name, own.name)]
+            has_its_name = built_in.name == topic_id or built_in.meaning.lower() == users_topic.meaning.lower()
+            if has_its_name and TOPICS[users_topic.name].kind == built_in.kind == "boolean" and built_in.name not in displaced_names():
+                links += [_link(users_topic.name, built_in.name), _link(built_in.name, users_topic.name)]
     return links
 
 
@@ -195,7 +195,7 @@ def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False, are_a
 
 
 def list_signs_of_layers() -> list[Rule]:
-    """Return the rules by which `cluster.rolling_upgrade: true` counts as a layer although no version of a node differs."""
+    """Return the rules by which `cluster.rolling_upgrade: true` names what is upgraded although the nodes' versions are equal."""
     return [rule for rule in rules_by_field().get(ROLLING, ()) if (ROLLING, Is(ROLLING, (IN_PROGRESS,))) in rule.when]
 
 
@@ -253,12 +253,12 @@ def _derive_fact(rule: Rule, bits: Sequence[int], owners: Sequence[tuple[Facts, 
     value = rule.value
     if rule.lookup is not None:
         oldest, build = _find_oldest_build(rule.lookup.field, bits[-1], owners)
-        listed = rule.lookup.value(rule.field, build)
+        value_from_build = rule.lookup.value(rule.field, build)
         version = whole.get(VERSION)
-        if listed is None or (isinstance(version, Known) and rule.lookup.gives_way(build, version.value)):
+        if value_from_build is None or (isinstance(version, Known) and rule.lookup.gives_way(build, version.value)):
             return None
         # Only the owner of that build is cited.
-        value, owners = listed, (owners[0], owners[oldest])
+        value, owners = value_from_build, (owners[0], owners[oldest])
 
     sources: dict[Source, None] = {}
     for (field, _), bit in zip(rule.when, bits, strict=True):
@@ -309,8 +309,8 @@ def rules_by_field() -> Mapping[str, Sequence[Rule]]:
 @per_catalogue
 def reasons_for(field: str | None = None) -> tuple[str, ...]:
     """Return the texts with which the source of a derived fact may end, for one field or for any."""
-    setting = rules() if field is None else rules_by_field().get(field, ())
-    of_rules = (why for rule in setting for why in (rule.why, *rule.formerly))
+    relevant_rules = rules() if field is None else rules_by_field().get(field, ())
+    of_rules = (why for rule in relevant_rules for why in (rule.why, *rule.formerly))
     return tuple(dict.fromkeys((IS_LISTED, NODES_AGREE, BY_TOPIC, BY_UNUSED_TOPIC, *of_rules)))
 
 

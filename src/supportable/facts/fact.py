@@ -124,18 +124,18 @@ class Observation(NamedTuple):
 
 
 class Obstacle(Enum):
-    """Why input left a point open. The value is stored."""
+    """Why input did not give the value of a fact. The value is stored."""
 
     PARTLY_READ = "partly-read"
     UNOPENED = "unopened"
-    """A file may show it."""
+    """A file that was not opened may show it."""
     LOST = "lost"
-    """Reading the cluster's configuration failed. That rules out a yes, whatever the rules need."""
+    """Reading the cluster's configuration failed. The system is then never called supported."""
     UNKNOWN_VALUE = "unknown-value"
     NEWER_RELEASE = "newer-release"
     """The value is a release that follows the known ones of its product."""
     MENTIONED = "mentioned"
-    """A cell that gave no fact names a release that may run there."""
+    """A cell of an inventory gave no fact, but names a release that may run on the system."""
 
 
 NOT_UNDERSTOOD = "was not fully understood"
@@ -143,9 +143,9 @@ NOT_UNDERSTOOD = "was not fully understood"
 
 
 class Unsettled(NamedTuple):
-    """Input that speaks of one point without settling it. A value for any of its `fields`, from another source, does.
+    """Input that mentions a fact without giving its value. A value for any of its `fields`, from another source, resolves it.
 
-    Without `might`, the fields get no default. With it, they keep theirs, and those values are tried.
+    Without `possible_values`, the fields get no default. With them, they keep theirs, and those values are tried.
     """
 
     fields: tuple[str, ...]
@@ -177,14 +177,14 @@ class Unsettled(NamedTuple):
 
 
 def is_unknown_value(entry: object) -> TypeGuard[Unsettled]:
-    """Return whether a finding is a value that matches none of its field's. The fact becomes unknown, with the `reason`."""
+    """Return whether a reader's entry is a value that its field does not list. The fact becomes unknown, with the `reason`."""
     return type(entry) is Unsettled and entry.obstacle in (Obstacle.UNKNOWN_VALUE, Obstacle.NEWER_RELEASE)
 
 
 class Interpretation(NamedTuple):
-    """A phrase that the user typed, with its interpretation as display `text` and as `fields` by full name.
+    """A phrase that the user typed, with its `meaning` for display and its `values` by full field name.
 
-    If `fields` is empty, the phrase was not recognised, and `text` lists its possible meanings, if any. `implied` phrases were not typed
+    Without `values`, the phrase was not recognised, and `meaning` lists its possible meanings, if any. `implied` phrases were not typed
     but inferred from the question. `field` is the field that an unrecognised value was written for; it is empty for any other phrase.
     """
 
@@ -197,7 +197,7 @@ class Interpretation(NamedTuple):
     warning: str = ""
     """Why the facts may not be those of the running system. The headline of the answer repeats it."""
     disputed: str = ""
-    """The field on which the phrase contradicts the files. It then has no `fields`, and its `warning` names both values."""
+    """The field on which the phrase contradicts the files. It then has no `values`, and its `warning` names both values."""
 
     @property
     def is_unread(self) -> bool:
@@ -232,7 +232,7 @@ class CollectedBy(Enum):
 
 
 class ReportUse(Enum):
-    """How much of a report counts, beside the other reports. The server stores the value."""
+    """How much of one machine's report is used, given the other reports. The server stores the value."""
 
     WHOLE = "whole"
     WITHOUT_SETTINGS = "without-settings"
@@ -250,7 +250,7 @@ class ReportUse(Enum):
 
 
 class Belonging(Enum):
-    """What a report shows of its machine's place in any cluster. The server stores the value."""
+    """How likely it is, by its report, that a machine is a member of any cluster. The server stores the value."""
 
     LIKELY = "likely"
     """It has a cluster's configuration, or that may have been lost."""
@@ -316,7 +316,7 @@ class Collected(NamedTuple):
     belonging: Belonging = Belonging.LIKELY
     use: ReportUse = ReportUse.WHOLE
     unsettled: tuple[Unsettled, ...] = ()
-    """What its failed items should have shown."""
+    """The facts that are unknown because the collector failed to get an item."""
 
     def holds(self, file: str) -> bool:
         """Return whether a file is part of it. The `folder` of a report in one file is that file."""

@@ -4,7 +4,7 @@ NODES = "nodes"
 
 PRODUCT = "workload.product"
 RELEASE = "workload.release"
-"""The release of the application. `SYSTEM` is that of the operating system."""
+"""The release of the application."""
 NODE_RELEASE = "nodes.workload_release"
 """The release of the application on one node."""
 EDITION = "workload.edition"
@@ -15,12 +15,12 @@ SERVICE = "cluster.service"
 """The cluster software."""
 
 ROLLING = "cluster.rolling_upgrade"
-"""The upgrade in progress. `rolling_upgrades.py` explains its values, which follow."""
+"""What is being upgraded node by node. Its four values follow."""
 LAYER_OF_SYSTEM = "operating-system"
 LAYER_OF_APPLICATION = "workload"
 BOTH_LAYERS = "operating-system-and-workload"
 IN_PROGRESS = "in-progress"
-"""People write `true` or `yes` for it."""
+"""An upgrade that does not say what is upgraded. People write `true` or `yes` for it."""
 
 OF_THE_SYSTEM = "nodes.os."
 """The prefix of the fields of the operating system."""
@@ -55,7 +55,7 @@ LEVELS_ON_NODE = {
     "workload.cumulative_update": "nodes.workload_cumulative_update",
 }
 VERSION_ON_NODE = {**LEVELS_ON_NODE, "workload.version": "nodes.workload_build"}
-"""From the coarsest to the finest. An update means nothing in another release."""
+"""The node's field for each part of the application's version, from the coarsest to the finest."""
 ON_NODE = {**VERSION_ON_NODE, APPLICATION_EXTENDED_SUPPORT: "nodes.workload_extended_support"}
 """The fields of the application in which nodes may differ, each with the field of one node."""
 OF_CLUSTER = {own: field for field, own in ON_NODE.items()}

@@ -10,7 +10,7 @@ OrderKey = tuple[int, int] | int | VersionKey | str | None
 
 
 @cache
-def _joined(families: tuple[tuple[str, ...], ...]) -> tuple[str, ...]:
+def _flatten_families(families: tuple[tuple[str, ...], ...]) -> tuple[str, ...]:
     return tuple(value for family in families for value in family)
 
 
@@ -80,7 +80,7 @@ class Field(NamedTuple):
 
     @property
     def values(self) -> tuple[str, ...]:
-        return _joined(self.families)
+        return _flatten_families(self.families)
 
     def family(self, name: str) -> tuple[str, ...]:
         """Return the values of a family, oldest first, or an empty tuple for an unknown family."""

@@ -119,9 +119,9 @@ SOFTWARE = "software"
 PROGRAMS = "programs"
 """The key under which a file lists programs exactly, with their nodes and presence."""
 UNKNOWN_KEY = "unknown key"
-"""The `Interpretation.field` of a key that nothing reads. Stored words are recognised by it."""
+"""The `field` of a parsed phrase for a key that nothing reads. Stored words are recognised by it."""
 LOOSE_VERSION = "version"
-"""The same for a version or an update that fits no product beside it."""
+"""The `field` of a parsed phrase for a version or an update that fits no product beside it."""
 TOPIC_LIST = "uses"
 USES = f"{TOPIC_LIST}."
 """The prefix of every topic's field name."""
@@ -152,9 +152,9 @@ def topic_called(text: str) -> str | None:
 def _index_topics_by_name() -> dict[str, str]:
     """Return the field of the first topic that has each name or former name, in lower case. Those of a user's packs come first."""
     built_in_packs = {shipped.pack for shipped in SHIPPED}
-    own = [topic for added in active_scope().catalogue.added if added.pack not in built_in_packs for topic in added.topics]
+    users_topics = [topic for added in active_scope().catalogue.added if added.pack not in built_in_packs for topic in added.topics]
     by_name: dict[str, str] = {}
-    for topic in (*own, *TOPICS.values()):
+    for topic in (*users_topics, *TOPICS.values()):
         for name in (topic.meaning, *topic.formerly):
             by_name.setdefault(name.lower(), topic.name)
     return by_name

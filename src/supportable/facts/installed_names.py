@@ -15,7 +15,7 @@ _ANY_KIND = "software"
 _VERSION = re.compile(r"(?i)(?<![\w.])v?([0-9]+(?:\.[0-9]+)*)(?![\w.]|[- ]bit)")
 _AFTER_THE_NAME = re.compile(r"(?i) (?:for |v?[0-9]|\().*")
 _NAME_MAX = 200
-_ALIKE = 0.87
+_SIMILARITY_MIN = 0.87
 """About one wrong letter in eight."""
 
 
@@ -57,12 +57,12 @@ def installed_name(text: str, maker: str = "") -> InstalledName | None:
         return None
     with_rules = [(start, end, product) for start, end, product in mentions if _has_own_rules(product)]
     start, end, product = (with_rules or mentions)[0]
-    found = of_product(product, maker)
+    identified = of_product(product, maker)
     if name_key(text[start:end]) == name_key(product.maker) != name_key(product.name):
         # The maker's name does not say which of its products this is.
-        return InstalledName(of_kind(found.kind, text, product.maker))
+        return InstalledName(of_kind(identified.kind, text, product.maker))
     version = _VERSION.search(text, end)
-    return InstalledName(found, version[1] if version else "")
+    return InstalledName(identified, version[1] if version else "")
 
 
 def unknown_component(text: str, maker: str = "") -> Found:
@@ -77,24 +77,24 @@ def near_miss(text: str) -> Product | None:
     >>> near_miss("SIOS DataKeper 8").name, near_miss("DRDB").name, near_miss("ZooKeeper"), near_miss("Tanum")
     ('SIOS DataKeeper', 'DRBD', None, None)
     """
-    known = _index_products_with_rules()
+    product_by_key = _index_products_with_rules()
     words = re.findall(r"[^\W\d_]+", text[:_NAME_MAX].casefold())
-    # A name may span up to three words. Like the keys of `known`, each run of words is written without spaces.
+    # A name may span up to three words. Like the keys of `product_by_key`, each run of words is written without spaces.
     runs = ["".join(words[first : first + length]) for length in (3, 2, 1) for first in range(len(words))]
-    if not known.keys().isdisjoint(runs):
+    if not product_by_key.keys().isdisjoint(runs):
         # It is spelt correctly, and belongs to the name of a tool for that product.
         return None
     for run in runs:
         if product_named(run):
             continue
         # A word with another first letter is more often another word than a mistake.
-        alike = [key for key in known if key[0] == run[0]]
-        if near := nearest(run, alike, _ALIKE):
-            return known[near]
+        alike = [key for key in product_by_key if key[0] == run[0]]
+        if near := nearest(run, alike, _SIMILARITY_MIN):
+            return product_by_key[near]
         for key in alike:
             has_swapped_letters = len(key) > 3 and sorted(key) == sorted(run)
             if has_swapped_letters:
-                return known[key]
+                return product_by_key[key]
     return None
 
 

@@ -9,14 +9,14 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence
 
 EXPRESS = "express"
-"""Beside a full edition, this one of SQL Server may be a witness or a tool's database, and no replica."""
+"""Beside a full edition, SQL Server Express may be a witness or a tool's database rather than a replica."""
 UNCLUSTERED = "-"
 """Comes before the name of an instance that is only installed on a node."""
 OWN_FIELDS = (RELEASE, VERSION, SERVICE_PACK, CUMULATIVE_UPDATE, "workload.edition", *VERSION_ON_NODE.values())
 
 
 def leave_application_open(deployment: Deployment) -> Deployment:
-    """Return the facts by which rules may be ruled out beforehand. Each program is judged in place of the main application."""
+    """Return the facts by which packs may be skipped. The application is left out if other programs will be judged in its place."""
     is_mentioning = any(program.presence is Presence.MENTIONED for program in deployment.programs)
     has_unread_words = bool(deployment.unchecked) or any(phrase.is_unread for phrase in deployment.words)
     if is_mentioning or has_unread_words or any(FIELDS[field].runs_on for field in deployment.values):
@@ -40,21 +40,23 @@ def switch_instance(changed: Deployment, first: Deployment, other: Deployment) -
         return other
     if [node.name for node in first.nodes] != [node.name for node in other.nodes]:
         return _switch_cluster(changed, first, other)
-    own = set(OWN_FIELDS)
+    instance_fields = set(OWN_FIELDS)
     for before, after in zip(first.node_views(), other.node_views(), strict=False):
-        own.update(field for field in before | after if before.get(field) != after.get(field))
-    switched = changed.without(own).with_facts({field: fact for field, fact in other.facts.items() if field in own})
+        instance_fields.update(field for field in before | after if before.get(field) != after.get(field))
+    switched = changed.without(instance_fields).with_facts({field: fact for field, fact in other.facts.items() if field in instance_fields})
     for node in other.nodes:
-        switched = switched.with_facts({field: fact for field, fact in node.facts.items() if field in own}, on=[node.name])
+        switched = switched.with_facts({field: fact for field, fact in node.facts.items() if field in instance_fields}, on=[node.name])
     return switched
 
 
 def _switch_cluster(changed: Deployment, first: Deployment, other: Deployment) -> Deployment:
-    """Return a group with other nodes. What was added for the whole of the first fills its gaps."""
+    """Return the `other` instance on its own nodes. Facts that were added to all of the `first` fill in what it lacks."""
     added = {field: fact for field, fact in changed.facts.items() if first.facts.get(field) != fact}
     switched = changed.with_own_facts({**added, **other.facts}).with_listing(NODES, other.node_list)
     if not changed.nodes:
         return switched
-    earlier = {field for node in first.nodes for field in node.facts}
-    shared = changed.nodes[0].keeping(lambda field, fact: all(node.fact(field) == fact for node in changed.nodes)).without(earlier)
-    return switched.map_nodes(lambda node: node.with_facts({**shared.facts, **node.facts}))
+    first_node_fields = {field for node in first.nodes for field in node.facts}
+    common_node = (
+        changed.nodes[0].keeping(lambda field, fact: all(node.fact(field) == fact for node in changed.nodes)).without(first_node_fields)
+    )
+    return switched.map_nodes(lambda node: node.with_facts({**common_node.facts, **node.facts}))

@@ -15,7 +15,7 @@ def placeholder_name(label: str | int) -> str:
 
 
 def is_only_counted(names: Sequence[str]) -> bool:
-    """Return whether nodes have the names that a mere count gives them."""
+    """Return whether nodes are called `node 1`, `node 2` and so on, because only their number was given."""
     return all(name == f"node {number}" for number, name in enumerate(names, 1))
 
 
@@ -33,7 +33,7 @@ UNNAMED_MACHINE = placeholder_name("unnamed machine")
 
 
 class FullName(str):
-    """A node's name that is compared with its domain, because another node has the same host name. `namesakes.py` decides that."""
+    """A node's name that is compared with its domain, because another node has the same host name."""
 
     __slots__ = ()
 

@@ -70,7 +70,7 @@ def of_product(product: Product, maker: str = "") -> Found:
     kind = next(kind for kind in component_kinds() if kind.id == product.kinds[0])
     noun = product.noun or kind.noun
     component = Component(product.id, product.kinds, noun, kind.party, product.name, product.maker or maker, product.issuer)
-    return _make_found(component, kind, product)
+    return _identify(component, kind, product)
 
 
 def of_kind(kind: ComponentKind, name: str = "", maker: str = "") -> Found:
@@ -79,10 +79,10 @@ def of_kind(kind: ComponentKind, name: str = "", maker: str = "") -> Found:
     own_id = slug(name)
     if own_id and any(other.id == own_id for other in component_kinds()):
         own_id = f"{own_id}-{kind.id}"
-    return _make_found(Component(own_id or kind.id, (kind.id,), kind.noun, kind.party, name, maker), kind, None)
+    return _identify(Component(own_id or kind.id, (kind.id,), kind.noun, kind.party, name, maker), kind, None)
 
 
-def _make_found(component: Component, kind: ComponentKind, product: Product | None) -> Found:
+def _identify(component: Component, kind: ComponentKind, product: Product | None) -> Found:
     if kind.id == CLUSTER_SERVICE.id:
         # Other code recognises the cluster service by this id, whichever product it is.
         component = component._replace(id=kind.id)
@@ -108,12 +108,12 @@ def named(text: str, kind_name: str = "", maker: str = "") -> Found | None:
 
 def listed(facts: Mapping[str, Fact]) -> Found | None:
     """Return the component for an item of the listing, or `None` if its kind is unknown."""
-    known = {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)}
-    kind, product, maker = (str(known.get(field, "")) for field in (KIND, PRODUCT, MAKER))
-    found = named(product, kind, maker)
-    if found and LOADED in known:
-        return found._replace(loaded=bool(known[LOADED]))
-    return found
+    values = {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)}
+    kind, product, maker = (str(values.get(field, "")) for field in (KIND, PRODUCT, MAKER))
+    identified = named(product, kind, maker)
+    if identified and LOADED in values:
+        return identified._replace(loaded=bool(values[LOADED]))
+    return identified
 
 
 def add_implied(items: Iterable[Mapping[str, Fact]], whole: dict[str, Fact], nodes: Sequence[dict[str, Fact]], why: str) -> bool:
@@ -123,22 +123,22 @@ def add_implied(items: Iterable[Mapping[str, Fact]], whole: dict[str, Fact], nod
     """
     added = False
     for item in items:
-        found = listed(item)
-        if found is None:
+        identified = listed(item)
+        if identified is None:
             continue
         origin = (item.get(KIND) or item[PRODUCT]).sources
         sources = tuple(source._replace(place=why) for source in origin)
-        implied: dict[str, Fact] = {field: fact_for(value, *sources) for field, value in found.implies.items()}
+        implied: dict[str, Fact] = {field: fact_for(value, *sources) for field, value in identified.implies.items()}
         of_whole = {field: fact for field, fact in implied.items() if FIELDS[field].listing is None}
         of_node = {field: fact for field, fact in implied.items() if field not in of_whole}
         for facts in (whole, *nodes):
             new_facts = of_whole if facts is whole else of_node
-            stated = [field for field in new_facts if _is_stated(facts.get(field))]
+            stated_fields = [field for field in new_facts if _is_stated(facts.get(field))]
             # A node that is stated to be physical does not get a hypervisor from the list.
-            if found.kind.single and any(facts[field]._replace(sources=sources) != new_facts[field] for field in stated):
+            if identified.kind.single and any(facts[field]._replace(sources=sources) != new_facts[field] for field in stated_fields):
                 continue
             for field, fact in new_facts.items():
-                if field not in stated:
+                if field not in stated_fields:
                     facts[field] = fact
                     added = True
     return added

@@ -66,20 +66,20 @@ class Namesakes:
 
 
 def tell_apart(entries: Sequence[_Record]) -> Sequence[_Record]:
-    """Return what the readers found, with its namesakes marked. A finding about their short name is about an unnamed machine."""
+    """Return the readers' entries with namesakes marked. An entry with their shared short name becomes one of an unnamed machine."""
     namesakes = Namesakes(_list_names(entries))
     if not namesakes:
         return entries
-    told: list[Any] = []
+    marked_entries: list[Any] = []
     for entry in entries:
         record: Any = namesakes.mark(entry)
-        # The `item` of a finding without a field is always a machine.
+        # The `item` of an entry without a field is always a machine.
         node = getattr(record, "item", None) if getattr(record, "field", NODES).startswith(NODES) else None
         if not namesakes.is_unclear(node or ""):
-            told.append(record)
+            marked_entries.append(record)
         elif getattr(record, "field", "") != NODES:  # Otherwise it only says that there is such a node.
-            told.append(record._replace(item=THIS_MACHINE))
-    return told
+            marked_entries.append(record._replace(item=THIS_MACHINE))
+    return marked_entries
 
 
 def _list_names(entries: Iterable[object]) -> list[Sequence[str]]:

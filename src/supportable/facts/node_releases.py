@@ -1,6 +1,6 @@
 """Relates the application's version on each node to that of the cluster.
 
-Nodes have fields of their own for it (`ON_NODE`), because they differ during an upgrade. A node without a value has the cluster's, and the
+Nodes have fields of their own for it, because they differ during an upgrade. A node without a value has the cluster's, and the
 cluster has the value on which all nodes agree. `Deployment.with_facts` keeps the other direction: setting the cluster's sets the nodes'.
 """
 
@@ -30,8 +30,8 @@ def with_own_version(view: Mapping[str, Value | Absence]) -> dict[str, Value | A
     {'workload.release': '2016', 'nodes.workload_release': '2016'}
     """
     own_view = dict(view)
-    for field, own in LEVELS_ON_NODE.items():
-        value = view.get(own)
+    for field, node_field in LEVELS_ON_NODE.items():
+        value = view.get(node_field)
         if value is None or isinstance(value, Absence):
             continue
         if view.get(field, value) != value:
@@ -57,10 +57,10 @@ def agreed_release(nodes: Iterable[Mapping[str, Fact]], field: str = NODE_RELEAS
 def add_agreed_levels(whole: Facts, nodes: Sequence[Mapping[str, Fact]]) -> bool:
     """Give a deployment the release and updates on which its nodes agree, in place. Return whether it got any."""
     is_added = False
-    for field, own in LEVELS_ON_NODE.items():
-        if not any(isinstance(facts.get(own), Known) for facts in nodes):
+    for field, node_field in LEVELS_ON_NODE.items():
+        if not any(isinstance(facts.get(node_field), Known) for facts in nodes):
             continue
-        agreed = agreed_release(nodes, own)
+        agreed = agreed_release(nodes, node_field)
         if agreed is None:
             break
         if is_open(whole.get(field)):

@@ -2,7 +2,7 @@
 
 A report gives the application's version as the cluster's (`workload.release`), although it was read on one node. If db1 and db2 ran
 SQL Server 2019 and a new report of db2 shows 2022, db1 still runs 2019. So before old and new facts are merged, the versions move from
-the cluster's fields to those of the nodes (`nodes.workload_release`). `ON_NODE` pairs the two kinds of field.
+the cluster's fields to those of the nodes (`nodes.workload_release`).
 """
 
 from __future__ import annotations
@@ -80,7 +80,7 @@ def _find_nodes_of_partial_report(old: Deployment, new: Deployment) -> dict[str,
 
 
 def gather_versions(deployment: Deployment) -> Deployment:
-    """Drop the cluster's versions, and the disputes on them, that stand for no node because each has its own."""
+    """Drop each of the cluster's versions, known or disputed, if every node has a different one of its own."""
     facts = dict(deployment.facts)
     for field, node_field in VERSION_ON_NODE.items():
         if field not in facts or not deployment.nodes:
@@ -97,9 +97,9 @@ def _find_named_nodes(new: Deployment, old: Deployment) -> dict[str, str]:
     """Return the old nodes that evidence without any node of its own names, as the prompt of a terminal does."""
     if new.nodes or any(source.file == USER_INPUT for source in new.fact(RELEASE).sources):
         return {}
-    named = {item_key(NODES, name) for kind, name in new.other_names if kind == "node"}
+    mentioned_keys = {item_key(NODES, name) for kind, name in new.other_names if kind == "node"}
     old_names = {item_key(NODES, node.name): node.name for node in old.nodes}
-    return {key: name for key, name in old_names.items() if key in named}
+    return {key: name for key, name in old_names.items() if key in mentioned_keys}
 
 
 def _may_differ(old: Deployment, new: Deployment) -> bool:

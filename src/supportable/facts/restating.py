@@ -59,7 +59,7 @@ OWNERS = (PRODUCT, SYSTEM, HYPERVISOR, SERVICE)
 
 
 class Restated(NamedTuple):
-    """What goes with new values: the `owner` to write beside them, if it changes and they only imply it, and the `outdated` fields."""
+    """The effects of new values: the new product (`owner`) if they only imply it, and the fields that they make `outdated`."""
 
     owner: Values
     outdated: frozenset[str]
@@ -85,20 +85,20 @@ def restate(old: Stated, new: Stated) -> Restated:
 
 @per_catalogue
 def list_details(field: str) -> tuple[str, ...]:
-    """Return the fields that do not carry over to another product. For a field that names none, those of `DETAILS`."""
-    further: list[str] = []
+    """Return the fields that do not carry over to another product. For a release or update, those that depend on it."""
+    extra_fields: list[str] = []
     if field == PRODUCT:
-        further += ON_NODE.values()
+        extra_fields += ON_NODE.values()
     elif field == SERVICE:
-        further.append("nodes.cluster_stack_version")
+        extra_fields.append("nodes.cluster_stack_version")
     elif field == SYSTEM:
         # The architecture is that of the machine.
-        further += [name for name in FIELDS if name.startswith(OF_THE_SYSTEM) and name not in (SYSTEM, "nodes.os.architecture")]
+        extra_fields += [name for name in FIELDS if name.startswith(OF_THE_SYSTEM) and name not in (SYSTEM, "nodes.os.architecture")]
     elif field == HYPERVISOR:
         # The version of a suite that contains the hypervisor would bring the old version back.
         for rule in rules_by_field().get(HYPERVISOR_VERSION, ()):
-            further += [name for name, _ in rule.when if FIELDS[name].kind == "version"]
-    return tuple(dict.fromkeys((*DETAILS.get(field, ()), *further)))
+            extra_fields += [name for name, _ in rule.when if FIELDS[name].kind == "version"]
+    return tuple(dict.fromkeys((*DETAILS.get(field, ()), *extra_fields)))
 
 
 def with_product(values: Stated) -> Stated:
@@ -135,7 +135,7 @@ def product_of(release: object) -> str | None:
 
 @per_catalogue
 def _map_implied_products() -> dict[str, str | None]:
-    """A value for all releases before a series is a family of its own. Only its name says whose they are."""
+    """Return the product that each release's name implies. A value such as `5.0-or-earlier` is in no family of a product."""
     return {name.value: dict(name.implies).get(PRODUCT) for name in all_names() if name.field == RELEASE}
 
 

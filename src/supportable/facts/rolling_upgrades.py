@@ -1,7 +1,8 @@
 """Gives `cluster.rolling_upgrade: true` its meaning: an upgrade of whatever differs between the nodes.
 
-The fact gets the value for the layers that differ, so conditions and engines need to know nothing about nodes. Its sources record that,
-and it is renewed whenever facts are derived. Where the nodes are not known to differ, it stays `in-progress`, which names no layer.
+A layer is the operating system or the application. The fact gets the value for the layers that differ, so conditions and engines need
+to know nothing about nodes. Its sources record that, and it is renewed whenever facts are derived.
+Where the nodes are not known to differ, it stays `in-progress`, which names no layer.
 """
 
 from __future__ import annotations

@@ -16,7 +16,7 @@ ALWAYS: Condition = Always(TRUE)
 Known = Mapping[str, Value | Absence]
 
 
-def fits(condition: Condition, known: Known) -> bool:
+def fits(condition: Condition, values: Known) -> bool:
     """Return whether a condition is definitely true for the known values.
 
     >>> fits(Not(Is("nodes.virtual", (True,))), {"nodes.virtual": False}), fits(Not(Is("nodes.virtual", (True,))), {})
@@ -24,19 +24,19 @@ def fits(condition: Condition, known: Known) -> bool:
     """
     # Fast path: an answer calls this several hundred times, mostly with these node types.
     if isinstance(condition, Is):
-        return known.get(condition.field) in condition.matching
+        return values.get(condition.field) in condition.matching
     if isinstance(condition, All):
         for part in condition.parts:
-            is_met = known.get(part.field) in part.matching if isinstance(part, Is) else fits(part, known)
+            is_met = values.get(part.field) in part.matching if isinstance(part, Is) else fits(part, values)
             if not is_met:
                 return False
         return True
     if isinstance(condition, Any):
-        return any(fits(part, known) for part in condition.parts)
-    return truth_for(condition, known) is TRUE
+        return any(fits(part, values) for part in condition.parts)
+    return truth_for(condition, values) is TRUE
 
 
-def is_ruled_out(condition: Condition, known: Known) -> bool:
+def is_ruled_out(condition: Condition, values: Known) -> bool:
     """Return whether a condition needs another value than a known one. It is quicker than `truth_for`, and finds less.
 
     >>> virtual = Is("nodes.virtual", (True,))
@@ -44,26 +44,26 @@ def is_ruled_out(condition: Condition, known: Known) -> bool:
     (True, False)
     """
     for part in condition.parts if isinstance(condition, All) else (condition,):
-        if isinstance(part, Is) and part.field in known and known[part.field] not in part.matching:
+        if isinstance(part, Is) and part.field in values and values[part.field] not in part.matching:
             return True
     return False
 
 
-def truth_for(condition: Condition, known: Known) -> Truth:
+def truth_for(condition: Condition, values: Known) -> Truth:
     """Return the truth of a condition for known values."""
     if isinstance(condition, (Is, Order, Present)):
-        return holds(condition, known[condition.field]) if condition.field in known else UNKNOWN
+        return holds(condition, values[condition.field]) if condition.field in values else UNKNOWN
     if isinstance(condition, All):
         truths = []
         for part in condition.parts:
-            truths.append(truth_for(part, known))
+            truths.append(truth_for(part, values))
             if truths[-1] is FALSE:
                 return FALSE
         return all_of(truths)
     if isinstance(condition, Any):
-        return any_of([truth_for(part, known) for part in condition.parts])
+        return any_of([truth_for(part, values) for part in condition.parts])
     if isinstance(condition, Not):
-        return negate(truth_for(condition.part, known))
+        return negate(truth_for(condition.part, values))
     return condition.truth if isinstance(condition, Always) else UNKNOWN
 
 

@@ -44,12 +44,12 @@ def is_built_in(vocabulary: Vocabulary) -> bool:
     return True
 
 
-def can_join(own: Field, built_in: Field) -> bool:
+def can_join(users_field: Field, built_in: Field) -> bool:
     """Return whether the rules for a user's field mean the same for the built-in one."""
-    if own.like:
-        return own.like == built_in.like
-    lacks_order = own.ordered and not built_in.ordered
-    return own.kind == built_in.kind and not lacks_order and own.none_is in (None, built_in.none_is)
+    if users_field.like:
+        return users_field.like == built_in.like
+    lacks_order = users_field.ordered and not built_in.ordered
+    return users_field.kind == built_in.kind and not lacks_order and users_field.none_is in (None, built_in.none_is)
 
 
 def is_nested(name: str, other: str) -> bool:
@@ -57,27 +57,27 @@ def is_nested(name: str, other: str) -> bool:
     return other.startswith(f"{name}.") or name.startswith(f"{other}.")
 
 
-def list_displaced(own: Field, built_in: Mapping[str, Field]) -> list[str]:
+def list_displaced(users_field: Field, built_in: Mapping[str, Field]) -> list[str]:
     """Return the names among these built-in fields and topics that cannot stay beside a user's."""
-    if own.name in built_in:
-        return [] if can_join(own, built_in[own.name]) else [own.name]
-    return [name for name in built_in if is_nested(own.name, name)]
+    if users_field.name in built_in:
+        return [] if can_join(users_field, built_in[users_field.name]) else [users_field.name]
+    return [name for name in built_in if is_nested(users_field.name, name)]
 
 
 def displace_fields(catalogue: Catalogue, new: Iterable[Vocabulary]) -> None:
     """Rename, in a catalogue that is being extended, the built-in fields and topics that are in the way of a user's."""
     present = {**BUILT_IN.fields, **BUILT_IN.topics}
     built_in = dict(present)
-    own: list[Field] = []
+    users_fields: list[Field] = []
     for vocabulary in (*catalogue.added, *new):
         if not is_built_in(vocabulary):
-            own += vocabulary.definitions
+            users_fields += vocabulary.definitions
             continue
         for field in vocabulary.definitions:
             built_in.setdefault(field.name, field)
             if vocabulary in catalogue.added:
                 present.setdefault(field.name, field)
-    in_the_way = {name for field in own for name in list_displaced(field, built_in)}
+    in_the_way = {name for field in users_fields for name in list_displaced(field, built_in)}
     new_names = {name: _displaced_name(name) for name in sorted(in_the_way - NEVER_DISPLACED - catalogue.displaced.keys())}
     if not new_names:
         return
@@ -115,8 +115,8 @@ def field_for(name: str, value: Value | Absence) -> str:
     catalogue = active_scope().catalogue
     if name not in catalogue.displaced:
         return name
-    own = catalogue.fields.get(name) or catalogue.topics.get(name)
-    return name if own is not None and _has_value(own, value) else catalogue.displaced[name]
+    users_field = catalogue.fields.get(name) or catalogue.topics.get(name)
+    return name if users_field is not None and _has_value(users_field, value) else catalogue.displaced[name]
 
 
 def _has_value(field: Field, value: Value | Absence) -> bool:

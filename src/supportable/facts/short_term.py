@@ -14,5 +14,5 @@ def short_term_releases(field: str) -> frozenset[Value]:
 
 
 def long_term_only(field: str, releases: Iterable[str]) -> list[str]:
-    """Return the releases without the short-term ones. Whoever does not name a release is not taken to mean one of those."""
+    """Return the releases without the short-term ones. A user who names no release is assumed to run a long-term one."""
     return [release for release in releases if release not in short_term_releases(field)]

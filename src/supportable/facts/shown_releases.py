@@ -1,7 +1,6 @@
 """How evidence shows a release: the key `shown_as` in the vocabularies' entries for releases and their families.
 
-Readers look releases up here, and builds in `builds.py`, so that an update of the dates reaches
-them.
+Readers look releases up here, so that they recognise the new releases that an update of the dates brings.
 """
 
 from __future__ import annotations
@@ -31,5 +30,5 @@ class ShownRelease(NamedTuple):
 
 @per_catalogue
 def shown_releases(kind: ShownBy) -> tuple[ShownRelease, ...]:
-    """Return the entries of one kind. An older copy of a pack removes none."""
+    """Return the entries of one kind. Replacing a pack with an older copy removes no entry."""
     return tuple(entry for entries in tables_of_all_revisions(SHOWN_AS) for entry in entries if entry.kind is kind)

@@ -1,6 +1,6 @@
 """Decides whether a system is one server.
 
-A *single server* is stated to have no cluster. Of a *machine*, no cluster is known.
+A *single server* is stated to have no cluster software. A *machine* is one for which the input only shows no sign of a cluster.
 """
 
 from __future__ import annotations
@@ -19,17 +19,17 @@ UNNAMED_NODES = ("node 1", "node 2")
 
 
 def says_no_cluster(values: Mapping[str, object]) -> bool:
-    """Return whether these values make a system whose nodes nobody counted a single server."""
+    """Return whether the values say that there is no cluster software."""
     return values.get(SERVICE) is ABSENT
 
 
-def is_single_server(stated: Deployment) -> bool:
+def is_single_server(deployment: Deployment) -> bool:
     """Return whether it is one node without cluster software."""
-    return len(stated.nodes) < 2 and says_no_cluster(stated.values)
+    return len(deployment.nodes) < 2 and says_no_cluster(deployment.values)
 
 
 def has_uncounted_nodes(deployment: Deployment) -> bool:
-    """Return whether its nodes only stand in for those that nobody named, counted or told apart."""
+    """Return whether it has only the two equal placeholder nodes of a cluster whose nodes nobody named or counted."""
     nodes = deployment.nodes
     are_unnamed = tuple(node.name for node in nodes) == UNNAMED_NODES
     return are_unnamed and not deployment.node_list.complete and nodes[0].values == nodes[1].values
@@ -39,8 +39,8 @@ def drop_second_node(deployment: Deployment) -> Deployment:
     """Return a system with one node if it turned out to be no cluster, and its nodes were never counted."""
     if not (says_no_cluster(deployment.values) and has_uncounted_nodes(deployment)):
         return deployment
-    only = Listing(deployment.nodes[:1], complete=True, reason="", sources=deployment.fact(SERVICE).sources)
-    return deployment.with_listing(NODES, only)
+    single_node = Listing(deployment.nodes[:1], complete=True, reason="", sources=deployment.fact(SERVICE).sources)
+    return deployment.with_listing(NODES, single_node)
 
 
 def implies_cluster(field: str) -> bool:
@@ -48,29 +48,29 @@ def implies_cluster(field: str) -> bool:
     return field.startswith("cluster.") or field == "workload.topology"
 
 
-def is_machine(known: Deployment) -> bool:
+def is_machine(deployment: Deployment) -> bool:
     """Return whether nothing indicates a cluster. A typed question never counts, because it may mean a cluster without saying so."""
-    service = known.fact(SERVICE)
-    return may_be_a_machine(known) and not (isinstance(service, Unknown) and service.disputed)
+    service = deployment.fact(SERVICE)
+    return may_be_a_machine(deployment) and not (isinstance(service, Unknown) and service.disputed)
 
 
-def may_be_a_machine(known: Deployment) -> bool:
+def may_be_a_machine(deployment: Deployment) -> bool:
     """Return whether it has at most one node, and no value that only a cluster has."""
-    if len(known.nodes) >= 2:
+    if len(deployment.nodes) >= 2:
         return False
-    for field, value in known.values.items():
+    for field, value in deployment.values.items():
         if not implies_cluster(field) or value is ABSENT:
             continue
         # That an old release lacks a cluster feature is derived from the release alone, and shows no cluster.
         may_be_derived = value is False and any(rule.field == field for rule in rules())
         if not may_be_derived:
             return False
-    typed = (phrase for phrase in known.words if phrase.source.file == USER_INPUT)
+    typed = (phrase for phrase in deployment.words if phrase.source.file == USER_INPUT)
     return all(phrase.field in (TOPIC_LIST, UNKNOWN_KEY) for phrase in typed)
 
 
-def assume_single_server(known: Deployment) -> Deployment:
+def assume_single_server(deployment: Deployment) -> Deployment:
     """Return a machine of which no cluster is known as a single server, and any other system unchanged."""
-    if SERVICE in known.facts or not is_machine(known):
-        return known
-    return derive(known.with_facts({SERVICE: Absent()}).with_all_nodes(known.nodes or [item_of(UNNAMED_MACHINE, {})]))
+    if SERVICE in deployment.facts or not is_machine(deployment):
+        return deployment
+    return derive(deployment.with_facts({SERVICE: Absent()}).with_all_nodes(deployment.nodes or [item_of(UNNAMED_MACHINE, {})]))

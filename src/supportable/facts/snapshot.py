@@ -35,18 +35,23 @@ _PRESENCE_BY_TAG = {"further application": Presence.RUNNING, "mentioned release"
 def plain_of(deployment: Deployment) -> dict[str, Any]:
     """Return a deployment as JSON-compatible values."""
     unread = [
-        {"words": redact_with_accounts(words.words), "meanings": words.text, "field": words.field, "source": list(words.source)}
-        for words in deployment.words
-        if words.field
+        {"words": redact_with_accounts(phrase.words), "meanings": phrase.text, "field": phrase.field, "source": list(phrase.source)}
+        for phrase in deployment.words
+        if phrase.field
     ]
-    unsettled = [_record(record) for record in list_unsettled(deployment)]
+    unsettled = [_plain_unclear_input(record) for record in list_unsettled(deployment)]
     values = {
         "form": FORM,
         "name": deployment.name,
-        "facts": _facts(deployment.facts),
-        "listings": {name: _listing(listing) for name, listing in sorted(deployment.listings.items())},
+        "facts": _plain_facts(deployment.facts),
+        "listings": {name: _plain_listing(listing) for name, listing in sorted(deployment.listings.items())},
         "unattributed": [
-            {"field": observation.field, "value": _value(observation.value), "source": list(observation.source), "item": observation.item}
+            {
+                "field": observation.field,
+                "value": _plain_value(observation.value),
+                "source": list(observation.source),
+                "item": observation.item,
+            }
             for observation in deployment.unattributed
         ],
         # Omitted if empty, because a case refers to these values by their digest.
@@ -54,7 +59,7 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
         **({"unsettled": unsettled} if unsettled else {}),
         **({"accepted": list(deployment.accepted)} if deployment.accepted else {}),
         **({"unchecked": list(map(redact_with_accounts, deployment.unchecked))} if deployment.unchecked else {}),
-        **({"other_names": [list(named) for named in deployment.other_names]} if deployment.other_names else {}),
+        **({"other_names": [list(kind_and_name) for kind_and_name in deployment.other_names]} if deployment.other_names else {}),
         **({"programs": list(map(plain_program, deployment.programs))} if deployment.programs else {}),
     }
     return dict(unmark(values))
@@ -65,7 +70,7 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
     if plain.get("form") != FORM:
         raise ValueError(f"`{plain.get('form')}` is not a deployment format that this version can read")
     listings = {name: _listing_from(entry) for name, entry in plain["listings"].items()}
-    loose = tuple(
+    unattributed = tuple(
         Observation(field=entry["field"], value=_value_from(entry["value"]), source=Source(*entry["source"]), item=entry["item"])
         for entry in plain["unattributed"]
     )
@@ -80,10 +85,10 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
             programs.append(Program(entry["words"], source, presence, column=column or ""))
         else:
             unread.append(Interpretation(entry["words"], entry["meanings"], (), source, field=entry["field"]))
-    deployment = mark_namesakes(deployment_of(plain["name"], _facts_from(plain["facts"]), listings, loose))
+    deployment = mark_namesakes(deployment_of(plain["name"], _facts_from(plain["facts"]), listings, unattributed))
     deployment = deployment.with_accepted(plain.get("accepted", ())).with_unchecked(plain.get("unchecked", ()))
     other_names = tuple((kind, name) for kind, name in plain.get("other_names", ()))
-    unsettled = tuple(map(_record_from, plain.get("unsettled", ())))
+    unsettled = tuple(map(_unclear_input_from, plain.get("unsettled", ())))
     deployment = deployment.with_words(unread).with_programs(programs)
     return deployment._replace(unsettled=unsettled, from_question=deployment.name == QUESTION, other_names=other_names)
 
@@ -106,13 +111,13 @@ def program_from(plain: Mapping[str, Any]) -> Program:
     return Program(plain["name"], source, presence, version=plain["version"], node=plain["node"], column=plain["column"])
 
 
-def _record(record: Unsettled) -> dict[str, Any]:
+def _plain_unclear_input(record: Unsettled) -> dict[str, Any]:
     # The choices of an unknown value are stored with the deployment's words.
     return {
         "fields": list(record.fields),
         "reason": record.reason,
         "source": list(record.source),
-        "might": [[field, _value(value)] for field, value in record.might],
+        "might": [[field, _plain_value(value)] for field, value in record.might],
         "words": record.words,
         "remedy": record.remedy,
         "item": record.item,
@@ -121,7 +126,7 @@ def _record(record: Unsettled) -> dict[str, Any]:
     }
 
 
-def _record_from(plain: Mapping[str, Any]) -> Unsettled:
+def _unclear_input_from(plain: Mapping[str, Any]) -> Unsettled:
     return Unsettled(
         fields=tuple(plain["fields"]),
         reason=plain["reason"],
@@ -135,11 +140,11 @@ def _record_from(plain: Mapping[str, Any]) -> Unsettled:
     )
 
 
-def _facts(facts: Mapping[str, Fact]) -> dict[str, Any]:
-    return {name: _fact(fact) for name, fact in sorted(facts.items())}
+def _plain_facts(facts: Mapping[str, Fact]) -> dict[str, Any]:
+    return {name: _plain_fact(fact) for name, fact in sorted(facts.items())}
 
 
-def _fact(fact: Fact) -> dict[str, Any]:
+def _plain_fact(fact: Fact) -> dict[str, Any]:
     sources = [list(source) for source in fact.sources]
     match fact:
         case Known(value):
@@ -150,16 +155,16 @@ def _fact(fact: Fact) -> dict[str, Any]:
             return {"unknown": reason, "sources": sources}
 
 
-def _listing(listing: Listing) -> dict[str, Any]:
+def _plain_listing(listing: Listing) -> dict[str, Any]:
     return {
-        "items": [{"name": item.name, "facts": _facts(item.facts)} for item in listing.items],
+        "items": [{"name": item.name, "facts": _plain_facts(item.facts)} for item in listing.items],
         "complete": listing.complete,
         "reason": listing.reason,
         "sources": [list(source) for source in listing.sources],
     }
 
 
-def _value(value: object) -> Any:
+def _plain_value(value: object) -> Any:
     return {"absent": True} if value is ABSENT else value
 
 

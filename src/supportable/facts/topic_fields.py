@@ -1,5 +1,6 @@
-"""Connects a topic with the fields that say the same, so that either spelling reaches the rules of both.
+"""Connects a topic with the fields that say the same, so that stating either one applies the rules about both.
 
+A topic is a feature that a deployment lists under `uses`, such as BitLocker.
 This module gives fields the values that a stated topic stands for. The other direction is a set of ordinary derived facts. A topic is
 about the whole deployment: it is used if one node has the value, and it gives the value to the nodes that state none.
 """
@@ -101,16 +102,16 @@ def definitions() -> Mapping[str, Definition]:
     """Return the definition of each topic that has one, in the order of the topics' names."""
     by_topic: dict[str, Definition] = {}
     for definition in sorted(table("topic_fields"), key=lambda entry: entry.topic):
-        own = by_topic.get(definition.topic)
-        by_topic[definition.topic] = definition if own is None else _join(own, definition)
+        users_definition = by_topic.get(definition.topic)
+        by_topic[definition.topic] = definition if users_definition is None else _join(users_definition, definition)
     return by_topic
 
 
-def _join(own: Definition, built_in: Definition) -> Definition:
+def _join(users_definition: Definition, built_in: Definition) -> Definition:
     """Return the definition of a topic that a user's pack has too. It stands for the fields of both."""
-    said = {setting.field for setting in built_in.says}
-    sets = [setting for setting in own.says if setting.field not in said]
-    includes = [case for case in own.cases if case not in built_in.cases]
+    built_in_fields = {setting.field for setting in built_in.says}
+    sets = [setting for setting in users_definition.says if setting.field not in built_in_fields]
+    includes = [case for case in users_definition.cases if case not in built_in.cases]
     return built_in._replace(sets=(*built_in.sets, *sets), includes=(*built_in.includes, *includes))
 
 
@@ -121,7 +122,7 @@ class Owners(NamedTuple):
     nodes: Sequence[Facts]
 
     def of(self, field: str) -> Sequence[Facts]:
-        """Return the facts among which a field belongs."""
+        """Return the facts of each node for a node's field, and otherwise the deployment's own."""
         return self.nodes if FIELDS[field].listing else (self.whole,)
 
     def meeting(self, test: Test) -> list[Facts]:
@@ -151,9 +152,9 @@ def add_fields_of_topics(owners: Owners, *, dispute: bool) -> bool:
         definition, fact = definitions()[topic], owners.whole[topic]
         if isinstance(fact, Unknown) or fact is UNSTATED:
             continue
-        if against := contradictions(definition, owners):
+        if contradicting := contradictions(definition, owners):
             if dispute:
-                _dispute(topic, against, owners)
+                _dispute(topic, contradicting, owners)
                 changed = True
         elif not is_used(fact):
             for setting in definition.denies:
@@ -166,7 +167,7 @@ def add_fields_of_topics(owners: Owners, *, dispute: bool) -> bool:
 
 
 def _doubt_displaced_topics(facts: Facts) -> bool:
-    """Make a displaced topic unknown where the user's topic of its name is used. Unstated, it would count as unused."""
+    """Make a built-in topic unknown if a user's topic took its name and is used. Otherwise it would count as unused."""
     changed = False
     for name, displaced in displaced_names().items():
         if name.startswith(USES) and name in facts and is_used(facts[name]) and displaced not in facts:
@@ -194,8 +195,8 @@ def _add(setting: Setting, sources: tuple[Source, ...], owners: Owners) -> bool:
     return bool(lacking)
 
 
-def _dispute(topic: str, against: Sequence[Test], owners: Owners) -> None:
-    places = [(owners.whole, topic), *((facts, test.field) for test in against for facts in owners.meeting(test))]
+def _dispute(topic: str, contradicting: Sequence[Test], owners: Owners) -> None:
+    places = [(owners.whole, topic), *((facts, test.field) for test in contradicting for facts in owners.meeting(test))]
     details = dict.fromkeys(described(field, facts[field]) for facts, field in places)
     sources = dict.fromkeys(source for facts, field in places for source in facts[field].sources)
     unknown = Unknown(f"{DISAGREE}: {'; '.join(details)}", tuple(sources))

@@ -1,9 +1,9 @@
-"""Decides which points that some input left open are still open, given all other input.
+"""Decides which facts are still unclear, given all input.
 
-An `Unsettled` record says that input spoke of some fields without giving their values. There are two kinds:
+An `UnclearInput` says that input mentioned some fields without giving their values. There are two kinds:
 
 - A file could not be read, or not completely. No default may stand in for its fields, until other input shows them.
-- Words were half read, and `record.might` holds what they may mean. The fields stay in doubt until they are stated elsewhere.
+- Words were half read, and `possible_values` holds what they may mean. The fields stay in doubt until they are stated elsewhere.
 """
 
 from collections.abc import Collection
@@ -18,7 +18,7 @@ _PRODUCTS = (PRODUCT, RELEASE, SERVICE, SYSTEM, HYPERVISOR, "nodes.cloud")
 
 
 def list_unsettled(deployment: Deployment) -> list[Unsettled]:
-    """Return the records that nothing has settled."""
+    """Return the unclear input that no other input has resolved."""
     half_read = {record.source for record in deployment.unsettled if record.might}
     return [record for record in deployment.unsettled if not _is_settled(record, deployment, half_read)]
 
@@ -30,14 +30,14 @@ def find_doubted(deployment: Deployment) -> dict[str, Unsettled]:
 
 
 def spell_doubt(record: Unsettled, deployment: Deployment) -> dict[str, Values]:
-    """Return how half-read words were read and what they might mean, under the keys of an item of `unclear`."""
+    """Return how half-read words were read and what they might mean, as an item of a deployment file's `unclear`."""
     if record.item is not None:
         return {"one_node_might": dict(record.might)}
-    known = deployment.node_views()[0]
+    values = deployment.node_views()[0]
     # The fields in doubt come before those that they imply, because the first field is the one that is asked for.
     doubted = {field: value for field, value in record.might if field in record.fields}
-    implied = {field: value for field, value in record.might if field not in known}
-    read = {field: known[field] for field in record.fields if field in known}
+    implied = {field: value for field, value in record.might if field not in values}
+    read = {field: values[field] for field in record.fields if field in values}
     return {"read": read, "might": doubted | implied}
 
 

@@ -28,12 +28,12 @@ from supportable.facts.reported_versions import gather_versions, separate_versio
 from supportable.facts.restating import DETAILS, find_foreign_releases, list_details, make_room, restate
 from supportable.facts.topic_spellings import without_outdated
 
-_EXCLUDING = {
+_EXCLUDED_FIELDS = {
     "nodes.fencing_device": ("nodes.fencing_obstacle",),
     "nodes.fencing_obstacle": ("nodes.fencing_device",),
     "nodes.virtual": ("nodes.hypervisor", "nodes.hypervisor_version"),
 }
-DEPENDENT_FIELDS = {**DETAILS, **_EXCLUDING}
+DEPENDENT_FIELDS = {**DETAILS, **_EXCLUDED_FIELDS}
 """For each field, the fields whose old values no longer hold when it changes."""
 
 
@@ -80,7 +80,7 @@ def _without_overruled_inferences(new: Deployment, old: Deployment) -> Deploymen
     if all(field not in old.facts or old.facts[field].sources == (INFERRED,) for field in inferred):
         return new
     stated = new.keeping(lambda field, fact: fact.sources != (INFERRED,) and not is_derived(field, fact))
-    return stated.with_words(words for words in new.words if words.source != INFERRED)
+    return stated.with_words(phrase for phrase in new.words if phrase.source != INFERRED)
 
 
 def derive_again(changed: Deployment, *, newer: Collection[str], before: Deployment) -> Deployment:
@@ -98,9 +98,9 @@ def without_foreign_release(deployment: Deployment) -> Deployment:
     if not foreign:
         return deployment
     fields = (RELEASE, NODE_RELEASE, *list_details(RELEASE), *list_details(NODE_RELEASE))
-    naming = [phrase for phrase in deployment.words if dict(phrase.fields).get(RELEASE) in foreign]
-    programs = [Program(phrase.words, phrase.source, Presence.MENTIONED) for phrase in naming]
-    rest = deployment.without(fields).with_words(phrase for phrase in deployment.words if phrase not in naming)
+    naming_phrases = [phrase for phrase in deployment.words if dict(phrase.fields).get(RELEASE) in foreign]
+    programs = [Program(phrase.words, phrase.source, Presence.MENTIONED) for phrase in naming_phrases]
+    rest = deployment.without(fields).with_words(phrase for phrase in deployment.words if phrase not in naming_phrases)
     return derive_again(rest.with_programs((*deployment.programs, *programs)), newer=(), before=deployment)
 
 
@@ -135,15 +135,15 @@ def stated_fields(deployment: Deployment) -> set[str]:
 
 
 def _merge_facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> dict[str, Fact]:
-    gone = _dependent_on_changes(old, new)
-    return {name: fact for name, fact in stated_facts(old).items() if name not in gone} | stated_facts(new)
+    outdated = _dependent_on_changes(old, new)
+    return {name: fact for name, fact in stated_facts(old).items() if name not in outdated} | stated_facts(new)
 
 
 def _dependent_on_changes(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> set[str]:
     """Return the fields of `DEPENDENT_FIELDS` whose value changes, with those that depend on them."""
     before, after = values_of(old), values_of(new)
     outdated = set(restate(before, after).outdated)
-    for field, dependents in _EXCLUDING.items():
+    for field, dependents in _EXCLUDED_FIELDS.items():
         if field in before and field in after and before[field] != after[field]:
             outdated.update((field, *dependents))
     return outdated

@@ -19,16 +19,16 @@ class CollectionMethod(NamedTuple):
     special: bool = False
 
 
-def describe_methods(ways: Iterable[CollectionMethod]) -> str:
+def describe_methods(methods: Iterable[CollectionMethod]) -> str:
     """Join the methods into one phrase.
 
     >>> describe_methods([CollectionMethod("`a`"), CollectionMethod("`b`"), CollectionMethod("with Acme, `c`", special=True)])
     '`a`, or `b`; with Acme, `c`'
     """
     text, last = "", None
-    for way in ways:
+    for method in methods:
         if last is not None:
-            text += "; " if way.special or last.special else ", or "
-        text += way.how
-        last = way
+            text += "; " if method.special or last.special else ", or "
+        text += method.how
+        last = method
     return text or ASK

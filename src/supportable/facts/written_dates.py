@@ -39,7 +39,7 @@ def iso_date(text: str, order: str | None = None) -> str:
     Traceback (most recent call last):
     ValueError: `04/03/2026` is ambiguous: write 2026-03-04 or 2026-04-03
     """
-    days = _days_meant(text, order)
+    days = _list_possible_days(text, order)
     if not days:
         raise ValueError(f"`{text}` is not a date (YYYY-MM-DD)")
     if len(days) > 1:
@@ -49,7 +49,7 @@ def iso_date(text: str, order: str | None = None) -> str:
 
 def read_date_argument(text: str) -> str:
     """Return the date in an argument of a command or function; raise `UsageError` unless it is exactly one."""
-    days = _days_meant(text, None)
+    days = _list_possible_days(text, None)
     if not days:
         raise UsageError(f"`{text}` is not a date", hint="write year-month-day, for example 2026-01-31")
     if len(days) > 1:
@@ -59,19 +59,19 @@ def read_date_argument(text: str) -> str:
 
 def is_ambiguous(text: str) -> bool:
     """Whether a date could mean two days, unless the order of day and month is stated."""
-    return len(_days_meant(text, None)) > 1
+    return len(_list_possible_days(text, None)) > 1
 
 
-def _days_meant(text: str, order: str | None) -> list[str]:
+def _list_possible_days(text: str, order: str | None) -> list[str]:
     written = _TIME.sub("", " ".join(text.split()))
     numbers = _NUMBERS.fullmatch(written)
-    readings = _by_numbers(numbers, order) if numbers else _by_month_name(written.lower())
-    return sorted({day for reading in readings if (day := _existing(*reading)) is not None})
+    readings = _read_numbers(numbers, order) if numbers else _read_with_month_name(written.lower())
+    return sorted({day for reading in readings if (day := _spell_if_valid(*reading)) is not None})
 
 
-def _by_numbers(found: re.Match[str], order: str | None) -> list[tuple[int, int, int]]:
+def _read_numbers(match: re.Match[str], order: str | None) -> list[tuple[int, int, int]]:
     """Return each year, month and day that three numbers could stand for."""
-    first, separator, second, third = found.groups()
+    first, separator, second, third = match.groups()
     if len(first) == 4:
         orders = ["ymd"]
     elif order is not None:
@@ -89,7 +89,7 @@ def _by_numbers(found: re.Match[str], order: str | None) -> list[tuple[int, int,
     return readings
 
 
-def _by_month_name(written: str) -> list[tuple[int, int, int]]:
+def _read_with_month_name(written: str) -> list[tuple[int, int, int]]:
     for pattern in _WITH_MONTH_NAME:
         if match := re.fullmatch(pattern, written):
             months = [number for number, name in enumerate(MONTHS, 1) if name.lower().startswith(match["m"])]
@@ -97,7 +97,7 @@ def _by_month_name(written: str) -> list[tuple[int, int, int]]:
     return []
 
 
-def _existing(year: int, month: int, day: int) -> str | None:
+def _spell_if_valid(year: int, month: int, day: int) -> str | None:
     try:
         return date(year, month, day).isoformat()
     except ValueError:

@@ -64,7 +64,7 @@ def alerts_of(judgement: Judgement) -> list[Alert]:
 
 
 def of_involved(judgement: Judgement) -> Judgement:
-    """Return a judgement without the verdicts of vendors whose products are not known to run there."""
+    """Return a judgement with only the verdicts of the vendors whose products the system is known to run."""
     involved = judgement.answer.involved if judgement.answer is not None else ()
     return judgement._replace(verdicts=tuple(verdict for verdict in judgement.verdicts if verdict.issuer in involved))
 
@@ -91,8 +91,8 @@ def unaccepted(judgement: Judgement, outcome: GateResult | None) -> str:
         return ""
     if outcome is GateResult.NOT_MET:
         return f"The system is in the group {judgement.answer.group.label}, which `--fail-on` fails. {judgement.answer.headline}."
-    assumed = "; ".join(dict.fromkeys(entry.text for entry in judgement.answer.assumed))
-    return f"The answer depends on assumptions: state them as facts, or pass `--accept-assumptions`. Assumed: {assumed}."
+    assumptions = "; ".join(dict.fromkeys(entry.text for entry in judgement.answer.assumed))
+    return f"The answer depends on assumptions: state them as facts, or pass `--accept-assumptions`. Assumed: {assumptions}."
 
 
 def describe_beyond_limits(judgement: Judgement, outcome: GateResult | None) -> str:

@@ -1,8 +1,8 @@
-"""Turns the check of a system (a `Judgement`) into a `Report` of plain texts, which the text, Markdown and HTML formats only lay out.
+"""Turns the check of a system (a `Judgement`) into a report of plain texts, which the text, Markdown and HTML formats only lay out.
 
-Start at `outline`. Most of a report is one section for each vendor ("issuer"), made from its verdict: the result when nothing is assumed.
+Start at `build_report`. It has one section for each vendor ("issuer"), made from its verdict: the result when nothing is assumed.
 A verdict has one finding for each of the vendor's rules ("clauses"), whose outcome is "true" (met), "false" (failed), "unknown" or
-"not-applicable". A `Read` is one fact that a rule looked at. `content_parts.py` explains the records that come out.
+"not-applicable". A `FactUsed` is one fact that a rule looked at. `content_parts.py` explains the records that come out.
 """
 
 from __future__ import annotations
@@ -16,7 +16,7 @@ from supportable.answer.problems.findings import describe_failure
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import collect, shown, slot_name
 from supportable.facts.attestations import Age, ages
-from supportable.facts.fact import Known, Unknown
+from supportable.facts.fact import Known, Source, Unknown
 from supportable.facts.fields import LISTINGS
 from supportable.facts.truth import Truth
 from supportable.pages.words import counted, day_in_words, days_in_words, joined, printable, shortened
@@ -220,14 +220,14 @@ def _reason(finding: Finding, *, can_fail: bool) -> Reason:
         says = describe_failure(finding.clause, finding.pack, finding.explainer.deployment)
     is_unknown = finding.outcome == "unknown"
     failing_facts = against(finding) if is_unknown else ()
-    beside = rows_beside(finding, if_it_applies=bool(failing_facts))
+    related_rows = rows_beside(finding, if_it_applies=bool(failing_facts))
     level = label = status = ""
     if can_fail:
         level, label, status = tier.level.word, printable(tier.label), tier_in_words(tier)
     return Reason(
         facts=() if is_unknown else fact_lines(finding.facts),
         missing=gaps(finding.missing),
-        beside=tuple(map(_long_dates, beside)),
+        beside=tuple(map(_long_dates, related_rows)),
         against=failing_facts,
         clause=printable(finding.clause.id),
         says=printable(says),
@@ -325,10 +325,10 @@ def _documents(verdict: Verdict) -> tuple[Text, ...]:
 
 def outcome_words(finding: Finding) -> str:
     """Describe a finding's outcome in words that suit its kind of clause."""
-    judged = finding.clause.kind in ("requirement", "recommendation")
+    can_be_met = finding.clause.kind in ("requirement", "recommendation")
     if finding.harmless:
         return "not checked, cannot fail"
-    words = {"true": "met" if judged else "in effect", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}
+    words = {"true": "met" if can_be_met else "in effect", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}
     return words[finding.outcome]
 
 
@@ -358,7 +358,7 @@ def deciding_sentence(verdict: Verdict) -> str:
 
 
 def subject_of(finding: Finding) -> str:
-    """Return a finding's rule text. For a failed rule that is `part_of` a wider clause, return the problem, as that text covers more."""
+    """Return a finding's rule text; for a failed part of a wider clause, the problem, because the rule text covers the whole clause."""
     failed_topic = finding.clause.part_of and finding.outcome == "false"
     return describe_failure(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
 
@@ -368,15 +368,16 @@ def fact_lines(reads: Iterable[Read]) -> tuple[FactLine, ...]:
     by_fact: dict[tuple[str, str], list[FactSource]] = {}
     for read in reads:
         name = named(read) if read.field in LISTINGS else read.field
-        sources = [_source(source.file, source.line, source.place, read.field) for source in read.fact.sources]
+        sources = [_describe_source(source, read.field) for source in read.fact.sources]
         place = FactSource(printable(read.item or ""), tuple(dict.fromkeys(sources)))
         by_fact.setdefault((name, shown(read.fact)), []).append(place)
     return tuple(FactLine(name, value, tuple(places)) for (name, value), places in by_fact.items())
 
 
-def _source(file: str, line: int | None, place: str | None, field: str) -> str:
-    where = file if line is None else f"{file}:{line}"
-    return printable(where if place is None or place == field else f"{where} ({place})")
+def _describe_source(source: Source, field: str) -> str:
+    """Return a source as text, without a place that only repeats the name of the field."""
+    where = source.file if source.line is None else f"{source.file}:{source.line}"
+    return printable(where if source.place in (None, field) else f"{where} ({source.place})")
 
 
 def gaps(reads: Iterable[Read]) -> tuple[Gap, ...]:

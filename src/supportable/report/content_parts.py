@@ -1,6 +1,6 @@
 """The records of a detailed report, which `content.py` fills and the text, Markdown and HTML formats lay out.
 
-A `Report` has one `IssuerReport` for each vendor ("issuer"). A clause is one of a vendor's rules; the fields named `clause` hold its id.
+A report has one `IssuerReport` for each vendor ("issuer"). A clause is one of a vendor's rules; the fields named `clause` hold its id.
 All texts have control characters escaped, but are not yet escaped for any format.
 """
 

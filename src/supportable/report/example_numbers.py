@@ -30,8 +30,8 @@ def find_example_number(field: str, known: Known, day: str) -> Value | None:
     if table is not None and field in table.levels:
         levels = [table.level(field, build) for build in table.released_by(day)]
         return next((level for level in reversed(levels) if level is not None), None)
-    if numbered := releases_for(field, known):
-        return _choose_release(numbered, day)
+    if numbered_releases := releases_for(field, known):
+        return _choose_release(numbered_releases, day)
     return _choose_dated_update(field, known, day)
 
 
@@ -56,20 +56,20 @@ def _list_values_in_rules(field: str, rules: Sequence[ClauseOutcome]) -> list[Va
     """Return the values that rules list or give as a minimum, the highest first. A maximum is no typical value."""
     # The bound of `below` is the first value that a rule no longer excludes. As a version, it may never have existed.
     minimums = ("at_least", "below") if FIELDS[field].kind == "integer" else ("at_least",)
-    named: list[Value] = []
+    values: list[Value] = []
     for rule in rules:
         for test in rule.tests[field]:
             if isinstance(test, Is):
-                named += [value for value in test.values if not isinstance(value, Absence)]
+                values += [value for value in test.values if not isinstance(value, Absence)]
             elif isinstance(test, Order) and test.operator in minimums:
-                named.append(test.bound)
-    return sorted(dict.fromkeys(named), key=lambda value: version_key(str(value)) or (), reverse=True)
+                values.append(test.bound)
+    return sorted(dict.fromkeys(values), key=lambda value: version_key(str(value)) or (), reverse=True)
 
 
-def _choose_release(numbered: NumberedReleases, day: str) -> Value | None:
+def _choose_release(numbered_releases: NumberedReleases, day: str) -> Value | None:
     """Return the newest release that is out. For hypervisor hosts, prefer the oldest one that is still supported."""
-    released = [release for release in numbered.releases if release.out <= day]
-    if numbered.hosts:
+    released = [release for release in numbered_releases.releases if release.out <= day]
+    if numbered_releases.hosts:
         # Of those in support, the vendors of the guests are most likely to list the oldest.
         current = {(dated.value, dated.out) for dated in dated_releases() if _is_current(dated, day)}
         for release in released:

@@ -65,9 +65,8 @@ def scale(worst: str, best: str) -> Scale:
     """Return where the range between two levels lies on the scale from unsupported to full; empty levels for no range."""
     places = {word: _LEFT + number * _STEP for number, word in enumerate(_SCALE)}
     if not worst or not best:
-        return Scale(
-            tuple(Tick(word, x, False) for word, x in places.items()), from_x=None, to_x=None, alt_text="no level: no rule applies"
-        )
+        ticks = tuple(Tick(word, x, within=False) for word, x in places.items())
+        return Scale(ticks, from_x=None, to_x=None, alt_text="no level: no rule applies")
     from_x, to_x = places[worst], places[best]
     alt_text = worst if worst == best else f"between {worst} and {best}"
     ticks = tuple(Tick(word, x, from_x <= x <= to_x) for word, x in places.items())

@@ -142,14 +142,14 @@ def _alert_case(alert: Alert, outcome: GateResult, locate: Locate) -> ElementTre
 def _passed_cases(answer: Answer, verdict: Verdict) -> Iterator[ElementTree.Element]:
     """Yield a case for each passed or waived check."""
     failed = {problem.clause for problem in answer.findings}
-    of_vendor = [entry for entry in answer.fine if entry.issuer == verdict.issuer]
-    passed = {entry.clause: entry for entry in of_vendor if entry.clause not in failed}
+    of_vendor = [check for check in answer.fine if check.issuer == verdict.issuer]
+    passed = {check.clause: check for check in of_vendor if check.clause not in failed}
     if not passed:
         return
     for finding in verdict.opened_findings:
-        if entry := passed.get(finding.clause.id):
-            result = Result("skipped", "waiver", entry.text) if entry.by_waiver else _PASSED
-            yield _case(_class_of(finding), entry.clause, result)
+        if check := passed.get(finding.clause.id):
+            result = Result("skipped", "waiver", check.text) if check.by_waiver else _PASSED
+            yield _case(_class_of(finding), check.clause, result)
 
 
 def _strict_suite(verdict: Verdict, judgement: Judgement, locate: Locate) -> ElementTree.Element:

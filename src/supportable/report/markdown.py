@@ -1,6 +1,6 @@
 """Renders the check of a system as GitHub Markdown: first the answer that a person reads, then each vendor's rules in detail.
 
-`content.outline` provides the texts, and `content_parts.py` explains its records. Prose is escaped (`prose`), and text from the user's
+`content.build_report` provides the texts, and `content_parts.py` explains its records. Prose is escaped (`prose`), and text from the user's
 files goes into code spans (`code`), where GitHub creates no links, mentions or issue references.
 """
 
@@ -35,25 +35,26 @@ _LINE_START = re.compile(r"\A(\d*)([-+.)=])")
 
 def render(judgement: Judgement) -> str:
     """Return the report."""
-    page = outline(judgement)
-    if page.answer is not None and page.answer.in_headline.asked_date:
+    report = outline(judgement)
+    if report.answer is not None and report.answer.in_headline.asked_date:
         # The rules for a whole system were not asked about.
-        addresses = [problem.address for problem in page.answer.findings] + [end.address for end in page.answer.outlook.end_pages]
+        addresses = [problem.address for problem in report.answer.findings] + [end.address for end in report.answer.outlook.end_pages]
         sources = [f"Source: {prose(address)}\n" for address in dict.fromkeys(addresses)]
-        return "\n".join([*_write_answer(page.answer), *sources])
-    lines = [*_write_opening(page)]
+        return "\n".join([*_write_answer(report.answer), *sources])
+    lines = [*_write_opening(report)]
     waivers = [
-        f"- {code(waiver.clause)} {prose(waiver.state)}\n  - {prose(waiver.description)} ({code(waiver.place)})" for waiver in page.waivers
+        f"- {code(waiver.clause)} {prose(waiver.state)}\n  - {prose(waiver.description)} ({code(waiver.place)})"
+        for waiver in report.waivers
     ]
     for title, body in (
-        ("Reasons", _for_each_vendor(page, _write_reasons)),
-        ("Not checked", _for_each_vendor(page, _write_unchecked)),
-        ("Recommended", _for_each_vendor(page, _write_recommendations)),
-        ("Responsibilities", _for_each_vendor(page, _write_duties)),
-        ("Vendor notes", _for_each_vendor(page, _write_vendor_notes)),
+        ("Reasons", _for_each_vendor(report, _write_reasons)),
+        ("Not checked", _for_each_vendor(report, _write_unchecked)),
+        ("Recommended", _for_each_vendor(report, _write_recommendations)),
+        ("Responsibilities", _for_each_vendor(report, _write_duties)),
+        ("Vendor notes", _for_each_vendor(report, _write_vendor_notes)),
         ("Waivers", waivers),
-        ("Skipped", [f"- {code(what)}: {prose(reason)}" for what, reason in page.skipped]),
-        ("Checked", [*_write_totals(page)]),
+        ("Skipped", [f"- {code(what)}: {prose(reason)}" for what, reason in report.skipped]),
+        ("Checked", [*_write_totals(report)]),
     ):
         if body:
             lines += ["", f"## {title}", "", *body]
@@ -83,7 +84,7 @@ def prose(text: str) -> str:
     for piece in _split_code(text):
         # Two adjacent code spans would be parsed as a different one.
         if piece.code and parts and parts[-1].code:
-            parts[-1] = Piece(parts[-1].text + piece.text, True)
+            parts[-1] = Piece(parts[-1].text + piece.text, code=True)
         elif piece.text:
             parts.append(piece)
     escaped = "".join(code(part) if is_code else _MARKUP.sub(r"\\\1", part) for part, is_code in parts)
@@ -98,10 +99,10 @@ def _split_code(text: str) -> Iterator[Piece]:
             continue
         end = 0
         for match in _LINKED.finditer(piece.text):
-            yield Piece(piece.text[end : match.start()], False)
-            yield Piece(match.group(), True)
+            yield Piece(piece.text[end : match.start()], code=False)
+            yield Piece(match.group(), code=True)
             end = match.end()
-        yield Piece(piece.text[end:], False)
+        yield Piece(piece.text[end:], code=False)
 
 
 def code(text: str) -> str:
@@ -122,27 +123,27 @@ def _cell(markdown: str) -> str:
     return markdown.replace("|", "\\|")
 
 
-def _write_opening(page: Report) -> Iterator[str]:
-    yield f"# {prose(page.deployment)}"
+def _write_opening(report: Report) -> Iterator[str]:
+    yield f"# {prose(report.deployment)}"
     yield ""
-    yield f"{capitalised(page.day)}."
+    yield f"{capitalised(report.day)}."
     yield ""
-    if page.answer is not None:
-        yield from _write_answer(page.answer)
-    if not page.opinions:
-        yield "Nothing to check: no facts were found." if page.empty else "No rule applies."
-        if page.empty and page.unread:
+    if report.answer is not None:
+        yield from _write_answer(report.answer)
+    if not report.opinions:
+        yield "Nothing to check: no facts were found." if report.empty else "No rule applies."
+        if report.empty and report.unread:
             yield ""
-            yield from (f"- {code(file)}: {prose(reason)}" for file, reason in page.unread)
+            yield from (f"- {code(file)}: {prose(reason)}" for file, reason in report.unread)
         return
     yield "| Vendor | Status | Vendor's wording |"
     yield "| --- | --- | --- |"
-    for vendor in page.opinions:
+    for vendor in report.opinions:
         without = f" ({prose(vendor.without_waivers)})" if vendor.without_waivers else ""
         yield f"| {_cell(prose(vendor.issuer))} | **{prose(vendor.answer)}**{_cell(without)} | {_cell(prose(vendor.label))} |"
 
 
-def _found_rules(answer: Answer) -> Iterator[str]:
+def _write_found_rules(answer: Answer) -> Iterator[str]:
     """Yield the rules that a search found for a question."""
     for number, rule in enumerate(answer.passages, 1):
         yield f"{number}. **{STANCES[rule.stance]}:** {prose(printable(rule.text))}"
@@ -155,7 +156,7 @@ def _found_rules(answer: Answer) -> Iterator[str]:
     yield ""
 
 
-def _problems(answer: Answer) -> Iterator[str]:
+def _write_problems(answer: Answer) -> Iterator[str]:
     """Yield each problem once, with its fix and a quotation from every rule that finds it."""
     for same_problem in answer.problems:
         first = same_problem[0]
@@ -171,13 +172,13 @@ def _problems(answer: Answer) -> Iterator[str]:
             yield f"  - {prose(printable(problem.about_the_source))}"
 
 
-def _rules_and_problems(answer: Answer) -> list[str]:
+def _write_rules_and_problems(answer: Answer) -> list[str]:
     if answer.kind == VERDICT and not answer.only_rule:
-        return list(_problems(answer))
-    rules = list(_found_rules(answer))
+        return list(_write_problems(answer))
+    rules = list(_write_found_rules(answer))
     if not answer.findings:
         return rules
-    problems = ["About the system you named:", "", *_problems(answer)]
+    problems = ["About the system you named:", "", *_write_problems(answer)]
     if answer.problems_come_first and answer.passages:
         return [*problems, "", "Closest rules:", "", *rules]
     return [*rules, *problems]
@@ -210,7 +211,7 @@ def _write_answer(answer: Answer) -> Iterator[str]:
     steps = {label: f"- {label}: {prose(printable(text))}" for label, text in next_entries(answer) if answer.kind == VERDICT}
     if "Now" in steps:
         yield steps.pop("Now")
-    yield from _rules_and_problems(answer)
+    yield from _write_rules_and_problems(answer)
     yield from steps.values()
     yield from (f"- {NO_RULE}: {prose(text)}" for text in answer.not_covered)
     yield from (f"  - {prose(printable(text))}" for text in describe_missing_documents(answer))
@@ -231,11 +232,11 @@ def _write_answer(answer: Answer) -> Iterator[str]:
     yield ""
 
 
-def _for_each_vendor(page: Report, part: Callable[[IssuerReport], Iterator[str]]) -> list[str]:
+def _for_each_vendor(report: Report, part: Callable[[IssuerReport], Iterator[str]]) -> list[str]:
     lines: list[str] = []
-    for vendor in page.opinions:
+    for vendor in report.opinions:
         body = list(part(vendor))
-        if body and len(page.opinions) > 1:
+        if body and len(report.opinions) > 1:
             if lines:
                 lines.append("")
             lines += [f"### {prose(vendor.issuer)}", ""]
@@ -250,7 +251,7 @@ def _write_reasons(vendor: IssuerReport) -> Iterator[str]:
         yield from _cite_rule_and_facts(reason)
     if vendor.tone == "silent":
         yield "- no rule applies" + (", because of" if vendor.because else "")
-        yield from (f"  - {_fact(line)}" for line in vendor.because)
+        yield from (f"  - {_describe_fact(line)}" for line in vendor.because)
     for contradiction in vendor.contradictions:
         yield f"- two documents disagree; {code(contradiction.yielding)} says otherwise: {prose(contradiction.yielding_says)}"
         yield f"  - {code(contradiction.prevailing)} takes precedence ({prose(contradiction.rule)}): {prose(contradiction.why)}"
@@ -262,11 +263,11 @@ def _cite_rule_and_facts(reason: Reason) -> Iterator[str]:
     yield from (f"  - {prose(row)}" for row in reason.beside)
     if reason.error:
         yield f"  - the rule could not be evaluated: {code(reason.error)}"
-    yield from (f"  - {_fact(line)}" for line in (*reason.facts, *reason.against))
-    yield from (f"  - missing: {_gap(gap)}" for gap in reason.missing)
+    yield from (f"  - {_describe_fact(line)}" for line in (*reason.facts, *reason.against))
+    yield from (f"  - missing: {_describe_missing_fact(gap)}" for gap in reason.missing)
 
 
-def _fact(line: FactLine) -> str:
+def _describe_fact(line: FactLine) -> str:
     places = []
     for item, sources in line.places:
         where = ", ".join(map(code, sources))
@@ -277,7 +278,7 @@ def _fact(line: FactLine) -> str:
     return f"{code(line.name)} = {code(line.value)}" + (f" — {locations}" if locations else "")
 
 
-def _gap(gap: Gap) -> str:
+def _describe_missing_fact(gap: Gap) -> str:
     name = code(gap.name) + (f" of {', '.join(map(code, gap.items))}" if gap.items else "")
     return name + "".join(f"; {prose(reason)}" for reason in gap.reasons)
 
@@ -287,7 +288,7 @@ def _write_unchecked(vendor: IssuerReport) -> Iterator[str]:
         yield f"{prose(capitalised(vendor.deciding_sentence))}{':' if vendor.deciding else '.'}"
         yield ""
     for number, gap in enumerate(vendor.deciding, 1):
-        yield f"{number}. {_gap(gap)}"
+        yield f"{number}. {_describe_missing_fact(gap)}"
         yield f"   - to find out: {prose(gap.collect)}"
     if vendor.deciding and vendor.open:
         yield ""
@@ -311,8 +312,8 @@ def _write_vendor_notes(vendor: IssuerReport) -> Iterator[str]:
     return (f"- {prose(statement.text)} ({code(statement.clause)})" for statement in vendor.not_claimed)
 
 
-def _write_totals(page: Report) -> Iterator[str]:
-    for vendor in page.opinions:
+def _write_totals(report: Report) -> Iterator[str]:
+    for vendor in report.opinions:
         counts = vendor.tally
         clauses, documents = counted(len(vendor.rows), "rule"), counted(len(vendor.documents), "document")
         yield (
@@ -324,6 +325,6 @@ def _write_totals(page: Report) -> Iterator[str]:
             f"({prose(document.date)}; retrieved {document.retrieved}; {code(document.address)})"
             for document in vendor.documents
         )
-    yield from (f"- {prose(attested)}" for attested in page.attested)
-    for file, reader in page.read:
+    yield from (f"- {prose(attested)}" for attested in report.attested)
+    for file, reader in report.read:
         yield f"- read: {code(file)} ({prose(reader)})"

@@ -70,18 +70,18 @@ class Record(NamedTuple):
     other_sources: Sequence[NamedSource]
 
 
-def build_record(judgement: Judgement, answer: Answer, page: Report) -> Record:
+def build_record(judgement: Judgement, answer: Answer, report: Report) -> Record:
     """Return the record of an answer. It lists facts only if a system was judged: not for a search of rules, or a question for a date."""
     packs = (compiled.pack for compiled in judgement.packs)
     rules = rules_behind(answer)
     for row in answer.stack:
         rules += row.clauses
     sources = documents_of(rules, packs)
-    waivers = [Item(f"{waiver.clause}: {waiver.state}", f"{waiver.description} ({waiver.place})") for waiver in page.waivers]
+    waivers = [Item(f"{waiver.clause}: {waiver.state}", f"{waiver.description} ({waiver.place})") for waiver in report.waivers]
     has_judged_facts = answer.kind == VERDICT and not answer.in_headline.asked_date
     return Record(
         nodes=_name_nodes(judgement.deployment),
-        reading=list_texts("What was read", _describe_reading(answer, page)),
+        reading=list_texts("What was read", _describe_reading(answer, report)),
         facts=_group_facts(judgement.deployment, answer) if has_judged_facts else (),
         waivers=ListSection("Waivers", waivers),
         sources=sources,
@@ -89,11 +89,11 @@ def build_record(judgement: Judgement, answer: Answer, page: Report) -> Record:
     )
 
 
-def _describe_reading(answer: Answer, page: Report) -> Iterator[str]:
+def _describe_reading(answer: Answer, report: Report) -> Iterator[str]:
     """Yield the files that were read or not, how the words of a question were understood, and the facts that a person attested."""
-    if page.read:
-        yield summarise_files_read(page.read, page.silent)
-    for file, reason in page.unread:
+    if report.read:
+        yield summarise_files_read(report.read, report.silent)
+    for file, reason in report.unread:
         yield f"{file}: {reason}"
     typed = [f"`{part.words}` is {part.text}" for part in answer.understood if not part.implied]
     if typed:
@@ -105,7 +105,7 @@ def _describe_reading(answer: Answer, page: Report) -> Iterator[str]:
     searched = [f"`{words}`" for words in unread if f"`{words}`" not in answer.unchecked_items]
     if answer.kind != VERDICT and searched:
         yield f"Only searched for: {'; '.join(searched)}."
-    yield from page.attested
+    yield from report.attested
 
 
 def _find_other_sources(answer: Answer, sources: Sequence[Cited]) -> list[NamedSource]:
@@ -117,15 +117,15 @@ def _find_other_sources(answer: Answer, sources: Sequence[Cited]) -> list[NamedS
         if isinstance(section, RuleSection):
             parts += section.items
     parts += answer.more_rules
-    listed = {cited.document.address for cited in sources}
+    listed_addresses = {cited.document.address for cited in sources}
     titles: dict[str, str] = {}  # By address.
     for part in parts:
-        if part.address and part.address not in listed:
+        if part.address and part.address not in listed_addresses:
             titles[part.address] = part.document
     for problem in answer.findings:
         if problem.links_to_release and problem.address in titles:
             titles[problem.address] = problem.text
-    titles |= {page.address: page.name for page in answer.outlook.end_pages if page.address not in listed}
+    titles |= {report.address: report.name for report in answer.outlook.end_pages if report.address not in listed_addresses}
     return [NamedSource(title, address) for address, title in titles.items()]
 
 
@@ -164,8 +164,9 @@ def _stated_facts(deployment: Deployment) -> Iterator[tuple[StatedFact, Sequence
     for name in deployment.listings:
         if name != THIRD_PARTY:
             yield from _facts_of_items(deployment, name)
-    for seen in deployment.unattributed:
-        yield StatedFact(fact_label(seen.field), name_of(seen.field, seen.value), "a machine without a name"), [seen.source]
+    for observation in deployment.unattributed:
+        value = name_of(observation.field, observation.value)
+        yield StatedFact(fact_label(observation.field), value, "a machine without a name"), [observation.source]
 
 
 def _facts_of_items(deployment: Deployment, listing: str) -> Iterator[tuple[StatedFact, Sequence[Source]]]:
@@ -179,8 +180,8 @@ def _facts_of_items(deployment: Deployment, listing: str) -> Iterator[tuple[Stat
                 by_value.setdefault(value_in_words(field, fact), {})[item.name] = fact
         for value, by_item in by_value.items():
             is_of_all_nodes = listing == NODES and len(by_item) == len(items)
-            of = "" if is_of_all_nodes else joined(list(by_item))
-            yield StatedFact(fact_label(field), value, of), [fact.sources[0] for fact in by_item.values()]
+            owners = "" if is_of_all_nodes else joined(list(by_item))
+            yield StatedFact(fact_label(field), value, owners), [fact.sources[0] for fact in by_item.values()]
 
 
 def _is_stated(fact: Fact) -> bool:

@@ -43,7 +43,7 @@ class Invocation(NamedTuple):
 
 
 def follow_up_for(judgement: Judgement, invocation: Invocation | None = None) -> FollowUp:
-    """Return how to go on. Without an `invocation` it has no path, so that a stored report is the same everywhere."""
+    """Return how the reader can reply. Without an `invocation` it has no path, so that a stored report is the same everywhere."""
     if judgement.answer is not None and judgement.answer.only_rule:
         return NO_FOLLOW_UP
     file = (invocation.file if invocation else "") or _find_editable_file(judgement)
@@ -109,7 +109,7 @@ def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[
         return list(_describe_other_nodes(deployment, file))
     if not file and (command := _find_command(point)):
         return [Addition(command, is_command=True)]
-    lines = (_spell_line(stated, deployment, file) for stated in choose_values(point, judgement))
+    lines = (_spell_line(fact, deployment, file) for fact in choose_values(point, judgement))
     return [line for line in lines if line is not None]
 
 
@@ -132,34 +132,34 @@ def _describe_other_nodes(deployment: Deployment, file: str) -> Iterator[Additio
         yield line
 
 
-def _spell_line(stated: Stated, deployment: Deployment, file: str) -> Addition | None:
+def _spell_line(fact: Stated, deployment: Deployment, file: str) -> Addition | None:
     """Return the line that states a fact, and where it goes; `None` if that means editing a file and there is none."""
-    field = stated.field
-    value = stated.placeholder or _spell_value(field, stated.value)
+    field = fact.field
+    value = fact.placeholder or _spell_value(field, fact.value)
     if field not in FIELDS:
-        return _spell_list(field, stated.as_addition(f"{field}: {value}"), deployment, file)
-    if written := _find_written(field, deployment):
-        return stated.as_addition(value, replaces=written) if file else None
+        return _spell_list(field, fact.as_addition(f"{field}: {value}"), deployment, file)
+    if contradicted_text := _find_contradicted_text(field, deployment):
+        return fact.as_addition(value, replaces=contradicted_text) if file else None
     listing = FIELDS[field].listing
     items = deployment.listing(listing).items if listing else ()
     lacking = [item.name for item in items if field not in item.facts]
     if listing is None or (listing == NODES and len(lacking) in (0, len(items))):
-        return stated.as_addition(f"{field}: {value}")
+        return fact.as_addition(f"{field}: {value}")
     line = f"{field.removeprefix(f'{listing}.')}: {value}"
     if not items:
-        return stated.as_addition(f"{listing}: [{{{line}}}]")
+        return fact.as_addition(f"{listing}: [{{{line}}}]")
     names = nodes_named(lacking) or f"each item of `{listing}` that lacks it"
-    return stated.as_addition(line, f"under {names} in {file}") if file else None
+    return fact.as_addition(line, f"under {names} in {file}") if file else None
 
 
 def _spell_list(listing: str, line: Addition, deployment: Deployment, file: str) -> Addition | None:
-    """Return the line for a whole list, unless the list was begun."""
+    """Return the line for a whole list. If the list has items already, tell the reader to mark it as complete instead."""
     if all(item.name == UNNAMED_MACHINE for item in deployment.listing(listing).items):
         return line
     return Addition("false", replaces="partial") if file else None
 
 
-def _find_written(field: str, deployment: Deployment) -> str:
+def _find_contradicted_text(field: str, deployment: Deployment) -> str:
     """Return what a second line for a field would contradict: words that were not recognised, or a key that says `none`."""
     for record in list_unread_values(deployment):
         if record.field == field:

@@ -80,8 +80,8 @@ def choose_values(point: OpenPoint, judgement: Judgement) -> Iterator[Stated]:
         # The name of a whole list, which the example says is empty.
         yield Stated(field, ABSENT, is_example=True)
     elif point.assumption is not None and point.assumption.is_from_line:
-        shown = deployment.node_views()[0]
-        yield from (Stated(name, shown[name]) for name in point.fields if name in shown)
+        values = deployment.node_views()[0]
+        yield from (Stated(name, values[name]) for name in point.fields if name in values)
     elif isinstance(assumed, bool):
         yield from (Stated(name, assumed) for name in point.fields if FIELDS[name].kind == "boolean")
     elif assumed is not None and FIELDS[field].kind == "name":
@@ -98,8 +98,8 @@ def find_assumed(point: OpenPoint, deployment: Deployment) -> Value | Absence | 
     for value in (point.assumption.value, point.assumption.example):
         if value is not None:
             return value
-    inferred_phrases = [words for words in deployment.words if words.implied]
-    inferred = {field: value for words in inferred_phrases for field, value in words.fields}
+    inferred_phrases = [phrase for phrase in deployment.words if phrase.implied]
+    inferred = {field: value for phrase in inferred_phrases for field, value in phrase.fields}
     return inferred.get(point.fields[0])
 
 
@@ -132,13 +132,13 @@ def _choose_example(field: str, judgement: Judgement) -> Stated:
     if field == SYSTEM and find_system_without_release(deployment):
         # For `AIX 7.2`, one of its levels.
         values = list(list_possible_releases(SYSTEM, deployment)) or values
-    out_later = _list_out_later(field, as_of)
-    released_first = sorted(values, key=lambda value: value in out_later)
+    unreleased = _list_unreleased(field, as_of)
+    released_first = sorted(values, key=lambda value: value in unreleased)
     example = next((value for value in released_first if value != "none"), ABSENT)
     return Stated(field, example, is_example=example != IN_PROGRESS)
 
 
-def _list_out_later(field: str, day: str) -> set[Value]:
+def _list_unreleased(field: str, day: str) -> set[Value]:
     """Return the releases of a field that first came out after a day."""
     earlier: set[Value] = set()
     later: set[Value] = set()

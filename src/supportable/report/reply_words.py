@@ -3,7 +3,7 @@
 For "SQL Server 2022 on RHEL 9", the answer wants to know the update, and suggests adding "cumulative update: 26". Each wording is tested
 by parsing the question with it. The first that gives the wanted fact is used, in this order:
 
-1. the words of the assumption that the reply confirms (`_list_own_words`);
+1. the words of the assumption that the reply confirms (`_list_assumption_wordings`);
 2. a usual way to state the field (`_list_forms`);
 3. the option `--answer FIELD=VALUE`, which needs no test.
 """
@@ -39,21 +39,21 @@ def spell_words(judgement: Judgement, point: OpenPoint) -> Sequence[Addition]:
     today = max(judgement.as_of, judgement.known)
     before = parse(judgement.asked, today)
 
-    def states(words: str, wanted: Sequence[Stated]) -> bool:
+    def does_state(words: str, wanted: Sequence[Stated]) -> bool:
         after = parse(f"{judgement.asked}, {words}", today)
         if after.day != before.day or not reads_as_well(after, before):
             return False
         return all(_is_stated(fact, after) for fact in wanted)
 
-    for words in _list_own_words(point, facts[0], judgement.deployment):
-        if states(words, facts):
+    for words in _list_assumption_wordings(point, facts[0], judgement.deployment):
+        if does_state(words, facts):
             return [Addition(words)]
     additions = []
     for fact in facts:
         value = _spell_value(fact)
         shown = fact.placeholder or value
         forms = _list_forms(fact, judgement.deployment)
-        form = next((form for form in forms if states(form.replace("{}", value), [fact])), None)
+        form = next((form for form in forms if does_state(form.replace("{}", value), [fact])), None)
         if form is None:
             additions.append(fact.as_addition(f"--answer {shell_word(f'{fact.field}={shown}')}", "to the command"))
         else:
@@ -70,7 +70,7 @@ def spell_ask_command(question: str, options: str, additions: Sequence[Addition]
     return " ".join(filter(None, ["supportable ask", shell_word(longer), options, *answers]))
 
 
-def _list_own_words(point: OpenPoint, fact: Stated, deployment: Deployment) -> list[str]:
+def _list_assumption_wordings(point: OpenPoint, fact: Stated, deployment: Deployment) -> list[str]:
     """Return the wordings of an assumption that may state a fact. They name no value that is only an example of a requirement."""
     if point.assumption is None or fact.placeholder:
         return []
@@ -87,10 +87,10 @@ def _is_stated(fact: Stated, parsed: Parsed) -> bool:
         return deployment.node_list.complete and len(deployment.nodes) == fact.value
     if any(phrase.implied and fact.field in dict(phrase.fields) for phrase in deployment.words):
         return False
-    found = [view.get(fact.field) for view in deployment.node_views()]
+    values = [view.get(fact.field) for view in deployment.node_views()]
     if fact.value == IN_PROGRESS:
-        return all(isinstance(value, str) for value in found)  # Words may say more than yes.
-    return all(value is not None and _spell_value(fact._replace(value=value)) == _spell_value(fact) for value in found)
+        return all(isinstance(value, str) for value in values)  # Words may say more than yes.
+    return all(value is not None and _spell_value(fact._replace(value=value)) == _spell_value(fact) for value in values)
 
 
 def _spell_value(fact: Stated) -> str:

@@ -67,7 +67,7 @@ _NOTIFICATIONS = (
 def render(
     judgement: Judgement, full: bool = False, places: Mapping[str, str] | None = None, outcome: GateResult | None = None, path: str = ""
 ) -> str:
-    """Return the SARIF log of one deployment; the arguments are those of `run_of`."""
+    """Return the SARIF log of one deployment; the arguments are those of `build_run`."""
     return _write_log(run_of(judgement, full, places or {}, outcome, path))
 
 
@@ -288,9 +288,9 @@ def _result_of_finding(judgement: Judgement, verdict: Verdict, finding: Finding,
     return result | location_keys(finding, files)
 
 
-def _fingerprints(files: SystemFiles, within: tuple[str, ...], rule: str) -> dict[str, str]:
+def _fingerprints(files: SystemFiles, identity: tuple[str, ...], rule: str) -> dict[str, str]:
     """Return the hash by which code scanning recognises the same alert in a later run."""
-    mark = "\0".join((files.identity, *within, rule))
+    mark = "\0".join((files.identity, *identity, rule))
     return {"supportableClause/v1": sha256(mark.encode("utf-8", "surrogatepass")).hexdigest()}
 
 
@@ -350,7 +350,7 @@ def _notifications(
 
 
 def _notification(name: str, level: str, text: str) -> dict[str, Any]:
-    index = [known for known, _ in _NOTIFICATIONS].index(name)
+    index = [listed_name for listed_name, _ in _NOTIFICATIONS].index(name)
     return {"descriptor": {"id": name, "index": index}, "level": level, "message": _message(text)}
 
 

@@ -1,7 +1,7 @@
 """Renders strict verdicts as terminal text. A strict verdict is one vendor's result when nothing is assumed about missing facts.
 
 `render` writes the whole report, for a check of selected documents. `summarise_verdicts` writes the short form that ends `check --full`.
-Both only lay out a `Report`, whose parts `content_parts.py` explains. The numbers after `width` in `wrap_lines` are the indents of
+Both only lay out the texts of a `DetailedReport`. The numbers after `width` in `wrap_lines` are the indents of
 the first line and of the following ones.
 """
 
@@ -19,21 +19,21 @@ from supportable.report.content_parts import FactLine, Gap, IssuerReport, Reason
 
 _PLACES_MAX = 4
 _OPEN_MAX = _DECIDING_MAX = 12
-_AGAINST_MAX = 4
+_POSSIBLE_FAILURES_MAX = 4
 _BOLD = "1"
 _SEVERITY = {"full": 0, "limited": 1, "unsupported": 2}
 
 
-def render(page: Report, width: int, paint: Paint) -> str:
+def render(report: Report, width: int, paint: Paint) -> str:
     """Return each vendor's level, failures, unchecked rules and responsibilities."""
-    lines = list(_write_opening(page, width, paint))
-    shown = _shown_vendors(page)
+    lines = list(_write_opening(report, width, paint))
+    vendors_shown = _shown_vendors(report)
     # Of several vendors, advice and duties are shown only for those whose rules certainly apply.
-    applying = tuple(vendor for vendor in shown if vendor.applies)
-    certain = shown if len(shown) == 1 else applying
+    applying = tuple(vendor for vendor in vendors_shown if vendor.applies)
+    certain = vendors_shown if len(vendors_shown) == 1 else applying
     for title, write_section, vendors in (
-        ("Reasons", _write_reasons, shown),
-        ("Not checked", _write_unchecked, shown),
+        ("Reasons", _write_reasons, vendors_shown),
+        ("Not checked", _write_unchecked, vendors_shown),
         ("Recommended", _write_recommendations, certain),
         ("Responsibilities", _write_duties, certain),
         ("Vendor notes", _write_vendor_notes, certain),
@@ -41,29 +41,29 @@ def render(page: Report, width: int, paint: Paint) -> str:
         section = []
         for vendor in vendors:
             body = list(write_section(vendor, width))
-            if body and len(shown) > 1:
+            if body and len(vendors_shown) > 1:
                 section.append(f" {vendor.issuer}")
             section += body
         if section:
             lines += ["", paint(title, _BOLD), *section]
-    if page.waivers:
-        lines += ["", paint("Waivers", _BOLD), *(line for waiver in page.waivers for line in _describe_waiver(waiver, width))]
-    left_out = [line for what, reason in page.skipped for line in wrap_lines(f"{what}: {reason}", width, 2, 4)]
+    if report.waivers:
+        lines += ["", paint("Waivers", _BOLD), *(line for waiver in report.waivers for line in _describe_waiver(waiver, width))]
+    left_out = [line for what, reason in report.skipped for line in wrap_lines(f"{what}: {reason}", width, 2, 4)]
     if left_out:
         lines += ["", paint("Skipped", _BOLD), *left_out]
-    return "\n".join([*lines, "", *_write_totals(page, width)]) + "\n"
+    return "\n".join([*lines, "", *_write_totals(report, width)]) + "\n"
 
 
-def summarise_verdicts(page: Report, width: int, paint: Paint) -> Iterator[str]:
+def summarise_verdicts(report: Report, width: int, paint: Paint) -> Iterator[str]:
     """Yield each vendor's level, its failed rules, and what the evidence left in doubt."""
-    problems = {problem.clause for problem in page.answer.findings} if page.answer else set()
-    for vendor in page.opinions:
+    problems = {problem.clause for problem in report.answer.findings} if report.answer else set()
+    for vendor in report.opinions:
         if vendor.tone == "silent":
             yield from wrap_lines(f"{vendor.issuer}: none of its requirements applies", width, 2, 4)
             continue
         yield from ("  " + line for line in _state_level(vendor, width - 2, paint))
         yield from ("  " + line for line in _summarise_reasons(vendor, problems, width - 2))
-    if page.opinions:
+    if report.opinions:
         yield from wrap_lines("Every rule's result, with its facts: `--format markdown`.", width, 2, 4)
 
 
@@ -91,29 +91,29 @@ def _find_doubts(vendor: IssuerReport) -> tuple[Gap, ...]:
     return tuple(dict.fromkeys(gap for gap in gaps if gap.reasons))
 
 
-def _shown_vendors(page: Report) -> tuple[IssuerReport, ...]:
+def _shown_vendors(report: Report) -> tuple[IssuerReport, ...]:
     """Return the vendors whose rules may apply, or all vendors if there are none."""
-    involved = tuple(vendor for vendor in page.opinions if vendor.tone != "silent")
-    return involved or page.opinions
+    involved = tuple(vendor for vendor in report.opinions if vendor.tone != "silent")
+    return involved or report.opinions
 
 
-def _write_opening(page: Report, width: int, paint: Paint) -> Iterator[str]:
-    yield from wrap_lines(f"{page.deployment}, {page.day}", width, 0, 2)
+def _write_opening(report: Report, width: int, paint: Paint) -> Iterator[str]:
+    yield from wrap_lines(f"{report.deployment}, {report.day}", width, 0, 2)
     yield ""
-    if page.empty:
+    if report.empty:
         yield from wrap_lines("NOTHING TO CHECK: no facts were found", width, 0, 2)
-        yield from (line for file, reason in page.unread for line in wrap_lines(f"{file}: {reason}", width, 2, 4))
-        if page.unread:
+        yield from (line for file, reason in report.unread for line in wrap_lines(f"{file}: {reason}", width, 2, 4))
+        if report.unread:
             yield ""
         advice = "Run `supportable collect` on a node (`supportable collect --script list` shows the products it queries)"
         yield from wrap_lines(f"{advice}. For other products, `supportable init` creates a file to fill in.", width, 2, 2)
         return
-    if not page.opinions:
+    if not report.opinions:
         yield "no rule applies"
-    shown = _shown_vendors(page)
-    for vendor in shown:
+    vendors_shown = _shown_vendors(report)
+    for vendor in vendors_shown:
         yield from _state_level(vendor, width, paint)
-    others = [vendor.issuer for vendor in page.opinions if vendor not in shown]
+    others = [vendor.issuer for vendor in report.opinions if vendor not in vendors_shown]
     if others:
         yield from wrap_lines(f"Not involved: {', '.join(others)}", width, 0, 2)
 
@@ -197,10 +197,10 @@ def _list_deciding_facts(vendor: IssuerReport, width: int) -> Iterator[str]:
         yield from wrap_lines(f"to find out: {gap.collect}", width, 6, 6)
     if len(vendor.deciding) > facts_max:
         names = [gap.name for gap in vendor.deciding[facts_max:]]
-        then = f"less urgent: {', '.join(names)}"
+        remaining_text = f"less urgent: {', '.join(names)}"
         if not vendor.applies:
-            then = f"then, if the rules apply: {', '.join(names[:_OPEN_MAX])}{and_more(names, _OPEN_MAX)}"
-        yield from wrap_lines(then, width, 4, 6)
+            remaining_text = f"then, if the rules apply: {', '.join(names[:_OPEN_MAX])}{and_more(names, _OPEN_MAX)}"
+        yield from wrap_lines(remaining_text, width, 4, 6)
 
 
 def _list_undecided_rules(vendor: IssuerReport, width: int) -> Iterator[str]:
@@ -228,11 +228,11 @@ def _list_possible_failures(reasons: list[Reason], width: int) -> Iterator[str]:
     if not reasons:
         return
     yield from wrap_lines("these would fail if they apply:" if len(reasons) > 1 else "this one would fail if it applies:", width, 2, 4)
-    for reason in reasons[:_AGAINST_MAX]:
+    for reason in reasons[:_POSSIBLE_FAILURES_MAX]:
         facts = ", ".join(dict.fromkeys(f"{fact.name} = {fact.value}" for fact in reason.against))
         yield from wrap_lines(f"{reason.clause} ({reason.status}): {'; '.join((facts, *reason.beside))}", width, 4, 6)
-    if len(reasons) > _AGAINST_MAX:
-        yield from wrap_lines(f"and {len(reasons) - _AGAINST_MAX} more", width, 4, 6)
+    if len(reasons) > _POSSIBLE_FAILURES_MAX:
+        yield from wrap_lines(f"and {len(reasons) - _POSSIBLE_FAILURES_MAX} more", width, 4, 6)
 
 
 def _list_gaps(gaps: tuple[Gap, ...], width: int) -> Iterator[str]:
@@ -265,8 +265,8 @@ def _write_vendor_notes(vendor: IssuerReport, width: int) -> Iterator[str]:
         yield from wrap_lines(f"{statement.text} ({statement.clause})", width, 2, 4)
 
 
-def _write_totals(page: Report, width: int) -> Iterator[str]:
-    for vendor in _shown_vendors(page):
+def _write_totals(report: Report, width: int) -> Iterator[str]:
+    for vendor in _shown_vendors(report):
         tally = vendor.tally
         yield from wrap_lines(
             f"{vendor.issuer}: {counted(sum(tally), 'rule')} of {counted(vendor.documents_judged, 'document')} checked: "
@@ -275,7 +275,7 @@ def _write_totals(page: Report, width: int) -> Iterator[str]:
             0,
             2,
         )
-    for attested in page.attested:
+    for attested in report.attested:
         yield from wrap_lines(attested, width, 0, 2)
-    if page.read:
-        yield from wrap_lines(f"read: {summarise_files_read(page.read, page.silent)}", width, 0, 2)
+    if report.read:
+        yield from wrap_lines(f"read: {summarise_files_read(report.read, report.silent)}", width, 0, 2)

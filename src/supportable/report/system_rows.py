@@ -23,7 +23,7 @@ from supportable.report.row_causes import Causes, ComingEnd, find_causes
 PARTLY_CHECKED = "Part of the inventory was not checked."
 ONLY_DATES = "No cluster is known: only end dates were checked."
 ROWS_MAX = 30
-"""With more systems than this, a row is a cause."""
+"""With more systems than this, one row stands for all systems with the same cause."""
 _NAMES_SHOWN = 3
 _LINES_OF_CAUSES = {Group.ACT_NOW: 18, Group.ENDS_SOON: 7, Group.UNKNOWN: 7}
 _GROUP_WIDTH = max(len(group.label) for group in Group)
@@ -71,7 +71,7 @@ def choose_cause(causes: Causes, group: Group, as_of: str) -> SystemRow:
     end_of_hosts = ""
     if end.is_of_hosts and not near_ends:
         # All guests share their hosts' date, which says nothing about this one.
-        end, end_of_hosts = next(own for own in causes.ends if not own.is_of_hosts), end.text
+        end, end_of_hosts = next(other_end for other_end in causes.ends if not other_end.is_of_hosts), end.text
     day = end.day
     if causes.problem:
         more = many(causes.more_problems, "more problem") if causes.more_problems else ""

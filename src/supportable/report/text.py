@@ -25,16 +25,16 @@ from supportable.report.replies import Invocation, follow_up_for
 def render(judgement: Judgement, width: int = 80, colour: bool = False, invocation: Invocation | None = None) -> str:
     """Return the long answer or, where single documents were checked, all of their results."""
     answer, deployment, paint = judgement.answer, judgement.deployment, painter(colour)
-    page = outline(judgement, every_clause=False, by_vendor=answer is None or _judges_one_system(answer))
+    report = outline(judgement, every_clause=False, by_vendor=answer is None or _judges_one_system(answer))
     if answer is None:
-        return strict_text.render(page, width, paint)
-    record = build_record(judgement, answer, page)
+        return strict_text.render(report, width, paint)
+    record = build_record(judgement, answer, report)
     bodies = {
         record.reading.title: lay_out_list(record.reading, width),
         "Facts used": _lay_out_facts(record, width),
         record.waivers.title: lay_out_list(record.waivers, width),
         "Sources": _lay_out_sources(record, width),
-        STRICT_TITLE: strict_text.summarise_verdicts(page, width, paint),
+        STRICT_TITLE: strict_text.summarise_verdicts(report, width, paint),
     }
     blocks = [
         full_lines(answer, deployment.name, judgement.as_of, width, paint, servers_of(deployment), follow_up_for(judgement, invocation))

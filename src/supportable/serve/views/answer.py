@@ -18,12 +18,12 @@ from supportable.answer.status import VERDICT
 from supportable.evidence.plain_values import Answers
 from supportable.evidence.typed_lines import PASTED
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import TYPED_TEXT
 from supportable.facts.fields import ACCEPT_UNCHECKED
 from supportable.policy.engine.topics import for_topics
 from supportable.serve.use_cases.fact_rows import Form, fact_groups, forms_for
 from supportable.serve.use_cases.program_rows import list_program_rows
 from supportable.serve.use_cases.questions import FREE_TEXT_ANSWER
-from supportable.words_and_files import TEXT
 
 CHOICES_FIRST = 8
 """The most buttons that a question shows at first, including "Don't know"."""
@@ -61,7 +61,7 @@ def answer_values(
     question_values = _question_values(advice)
     is_saved = bool(target and target.is_saved)
     facts = fact_groups(deployment, is_saved=is_saved) if advice.answer.kind == VERDICT else {}
-    unread_texts = [entry for entry in advice.judgement.unread if entry.file in (TEXT, PASTED)]
+    unread_texts = [entry for entry in advice.judgement.unread if entry.file in (TYPED_TEXT, PASTED)]
     return {
         "advice": advice,
         "target": target,
