@@ -53,7 +53,7 @@ def _note_early_end(planned: Planned, advice: Advice, *, on_a_page: bool) -> Ite
 
 
 def _explain_early_end(expires: Deadline, planned: Planned, advice: Advice, *, on_a_page: bool) -> str:
-    if any(end.kind is EndKind.STREAM and end.day == expires.day for end in advice.last.deadlines):
+    if any(end.kind is EndKind.STREAM and end.day == expires.day for end in advice.last.outlook.deadlines):
         return "A later minor release is needed by then."
     options = _options_behind(expires, planned, advice.phases[-1])
     if not options:

@@ -125,7 +125,7 @@ def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
     advice, plan = planned.advice, planned.plan
     result = advice.last
     order, rollout_remarks = _describe_rollout(planned, advice)
-    not_covered = [printable(text) for text in result.not_covered if text not in result.newer]
+    not_covered = [printable(text) for text in result.not_covered if text not in result.remarks.newer_releases]
     component_questions = tuple(map(printable, ask_about_components(advice)))
     unasked = [printable(assumption.text) for assumption in result.assumed if not assumption.ask]
     asks_nothing = waits_for_end_dates(advice) or planned.is_unclear
@@ -168,7 +168,7 @@ def _list_limits(planned: Planned, advice: Advice) -> Iterator[str]:
     yield from describe_limits(planned)
     yield from list_warnings(planned, advice)
     if not planned.unread_words:
-        yield from list_unchecked(advice.before.not_checked, apart_from=advice.before.in_headline.clauses)
+        yield from list_unchecked(advice.before.typed_words.not_checked, apart_from=advice.before.in_headline.clauses)
 
 
 def _describe_phases(phases: Sequence[Phase], planned: Planned, advice: Advice) -> Iterator[PhaseSummary]:
