@@ -3,11 +3,11 @@
 A deployment file is the YAML in which a user describes a cluster. `deployment_lines.py` first gives each line the field that it would
 have alone. This module then makes the choices that depend on several lines, in this order:
 
-1. Which lines list the nodes. Beside `hosts: 3` and `os: ESXi 8`, `vms: 40` does not (`_File.__init__`).
+1. Which lines list the nodes. Beside `hosts: 3` and `os: ESXi 8`, `vms: 40` does not (`_FileRewriter.__init__`).
 2. Which names are the user's own, and which are products: `name: SQL Server 2019` is both (`_read_names`).
 3. Which application is checked: of `application: Acme Shop` and `database: SQL Server 2019`, the database (`_choose_application`).
-4. What says nothing new of hypervisor hosts: `cluster: corosync` beside `os: Proxmox VE 8` (`_without_parts_of_hosts`).
-5. Whether a hypervisor is below the nodes or is their operating system, as in `hosts: 3` with `hypervisor: ESXi 8` (`_write`).
+4. Which lines only repeat what hosts have anyway: `cluster: corosync` beside `os: Proxmox VE 8` (`_drop_parts_of_hosts`).
+5. Whether a hypervisor is below the nodes or is their operating system, as in `hosts: 3` with `hypervisor: ESXi 8` (`_build_pairs`).
 
 Only known aliases and the names of products are rewritten. Any other key is left for `deployment_walk.py` to read or report.
 """
@@ -53,9 +53,8 @@ from supportable.facts.fields import FIELDS, LOOSE_VERSION, THIRD_PARTY, UNKNOWN
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
-# The field for a product's version, by the field for its name.
-_VERSIONS = {PRODUCT: "workload.version", SERVICE: "cluster.version", SYSTEM: SYSTEM, HYPERVISOR: HYPERVISOR_VERSION}
-_NOT_IN_ROWS = {"cluster.name": "name", "replication.timing": "replication", "replication.mechanism": "replication"}
+_VERSION_FIELD_BY_NAME_FIELD = {PRODUCT: "workload.version", SERVICE: "cluster.version", SYSTEM: SYSTEM, HYPERVISOR: HYPERVISOR_VERSION}
+_KEYWORD_BY_HIDDEN_FIELD = {"cluster.name": "name", "replication.timing": "replication", "replication.mechanism": "replication"}
 """Fields that no row of the answer shows, each with the word that makes it obvious that a key means it."""
 _NUMBERED_NAME = re.compile(r"[A-Za-z][\w-]*(?<!\d)0\d{1,2}")
 """A word that ends in a padded number, as `MAILCL01` does and no product."""
@@ -63,10 +62,10 @@ _NUMBERED_NAME = re.compile(r"[A-Za-z][\w-]*(?<!\d)0\d{1,2}")
 
 def rewrite_aliases(tree: Table) -> Rewritten:
     """Return the file with the usual keys."""
-    return _File(tree).rewrite()
+    return _FileRewriter(tree).rewrite()
 
 
-class _File:
+class _FileRewriter:
     """The rewriting of one file. Call `rewrite` once: its steps add to `problems`, `readings` and `renamed`."""
 
     def __init__(self, tree: Table) -> None:
@@ -76,7 +75,7 @@ class _File:
         """The programs, and what the answer will say about how lines were read, or that they were not."""
         self.renamed: list[KeyLine] = []
         self.unknown_software: list[Scalar] = []
-        lines = self._drop_false_node_lists(read_lines(tree.pairs, ""))
+        lines = self._drop_false_node_lists(read_lines(tree.pairs, prefix=""))
         list_lines = [line for line in lines if line.field == NODES]
         self.lines = [line for line in lines if line.field != NODES]
         self.node_lists = choose_list([line.value for line in list_lines], self.problems)
@@ -109,10 +108,10 @@ class _File:
         lines = self._set_other_applications_aside(list(self._read_names(self.lines)))
         lines = self._choose_application(lines)
         self.main_lines = [*lines, *choose_among_nodes(lines, self.node_lines)]
-        self.products_with_release = _list_released_products([*self.main_lines, *self.node_lines])
-        lines = list(self._keep_released_product(lines))
-        lines = self._without_parts_of_hosts(lines)
-        pairs = self._write(_merge_components(lines), "")
+        self.products_with_release = _list_products_with_release([*self.main_lines, *self.node_lines])
+        lines = list(self._keep_products_with_release(lines))
+        lines = self._drop_parts_of_hosts(lines)
+        pairs = self._build_pairs(_merge_components(lines), prefix="")
         pairs += [(Scalar(NODES, nodes.place), self._rewrite_nodes(nodes)) for nodes in self.node_lists]
         return self._summarise(self.tree._replace(pairs=pairs), lines)
 
@@ -121,7 +120,7 @@ class _File:
         fact_lines = [line for line in self.renamed if line.field not in NOTES]
         unread_keys = [line.key.text for line in note_lines if not _is_empty(line)]
         remarks = [line.key for line in note_lines if _is_remark(line)]
-        with_products = [(line.key, line.value) for line in top_lines if _says_more_than_a_product(line)]
+        product_lines = [(line.key, line.value) for line in top_lines if _says_more_than_a_product(line)]
         guesses = [(line.shown, line.field) for line in fact_lines if _is_guess(line)]
         aliases = [(line.key.text, line.field) for line in fact_lines if line.key.text != line.field]
         return Rewritten(
@@ -130,13 +129,13 @@ class _File:
             tuple(self.problems),
             unread_keys=tuple(unread_keys),
             remarks=tuple(remarks),
-            with_products=tuple(with_products),
+            with_products=tuple(product_lines),
             guesses=tuple(guesses),
             aliases=(*aliases, *self.node_keys),
             unknown_software=tuple(self.unknown_software),
         )
 
-    def _without_parts_of_hosts(self, lines: list[KeyLine]) -> list[KeyLine]:
+    def _drop_parts_of_hosts(self, lines: list[KeyLine]) -> list[KeyLine]:
         runs_hypervisor = any(letters_of(line.key.text) == "os" and shows_hosts(line) for line in lines)
         names_hypervisor = any(line.field == HYPERVISOR or shows_hosts(line) for line in lines)
         if runs_hypervisor or (names_hypervisor and not self.has_guests):
@@ -161,13 +160,13 @@ class _File:
             return item
         name = item.get("name")
         node = name.text if isinstance(name, Scalar) else ""
-        lines = self._set_other_applications_aside(read_lines(item.pairs, IN_NODE), above=self.main_lines, node=node)
-        lines = list(self._keep_released_product(lines))
+        lines = self._set_other_applications_aside(read_lines(item.pairs, IN_NODE), file_lines=self.main_lines, node=node)
+        lines = list(self._keep_products_with_release(lines))
         for line in lines:
             if line.field == VOTER:
                 hint = "remove it from the list, and write `witness: qdevice`, `witness: file share` or `arbitrator: yes`"
                 self.problems.append(ErrorDetail(f"a machine with `{line.shown}` is not a node", line.key.place, hint))
-        return item._replace(pairs=self._write([line for line in lines if line.field != VOTER], IN_NODE))
+        return item._replace(pairs=self._build_pairs([line for line in lines if line.field != VOTER], IN_NODE))
 
     def _read_names(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
         """Tell the names that the user gave from the names of products, where a key takes both."""
@@ -179,23 +178,23 @@ class _File:
         for line in lines:
             if line.field == NAME and line is not names[0]:
                 yield line.rename(DESCRIPTION)
-            elif line.field == SERVICE and line.key.text.casefold() == "cluster" and _is_own_name(line, has_service=has_service):
+            elif line.field == SERVICE and line.key.text.casefold() == "cluster" and _is_cluster_name(line, has_service=has_service):
                 yield line.rewrite("cluster.name")
             else:
                 yield line
             # A name may also state a product that no other line gives: `cluster: {name: Pacemaker}`.
-            if line.field == "cluster.name" and not services and _names_whole(line, SERVICE):
+            if line.field == "cluster.name" and not services and _states_field_exactly(line, SERVICE):
                 yield line.rewrite(SERVICE)
             is_guessed_name = line.field == NAME and line.key.text != NAME
-            if is_guessed_name and not self.has_application and _names_whole(line, RELEASE):
+            if is_guessed_name and not self.has_application and _states_field_exactly(line, RELEASE):
                 yield line.rewrite(PRODUCT)
 
-    def _set_other_applications_aside(self, lines: list[KeyLine], above: Sequence[KeyLine] = (), node: str = "") -> list[KeyLine]:
+    def _set_other_applications_aside(self, lines: list[KeyLine], file_lines: Sequence[KeyLine] = (), node: str = "") -> list[KeyLine]:
         """Return the lines without the programs that run beside the main application."""
-        kept, programs, unknown = separate_applications(lines, above, node)
-        self.unknown_software += unknown
+        kept_lines, programs, unknown_names = separate_applications(lines, file_lines, node)
+        self.unknown_software += unknown_names
         self.readings += programs
-        return kept
+        return kept_lines
 
     def _choose_application(self, lines: list[KeyLine]) -> list[KeyLine]:
         """Where a file names an application and its database, keep the database, and warn that the application was not checked.
@@ -211,29 +210,29 @@ class _File:
             return lines
         # A key with other meanings too, such as `app`, displaces only an application that is unknown.
         is_database_key = meanings_of(database.key.text) == (PRODUCT,)
-        remaining = []
+        kept_lines = []
         for line in lines:
             is_application = line.field == PRODUCT and line.text and not line.is_renamed
             if not is_application:
-                remaining.append(line)
+                kept_lines.append(line)
                 continue
             product = product_by_name[line.text]
             yields_to_database = is_database_key or product is None
             if product == product_by_name[database.text] or not yields_to_database:
-                remaining.append(line)
+                kept_lines.append(line)
                 continue
             # `application: Acme Shop` is dropped, and the answer shows it as read to mean its database.
             reading = _interpret(database)._replace(words=line.shown, warning=f"`{line.text}` itself was not checked")
             if product in FIELDS[SERVES].values:
-                remaining.append(line.rewrite(SERVES, str(product)))
+                kept_lines.append(line.rewrite(SERVES, str(product)))
             elif product not in (None, "other"):
                 # `application: MySQL` beside `database: PostgreSQL`
                 warning = f"`{line.text}` has rules of its own: check it in a separate file"
                 reading = _interpret(line)._replace(text="", fields=(), warning=warning)
             self.readings.append(reading)
-        return remaining
+        return kept_lines
 
-    def _keep_released_product(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
+    def _keep_products_with_release(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
         """Leave a product without a release unread if another has one. It would replace the product that the release only implies."""
         for line in lines:
             product = _product_of(line) if line.field == PRODUCT else None
@@ -242,9 +241,9 @@ class _File:
             else:
                 yield line
 
-    def _write(self, lines: Sequence[KeyLine], prefix: str) -> list[Pair]:
+    def _build_pairs(self, lines: Sequence[KeyLine], prefix: str) -> list[Pair]:
         """Settle the last open fields, and return the lines as the pairs of a mapping under `prefix`, each in its group again."""
-        lines = [self._place_hypervisor(line) for line in self._place_details(lines)]
+        lines = [self._assign_hypervisor_field(line) for line in self._assign_detail_fields(lines)]
         lines = [line for line in lines if not _has_release_elsewhere(line, lines)]
         self.renamed += [line for line in lines if line.is_renamed]
         pairs: list[Pair] = []
@@ -264,7 +263,7 @@ class _File:
             groups[line.prefix].pairs.append(pair)
         return pairs
 
-    def _place_details(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
+    def _assign_detail_fields(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
         """Give a field to each detail (a version, update or edition) that could not be joined to a product's name."""
         for line in lines:
             if not line.detail or line.field:
@@ -272,17 +271,17 @@ class _File:
             elif line.detail == EDITION:
                 editions = EDITIONS if self.has_application and SYSTEM not in line.about else EDITIONS[::-1]
                 yield line.rewrite(choose_field(line.text, editions) or editions[0])
-            elif line.detail == VERSION and line.about and line.about[0] in _VERSIONS:
-                yield line.rewrite(_VERSIONS[line.about[0]])
-            elif not any(line.text in other.text.split() for other in lines if other.field in _VERSIONS):
+            elif line.detail == VERSION and line.about and line.about[0] in _VERSION_FIELD_BY_NAME_FIELD:
+                yield line.rewrite(_VERSION_FIELD_BY_NAME_FIELD[line.about[0]])
+            elif not any(line.text in other.text.split() for other in lines if other.field in _VERSION_FIELD_BY_NAME_FIELD):
                 # A number may be the release that decides, so it cannot be accepted as an unknown key can.
-                words, field = (line.shown, LOOSE_VERSION) if any(map(str.isdigit, line.text)) else (line.key.text, UNKNOWN_KEY)
-                self._leave_unread(words, line, field)
+                typed, field = (line.shown, LOOSE_VERSION) if any(map(str.isdigit, line.text)) else (line.key.text, UNKNOWN_KEY)
+                self._leave_unread(typed, line, field)
 
-    def _leave_unread(self, words: str, line: KeyLine, field: str) -> None:
-        self.readings.append(Interpretation(words, "", (), Line(line.key.place, field).source, field=field))
+    def _leave_unread(self, typed: str, line: KeyLine, field: str) -> None:
+        self.readings.append(Interpretation(typed, "", (), Line(line.key.place, field).source, field=field))
 
-    def _place_hypervisor(self, line: KeyLine) -> KeyLine:
+    def _assign_hypervisor_field(self, line: KeyLine) -> KeyLine:
         """Read a hypervisor as what the nodes run on if the file describes guests, and as what they run if it lists hosts."""
         if self.lists_hosts and _says_physical(line):
             # Hosts are physical machines that do have a hypervisor.
@@ -296,7 +295,7 @@ class _File:
         may_be_hosts = self.lists_hosts or line.is_renamed
         if may_be_hosts and self.node_lists and not self.has_guests:
             return line.rewrite(SYSTEM)
-        if self.lists_hosts and not self.has_application and _names_whole(line, PRODUCT):
+        if self.lists_hosts and not self.has_application and _states_field_exactly(line, PRODUCT):
             # Beside `hosts: 3` and `os: Windows Server 2022`, `hypervisor: Hyper-V` is the application.
             return line.rewrite(PRODUCT)
         return line
@@ -308,7 +307,7 @@ def _lists_hosts_of_platform(line: KeyLine) -> bool:
 
 def _says_physical(line: KeyLine) -> bool:
     is_platform = HYPERVISOR in (line.field, line.named) and VIRTUAL in meanings_of(line.key.text)
-    return is_platform and _names_whole(line, VIRTUAL) and read_value(line.text, VIRTUAL).stated[VIRTUAL] is False
+    return is_platform and _states_field_exactly(line, VIRTUAL) and read_value(line.text, VIRTUAL).stated[VIRTUAL] is False
 
 
 def _is_remark(line: KeyLine) -> bool:
@@ -333,7 +332,11 @@ def _is_empty(line: KeyLine) -> bool:
 
 def _is_guess(line: KeyLine) -> bool:
     """Whether a key of several meanings got one that no row of the answer shows."""
-    return line.field in _NOT_IN_ROWS and len(meanings_of(line.key.text)) > 1 and _NOT_IN_ROWS[line.field] not in line.key.text.casefold()
+    return (
+        line.field in _KEYWORD_BY_HIDDEN_FIELD
+        and len(meanings_of(line.key.text)) > 1
+        and _KEYWORD_BY_HIDDEN_FIELD[line.field] not in line.key.text.casefold()
+    )
 
 
 def _describes_machines(line: KeyLine) -> bool:
@@ -342,12 +345,12 @@ def _describes_machines(line: KeyLine) -> bool:
     return line.field == NODES and line.key.text != NODES and has_words
 
 
-def _names_whole(line: KeyLine, field: str) -> bool:
+def _states_field_exactly(line: KeyLine, field: str) -> bool:
     """Whether every word of the value is understood, and it states this field."""
     return bool(line.text) and is_read_whole(line.text, field) and field in read_value(line.text, field).stated
 
 
-def _is_own_name(line: KeyLine, *, has_service: bool) -> bool:
+def _is_cluster_name(line: KeyLine, *, has_service: bool) -> bool:
     """Whether `cluster: WORD` is the cluster's name. Unless another line names the cluster software, an unknown word may be that."""
     if not has_service and not _NUMBERED_NAME.fullmatch(line.text):
         return False
@@ -358,7 +361,7 @@ def _product_of(line: KeyLine) -> object:
     return read_value(line.text, PRODUCT).facts.get(PRODUCT) if line.text else None
 
 
-def _list_released_products(lines: Sequence[KeyLine]) -> set[object]:
+def _list_products_with_release(lines: Sequence[KeyLine]) -> set[object]:
     """Return the applications that a line names together with a release."""
     products: set[object] = set()
     for line in lines:
@@ -370,12 +373,12 @@ def _list_released_products(lines: Sequence[KeyLine]) -> set[object]:
 
 
 def _has_release_elsewhere(line: KeyLine, lines: Sequence[KeyLine]) -> bool:
-    """Whether a line names a system without its release, and another line names one of its releases: `os: RHEL` and `rhel: 9.4`."""
+    """Whether a line names an OS without its release, and another line names one of its releases: `os: RHEL` and `rhel: 9.4`."""
     if line.field != SYSTEM or not line.text:
         return False
     for other in lines:
-        is_renamed_system = other.field == SYSTEM and other.text and other.is_renamed
-        if other is line or not is_renamed_system:
+        is_renamed_os = other.field == SYSTEM and other.text and other.is_renamed
+        if other is line or not is_renamed_os:
             continue
         value = read_value(line.text, SYSTEM)
         release = read_value(other.text, SYSTEM).stated.get(SYSTEM)
@@ -392,12 +395,12 @@ def _interpret(line: KeyLine) -> Interpretation:
 
 def _merge_components(lines: list[KeyLine]) -> list[KeyLine]:
     """Gather lines such as `backup: Veeam` into one list of third-party software. It is partial: there may be other software."""
-    added = [line for line in lines if line.field == THIRD_PARTY and line.is_renamed]
-    if not added:
+    component_lines = [line for line in lines if line.field == THIRD_PARTY and line.is_renamed]
+    if not component_lines:
         return lines
-    place = added[0].value.place
+    place = component_lines[0].value.place
     items: list[Node] = []
-    for line in added:
+    for line in component_lines:
         items += line.value.items if isinstance(line.value, Items) else [line.value]
-    partial = Table([(Scalar("partial", place), Scalar("true", place)), (Scalar("items", place), Items(items, place))], place)
-    return [*(line for line in lines if line not in added), added[0]._replace(value=partial, prefix="")]
+    partial_list = Table([(Scalar("partial", place), Scalar("true", place)), (Scalar("items", place), Items(items, place))], place)
+    return [*(line for line in lines if line not in component_lines), component_lines[0]._replace(value=partial_list, prefix="")]

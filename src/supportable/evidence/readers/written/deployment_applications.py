@@ -40,7 +40,7 @@ from supportable.facts.fields import SOFTWARE
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Scalar
 
-_NAMING_A_RELEASE = (PRODUCT, NODE_RELEASE)
+_APPLICATION_NAME_FIELDS = (PRODUCT, NODE_RELEASE)
 
 
 class Separated(NamedTuple):
@@ -51,46 +51,46 @@ class Separated(NamedTuple):
     unknown: list[Scalar]
 
 
-def separate_applications(lines: Sequence[KeyLine], above: Sequence[KeyLine] = (), node: str = "") -> Separated:
-    """Return the lines of a file without its other applications. For the lines of a `node`, `above` has those of the whole file."""
-    single = _drop_denials([part for line in lines for part in _split_line(line)])
-    unknown = list_unknown_software(single, above)
-    known = [line for line in single if line not in unknown]
-    beside = [*_list_other_releases(known, above), *unknown]
-    programs = [Program(line.text, _locate(line), node=node) for line in beside]
-    with_facts = [] if node else list_stating_facts(unknown, single)
-    names = [Scalar(line.text, line.value.place) for line in unknown if line not in with_facts]
-    kept = [line for line in single if line not in beside]
-    kept += map(rewrite_as_fact, with_facts)
-    return Separated(kept, programs, names)
+def separate_applications(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine] = (), node: str = "") -> Separated:
+    """Return the lines of a file without its other applications. For the lines of a `node`, `file_lines` has those of the whole file."""
+    split_lines = _drop_denials([part for line in lines for part in _split_line(line)])
+    unknown_lines = list_unknown_software(split_lines, file_lines)
+    known_lines = [line for line in split_lines if line not in unknown_lines]
+    program_lines = [*_list_other_releases(known_lines, file_lines), *unknown_lines]
+    programs = [Program(line.text, _locate(line), node=node) for line in program_lines]
+    fact_lines = [] if node else list_stating_facts(unknown_lines, split_lines)
+    names = [Scalar(line.text, line.value.place) for line in unknown_lines if line not in fact_lines]
+    kept_lines = [line for line in split_lines if line not in program_lines]
+    kept_lines += map(rewrite_as_fact, fact_lines)
+    return Separated(kept_lines, programs, names)
 
 
-def choose_among_nodes(lines: Sequence[KeyLine], of_nodes: Sequence[KeyLine]) -> list[KeyLine]:
+def choose_among_nodes(lines: Sequence[KeyLine], node_lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the line of a node that names the main application, if the file has none and its nodes name different products."""
-    applications = [line for line in of_nodes if line.field in _NAMING_A_RELEASE]
-    naming = [line for line in applications if read_application(line.text)]
-    products = {read_application(line.text)[PRODUCT] for line in naming}
+    applications = [line for line in node_lines if line.field in _APPLICATION_NAME_FIELDS]
+    release_lines = [line for line in applications if read_application(line.text)]
+    products = {read_application(line.text)[PRODUCT] for line in release_lines}
     if len(products) < 2 or any(line.field in (PRODUCT, RELEASE) for line in lines):
         return []
-    main = choose_main([line.text for line in naming], _read_fields(lines, DESIGN))
-    return [next(line.rewrite(PRODUCT) for line in naming if read_application(line.text) == main)]
+    main = choose_main([line.text for line in release_lines], _read_fields(lines, DESIGN))
+    return [next(line.rewrite(PRODUCT) for line in release_lines if read_application(line.text) == main)]
 
 
-def _list_other_releases(lines: Sequence[KeyLine], above: Sequence[KeyLine]) -> list[KeyLine]:
+def _list_other_releases(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the lines with a release that a pack knows, and that runs beside the main application."""
-    if sum(line.field in (*_NAMING_A_RELEASE, RELEASE) for line in (*above, *lines)) < 2:
+    if sum(line.field in (*_APPLICATION_NAME_FIELDS, RELEASE) for line in (*file_lines, *lines)) < 2:
         return []
-    fields = _NAMING_A_RELEASE if above else (PRODUCT,)
+    fields = _APPLICATION_NAME_FIELDS if file_lines else (PRODUCT,)
     applications = [line for line in lines if line.field in fields]
-    with_release = [line for line in applications if read_application(line.text)]
-    if not with_release:
+    release_lines = [line for line in applications if read_application(line.text)]
+    if not release_lines:
         return []
     names = [line.text for line in applications if line.text]
-    main = _find_stated_main(above, lines) or choose_main(names, _read_fields([*above, *lines], DESIGN))
+    main = _find_stated_main(file_lines, lines) or choose_main(names, _read_fields([*file_lines, *lines], DESIGN))
     # Under two keys, two releases of one product are more likely a mistake than two instances.
-    share_a_key = len({line.key for line in with_release}) < len(with_release)
-    is_listed = share_a_key or any(line.key.text == SOFTWARE for line in with_release)
-    return [line for line in with_release if _runs_beside(read_application(line.text), main, is_listed=is_listed)]
+    share_a_key = len({line.key for line in release_lines}) < len(release_lines)
+    is_listed = share_a_key or any(line.key.text == SOFTWARE for line in release_lines)
+    return [line for line in release_lines if _runs_beside(read_application(line.text), main, is_listed=is_listed)]
 
 
 def _drop_denials(lines: list[KeyLine]) -> list[KeyLine]:
@@ -110,8 +110,8 @@ def _split_line(line: KeyLine) -> Iterator[KeyLine]:
     items = line.value.items if isinstance(line.value, Items) else [line.value]
     names = [item for item in items if isinstance(item, Scalar)]
     pieces = [piece for name in names for piece in _split_name(name)]
-    is_plain = line.field == PRODUCT and len(pieces) == 1
-    if is_plain or len(names) < len(items) or not _lists_releases(line, pieces):
+    is_single_product = line.field == PRODUCT and len(pieces) == 1
+    if is_single_product or len(names) < len(items) or not _lists_releases(line, pieces):
         yield line
         return
     for piece in pieces:
@@ -132,13 +132,13 @@ def _lists_releases(line: KeyLine, pieces: Sequence[Scalar]) -> bool:
     return len(releases) > 1 or are_programs([piece.text for piece in pieces])
 
 
-def _find_stated_main(above: Sequence[KeyLine], lines: Sequence[KeyLine]) -> Facts:
+def _find_stated_main(file_lines: Sequence[KeyLine], lines: Sequence[KeyLine]) -> Facts:
     """Return the facts of the main application if the file leaves no choice, and otherwise nothing.
 
-    For a node, it is the application of the whole file (`above`). Otherwise it is the one whose release has a line of its own.
+    For a node, it is the application of the whole file (`file_lines`). Otherwise it is the one whose release has a line of its own.
     """
-    if above:
-        naming_lines = [line for line in above if line.field in (PRODUCT, RELEASE)]
+    if file_lines:
+        naming_lines = [line for line in file_lines if line.field in (PRODUCT, RELEASE)]
     elif any(line.field in (RELEASE, NODE_RELEASE, VERSION) and line.text for line in lines):
         naming_lines = [line for line in lines if _has_part_of_a_name(line)]
     else:
@@ -154,7 +154,7 @@ def _find_stated_main(above: Sequence[KeyLine], lines: Sequence[KeyLine]) -> Fac
         if line.text[:1].isdigit():
             facts |= read_application(f"{name_of(PRODUCT, facts[PRODUCT])} {line.text}")
     # Another instance may differ only in its service pack or edition.
-    return {**_read_fields(above or lines, set(OF_A_RELEASE) - {PRODUCT, RELEASE}), **facts}
+    return {**_read_fields(file_lines or lines, set(OF_A_RELEASE) - {PRODUCT, RELEASE}), **facts}
 
 
 def _has_part_of_a_name(line: KeyLine) -> bool:

@@ -19,8 +19,8 @@ from supportable.facts.named_components import LOADED, Found, named, of_product
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _KEYS = {"name": "name", "kind": "kind", "product": "product", "maker": "maker", "loaded": "loaded", "type": "kind", "vendor": "maker"}
-_NEAR_KEY = 0.75
-_FORM = "write `- {kind: KIND, product: NAME, maker: NAME}`"
+_KEY_SIMILARITY_MIN = 0.75
+_FORM_HINT = "write `- {kind: KIND, product: NAME, maker: NAME}`"
 _FIELDS_WITH_PRODUCTS = ("cluster.service", "workload.topology", "cluster.storage", "cluster.shared_storage")
 """Fields whose values often name other vendors' software, such as the product that replicates the disks."""
 
@@ -39,10 +39,12 @@ def record_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str
             continue
         # With both keys, `name` is the user's own name for the item.
         name = texts["name"].text if {"name", "product"} <= texts.keys() else component.item
-        written = next((texts[key].text for key in ("name", "product") if key in texts), name)
-        if first := places.get(written.casefold()):
-            facts.problems.append(ErrorDetail(f"`{name}` appears twice in `{THIRD_PARTY}`", entry.place, f"it first appears at {first}"))
-        places[written.casefold()] = entry.place
+        typed_name = next((texts[key].text for key in ("name", "product") if key in texts), name)
+        if first_place := places.get(typed_name.casefold()):
+            facts.problems.append(
+                ErrorDetail(f"`{name}` appears twice in `{THIRD_PARTY}`", entry.place, f"it first appears at {first_place}")
+            )
+        places[typed_name.casefold()] = entry.place
         # Several installed parts of one product are one component.
         name = items.setdefault(name.casefold(), name)
         for observation in component.observations(Source(entry.place.file, entry.place.line, THIRD_PARTY), name):
@@ -52,21 +54,21 @@ def record_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str
     return tuple(items.values())
 
 
-def _record_loaded(written: Scalar, item: str, facts: WrittenFacts) -> None:
-    read = read_value(written.text, LOADED, {})
-    value = None if read.unread else read.stated.get(LOADED)
+def _record_loaded(typed_name: Scalar, item: str, facts: WrittenFacts) -> None:
+    parsed = read_value(typed_name.text, LOADED, {})
+    value = None if parsed.unread else parsed.stated.get(LOADED)
     if isinstance(value, bool):
-        facts.add(Observation(LOADED, value, Source(written.place.file, written.place.line, LOADED), item))
+        facts.add(Observation(LOADED, value, Source(typed_name.place.file, typed_name.place.line, LOADED), item))
     else:
-        facts.problems.append(ErrorDetail(f"`{written.text}` is not a value of `{LOADED}`", written.place, "write `yes` or `no`"))
+        facts.problems.append(ErrorDetail(f"`{typed_name.text}` is not a value of `{LOADED}`", typed_name.place, "write `yes` or `no`"))
 
 
 def record_products(text: str, field: str, line: Line, facts: WrittenFacts) -> str | None:
     """Record the products mentioned in a field's value. Return the remaining text, or `None` if nothing remains."""
     from supportable.evidence.names.descriptions import describe_values
 
-    rest = text
-    # From the right, so that cutting a name out of `rest` keeps the positions of the others.
+    remaining_text = text
+    # From the right, so that cutting a name out of `remaining_text` keeps the positions of the others.
     for start, end, product in reversed(products_in(text)):
         component = of_product(product)
         implied = dict(component.implies)
@@ -75,33 +77,33 @@ def record_products(text: str, field: str, line: Line, facts: WrittenFacts) -> s
             implied[field] = "third-party"
         if field not in implied and field not in _FIELDS_WITH_PRODUCTS:
             continue
-        words = text[start:end]
+        typed_name = text[start:end]
         # `product.fact` has the fields that stand for the product itself. One that has such fields is not listed as a component.
         stated_fields = {field, *product.fact}
         stated = {name: value for name, value in implied.items() if name in stated_fields}
         for name, value in stated.items():
-            facts.record(name, None, value, line._replace(words=words))
+            facts.record(name, None, value, line._replace(words=typed_name))
         if not product.fact:
             for observation in component.observations(line.source):
                 facts.add(observation)
-        facts.add(Interpretation(words, describe_values(stated or implied), tuple(implied.items()), line.source))
-        rest = rest[:start] + rest[end:]
-    return rest if rest == text or any(map(str.isalnum, rest)) else None
+        facts.add(Interpretation(typed_name, describe_values(stated or implied), tuple(implied.items()), line.source))
+        remaining_text = remaining_text[:start] + remaining_text[end:]
+    return remaining_text if remaining_text == text or any(map(str.isalnum, remaining_text)) else None
 
 
 def _read_entry(entry: Node, facts: WrittenFacts) -> dict[str, Scalar]:
     """Return an entry's values by key, omitting `null` and empty ones."""
     problems = facts.problems
     if isinstance(entry, Items):
-        problems.append(ErrorDetail(f"an item of `{THIRD_PARTY}` must be a name or a group of fields", entry.place, _FORM))
+        problems.append(ErrorDetail(f"an item of `{THIRD_PARTY}` must be a name or a group of fields", entry.place, _FORM_HINT))
         return {}
     texts = {}
     for key, node in entry.pairs if isinstance(entry, Table) else [(Scalar("name", entry.place), entry)]:
         if key.text.casefold() not in _KEYS:
-            near = nearest(key.text, _KEYS, _NEAR_KEY)
+            suggestion = nearest(key.text, _KEYS, _KEY_SIMILARITY_MIN)
             name = f"{THIRD_PARTY}.{key.text}"
-            error = ErrorDetail(f"unknown field `{name}`", key.place, f"did you mean `{near}`?" if near else _FORM)
-            if near:
+            error = ErrorDetail(f"unknown field `{name}`", key.place, f"did you mean `{suggestion}`?" if suggestion else _FORM_HINT)
+            if suggestion:
                 problems.append(error)
             else:
                 facts.leave_unread(name, Line(key.place, UNKNOWN_KEY), error)
@@ -114,20 +116,20 @@ def _read_entry(entry: Node, facts: WrittenFacts) -> dict[str, Scalar]:
 
 def _find_component(texts: dict[str, Scalar], place: Place, facts: WrittenFacts) -> Found | None:
     """Return the component of an entry, and record how its name was read. An unknown name is no error, but an unknown kind is."""
-    words = {key: scalar.text for key, scalar in texts.items()}
-    name = words.get("product", words.get("name", ""))
-    kind_name, maker = words.get("kind", ""), words.get("maker", "")
+    text_by_key = {key: scalar.text for key, scalar in texts.items()}
+    name = text_by_key.get("product", text_by_key.get("name", ""))
+    kind_name, maker = text_by_key.get("kind", ""), text_by_key.get("maker", "")
     kind = kind_named(kind_name)
-    kinds = f"kinds: {', '.join(known.id for known in component_kinds())}"
+    kinds_hint = f"kinds: {', '.join(known.id for known in component_kinds())}"
     if kind_name and kind is None:
-        facts.problems.append(ErrorDetail(f"`{kind_name}` is not a kind of third-party component", texts["kind"].place, kinds))
+        facts.problems.append(ErrorDetail(f"`{kind_name}` is not a kind of third-party component", texts["kind"].place, kinds_hint))
         return None
     if not name and kind is None:
-        facts.problems.append(ErrorDetail(f"an item of `{THIRD_PARTY}` needs a product or a kind", place, f"{_FORM}; {kinds}"))
+        facts.problems.append(ErrorDetail(f"an item of `{THIRD_PARTY}` needs a product or a kind", place, f"{_FORM_HINT}; {kinds_hint}"))
         return None
-    as_written = named(name, kind_name, maker)
+    typed_component = named(name, kind_name, maker)
     if not name or named(name, maker=maker):  # Only a kind, or a known name.
-        return as_written
+        return typed_component
     # Imported lazily for fast startup: most files name no unknown component.
     from supportable.facts.installed_names import installed_name, near_miss, unknown_component
 
@@ -136,8 +138,8 @@ def _find_component(texts: dict[str, Scalar], place: Place, facts: WrittenFacts)
     if installed and (kind is None or kind.id in installed.found.component.kinds):
         facts.add(installed.interpretation(name, source))
         return installed.found
-    if kind is None and (near := near_miss(name)):
-        facts.add(Interpretation(name, near.name, (), source))
+    if kind is None and (suggestion := near_miss(name)):
+        facts.add(Interpretation(name, suggestion.name, (), source))
     if kind is None:
         facts.unknown_software.append(Scalar(name, place))
-    return as_written or unknown_component(name, maker)
+    return typed_component or unknown_component(name, maker)

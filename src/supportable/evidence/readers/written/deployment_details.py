@@ -16,7 +16,7 @@ from supportable.files.yaml_nodes import Node, Scalar
 
 VERSION, UPDATE, EDITION = "version", "update", "edition"
 EDITIONS = ("workload.edition", SYSTEM_EDITION)
-_PART_OF_THE_VALUE = ("cu", "sp", "sps", "update")
+_KEYS_KEPT_IN_VALUE = ("cu", "sp", "sps", "update")
 """`cu: 14` means `CU 14`."""
 
 
@@ -34,13 +34,13 @@ class KeyLine(NamedTuple):
     is_understood: bool = False
     """Whether key and value can be read without any rewriting."""
     named: str = ""
-    """For such a line, the field that its value alone would choose: the hypervisor for `platform: ESXi 8`."""
+    """If it is understood, the field that its value alone would choose: the hypervisor for `platform: ESXi 8`."""
     is_head: bool = False
     """Whether the other lines of its mapping describe this product, as for `engine` in `{engine: PostgreSQL, version: 16}`."""
     detail: str = ""
     """`VERSION`, `UPDATE` or `EDITION`, if the line gives that for a product on another line."""
     about: tuple[str, ...] = ()
-    """For a detail, the fields that may have its product, if the key tells. For nodes, that of the product whose mapping lists them."""
+    """For a detail, the fields that may name its product. For a node list inside a product's mapping, that product's field."""
     written: str = ""
     """The user's words, if the answer is to say how they were read."""
 
@@ -69,60 +69,60 @@ class KeyLine(NamedTuple):
         return self.rename(field)._replace(value=value, written=self.shown, is_head=self.is_head)
 
 
-def join_details(lines: list[KeyLine], of_nodes: Sequence[KeyLine] = ()) -> list[KeyLine]:
+def join_details(lines: list[KeyLine], node_lines: Sequence[KeyLine] = ()) -> list[KeyLine]:
     """Return the lines with each detail added to the product that it completes. Any other detail keeps its line."""
     # By position, so that a joined detail can be deleted without moving the other lines.
-    joined = dict(enumerate(lines))
-    details = [place for place, line in joined.items() if line.detail]
-    details = [place for place in details if not _is_edition_on_nodes(lines[place], of_nodes)]
-    for place in sorted(details, key=lambda place: (VERSION, UPDATE, EDITION).index(lines[place].detail)):
-        detail = lines[place]
-        for other in _find_products(joined, place):
-            product = joined[other]
-            if text := _complete(product, detail):
-                joined[other] = product.rewrite(product.field, text)._replace(written=f"{product.shown}, {detail.shown}")
-                del joined[place]
+    line_by_position = dict(enumerate(lines))
+    details = [position for position, line in line_by_position.items() if line.detail]
+    details = [position for position in details if not _is_edition_on_nodes(lines[position], node_lines)]
+    for position in sorted(details, key=lambda position: (VERSION, UPDATE, EDITION).index(lines[position].detail)):
+        detail = lines[position]
+        for product_index in _find_products(line_by_position, position):
+            product = line_by_position[product_index]
+            if text := _join_name_and_detail(product, detail):
+                line_by_position[product_index] = product.rewrite(product.field, text)._replace(written=f"{product.shown}, {detail.shown}")
+                del line_by_position[position]
                 break
-    return list(joined.values())
+    return list(line_by_position.values())
 
 
-def _is_edition_on_nodes(line: KeyLine, of_nodes: Sequence[KeyLine]) -> bool:
+def _is_edition_on_nodes(line: KeyLine, node_lines: Sequence[KeyLine]) -> bool:
     """Return whether a bare edition fits the application that the nodes name."""
-    applications = [other.rename(PRODUCT) for other in of_nodes if other.field in (PRODUCT, NODE_RELEASE)]
-    return line.is_bare_edition and any(_complete(application, line) for application in applications)
+    applications = [other.rename(PRODUCT) for other in node_lines if other.field in (PRODUCT, NODE_RELEASE)]
+    return line.is_bare_edition and any(_join_name_and_detail(application, line) for application in applications)
 
 
-def _find_products(lines: dict[int, KeyLine], place: int) -> list[int]:
-    """Return the positions of the lines that the detail at `place` may be about, beginning with the nearest one above it."""
-    detail = lines[place]
+def _find_products(lines: dict[int, KeyLine], detail_index: int) -> list[int]:
+    """Return the positions of the lines that the detail at `detail_index` may be about, beginning with the nearest one above it."""
+    detail = lines[detail_index]
     fields = detail.about or (*PRODUCT_KINDS, NODE_RELEASE)
     products = []
-    for at, line in lines.items():
+    for index, line in lines.items():
         names_product = line.field in fields and line.text and not line.detail
         # A bare `version` is never about a product outside its own mapping.
         is_in_reach = detail.about or line.prefix == detail.prefix or line.is_head
         if names_product and is_in_reach:
-            products.append(at)
+            products.append(index)
 
-    def rank(at: int) -> tuple[bool, bool, int]:
-        is_below = at > place
+    def rank(index: int) -> tuple[bool, bool, int]:
+        is_below = index > detail_index
         # `Standard` fits Windows too, but far more depends on the edition of the application.
-        is_edition_of_other = detail.detail == EDITION and lines[at].field != PRODUCT
-        return is_below, is_edition_of_other, abs(at - place)
+        is_edition_of_other = detail.detail == EDITION and lines[index].field != PRODUCT
+        return is_below, is_edition_of_other, abs(index - detail_index)
 
     return sorted(products, key=rank)
 
 
-def _complete(product: KeyLine, detail: KeyLine) -> str | None:
+def _join_name_and_detail(product: KeyLine, detail: KeyLine) -> str | None:
     """Return the name with the detail, if all of that is understood and says more than the name alone."""
     if product.is_understood and detail.is_understood:
         return None
     label = words_of(detail.key.text)[-1]
-    is_labelled = label.casefold() in _PART_OF_THE_VALUE and detail.text.isdecimal()
+    is_labelled = label.casefold() in _KEYS_KEPT_IN_VALUE and detail.text.isdecimal()
     text = f"{product.text} {label} {detail.text}" if is_labelled else f"{product.text} {detail.text}"
     if not is_read_whole(text, product.field):
         return None
     before, after = read_value(product.text, product.field).facts, read_value(text, product.field).facts
-    added = after.keys() - before.keys()
-    is_meant = not added.isdisjoint(EDITIONS) if detail.detail == EDITION else bool(added)
-    return text if is_meant and before.items() <= after.items() else None
+    added_fields = after.keys() - before.keys()
+    adds_the_detail = not added_fields.isdisjoint(EDITIONS) if detail.detail == EDITION else bool(added_fields)
+    return text if adds_the_detail and before.items() <= after.items() else None

@@ -5,7 +5,7 @@
 - `accept_unchecked` names what the user accepts although it was not checked.
 - A node called `db1 (Windows Server 2016)` may run that release.
 
-A doubt is recorded as `Unsettled`: the fields that it concerns, and the values that they might have.
+A doubt is recorded as `UnclearInput`: the fields that it concerns, and the values that they might have.
 """
 
 from __future__ import annotations
@@ -51,9 +51,9 @@ def record_unclear(node: Node, facts: WrittenFacts) -> None:
         parts = {key.text: value for key, value in entry.pairs} if isinstance(entry, Table) else {}
         if _record_unknown(parts, facts):
             continue
-        words = parts.pop("words", None)
-        if isinstance(words, Scalar) and parts.keys() <= _UNCLEAR_KEYS:
-            _record_words(words, parts, facts)
+        typed = parts.pop("words", None)
+        if isinstance(typed, Scalar) and parts.keys() <= _UNCLEAR_KEYS:
+            _record_unclear_text(typed, parts, facts)
         else:
             hint = "write `- {words: TEXT, might: {FIELD: VALUE}}`"
             facts.problems.append(ErrorDetail(f"this is not an item of `{UNCLEAR}`", entry.place, hint))
@@ -74,17 +74,17 @@ def _record_unknown(parts: dict[str, Node], facts: WrittenFacts) -> bool:
     return True
 
 
-def _record_words(words: Scalar, parts: dict[str, Node], facts: WrittenFacts) -> None:
-    line = Line(words.place, UNCLEAR)
+def _record_unclear_text(typed: Scalar, parts: dict[str, Node], facts: WrittenFacts) -> None:
+    line = Line(typed.place, UNCLEAR)
     if not parts:
-        facts.add(Listed(UNCLEAR, (redact_typed(words.text),), line.source))
+        facts.add(Listed(UNCLEAR, (redact_typed(typed.text),), line.source))
     if "leaves_open" in parts:
-        _record_open_fields(parts["leaves_open"], words.text, line, facts)
+        _record_open_fields(parts["leaves_open"], typed.text, line, facts)
     for name, table in parts.items():
         if name == "leaves_open":
             continue
-        values = {key.text: read[key.text] for key, read in _read_fields(name, table, facts)}
-        doubt = Unsettled(tuple(values)[:1], NOT_UNDERSTOOD, line.source, tuple(values.items()), words.text)
+        values = {key.text: stated_facts[key.text] for key, stated_facts in _read_fields(name, table, facts)}
+        doubt = Unsettled(tuple(values)[:1], NOT_UNDERSTOOD, line.source, tuple(values.items()), typed.text)
         if name == "read" or not values:
             facts.imply(values, None, line)
         elif name == "might":
@@ -93,18 +93,18 @@ def _record_words(words: Scalar, parts: dict[str, Node], facts: WrittenFacts) ->
             facts.add(doubt._replace(item=THIS_MACHINE, remedy="Write what each node runs in place of these words."))
 
 
-def _record_open_fields(node: Node, words: str, line: Line, facts: WrittenFacts) -> None:
+def _record_open_fields(node: Node, typed: str, line: Line, facts: WrittenFacts) -> None:
     """Record the fields that some input should have shown."""
     items = node.items if isinstance(node, Items) else [node]
     fields = tuple(item.text if isinstance(item, Scalar) else "" for item in items)
     if fields and all(field in FIELDS or field in TOPICS or field == NODES for field in fields):
-        facts.add(Unsettled(fields, NOT_UNDERSTOOD, line.source, words=words))
+        facts.add(Unsettled(fields, NOT_UNDERSTOOD, line.source, words=typed))
     else:
         hint = "write full names from `supportable facts --fields`"
         facts.problems.append(ErrorDetail("`leaves_open` must be a list of fields", node.place, hint))
 
 
-def read_accepted(node: Node, found: Sequence[Entry], problems: list[ErrorDetail]) -> Iterator[Listed]:
+def read_accepted(node: Node, entries: Sequence[Entry], problems: list[ErrorDetail]) -> Iterator[Listed]:
     """Yield the names under `accept_unchecked`: a list, or one text with commas."""
     names = []
     for item in node.items if isinstance(node, Items) else [node]:
@@ -115,7 +115,7 @@ def read_accepted(node: Node, found: Sequence[Entry], problems: list[ErrorDetail
             names += item.text.split(",") if item is node else [item.text]
     names = list(filter(None, map(spell_name, names)))
     # A stored deployment lacks the words that stated a feature, so the feature's own name is kept too.
-    for entry in found:
+    for entry in entries:
         if isinstance(entry, Observation) and entry.written and is_among(entry.written, names):
             feature = name_feature(entry.field, entry.value)
             if feature and not is_among(feature, names):
@@ -127,31 +127,31 @@ def read_accepted(node: Node, found: Sequence[Entry], problems: list[ErrorDetail
 def _read_fields(name: str, node: Node, facts: WrittenFacts) -> Iterator[tuple[Scalar, Facts]]:
     """Yield each key of a mapping of full field names, with what its value states."""
     if not isinstance(node, Table):
-        facts.problems.append(ErrorDetail(f"`{name}` must be a group of fields", node.place, _show_form(name)))
+        facts.problems.append(ErrorDetail(f"`{name}` must be a group of fields", node.place, _describe_form(name)))
         return
-    for key, written in node.pairs:
+    for key, value_node in node.pairs:
         field = key.text
         is_field = (field in FIELDS or field in TOPICS) and FIELDS[field].listing in (None, NODES)
-        value = read_value(written.text, field) if is_field and isinstance(written, Scalar) else WrittenValue({})
+        value = read_value(value_node.text, field) if is_field and isinstance(value_node, Scalar) else WrittenValue({})
         if value.unread or field not in value.stated:
             message = f"`{field}` under `{name}` is not a field with one of its values"
-            facts.problems.append(ErrorDetail(message, key.place, _show_form(name)))
+            facts.problems.append(ErrorDetail(message, key.place, _describe_form(name)))
         else:
             yield key, value.stated
 
 
-def _show_form(name: str) -> str:
+def _describe_form(name: str) -> str:
     return f"write `{name}: {{FIELD: VALUE}}` with a full name from `supportable facts --fields`"
 
 
 def doubt_name(name: str, line: Line, facts: WrittenFacts) -> None:
     """Record that a node may run the release that its name has: `db1 (Windows Server 2016)`."""
-    named = mentions_in(name[:_NAME_MAX]).fields
-    might = {field: value for field, value in named.items() if FIELDS[field].listing == NODES}
-    if RELEASE in named:
-        might[NODE_RELEASE] = named[RELEASE]
+    mentioned_facts = mentions_in(name[:_NAME_MAX]).fields
+    possible_values = {field: value for field, value in mentioned_facts.items() if FIELDS[field].listing == NODES}
+    if RELEASE in mentioned_facts:
+        possible_values[NODE_RELEASE] = mentioned_facts[RELEASE]
     for field, key in ((SYSTEM, "os"), (NODE_RELEASE, "workload_release")):
-        if field in might:
+        if field in possible_values:
             remedy = f"Write each node as `{{name: NAME, {key}: RELEASE}}`."
             reason = "was read only as the name of a node"
-            facts.add(Unsettled((field,), reason, line.source, tuple(might.items()), name, remedy, item=name))
+            facts.add(Unsettled((field,), reason, line.source, tuple(possible_values.items()), name, remedy, item=name))

@@ -91,10 +91,10 @@ class WrittenFacts:
         self.unknown_software: list[Scalar] = []
         # After a syntax problem such as a duplicate key, do not report the resulting conflicts as well.
         self._has_syntax_problems = bool(problems)
-        self._found: list[Entry] = []
-        self._first: dict[tuple[str | None, str], _Statement] = {}
+        self._entries: list[Entry] = []
+        self._statements: dict[tuple[str | None, str], _Statement] = {}
         """By item and field, the statement with which later ones must agree."""
-        self._by_field: dict[str, dict[Value | Absence, None]] = {}
+        self._values_by_field: dict[str, dict[Value | Absence, None]] = {}
         """The values of each field over all items, as an ordered set."""
         # These wait for `observations`: (item, field, value, line) and (field, value, line).
         self._implied: list[tuple[str | None, str, Value | Absence, Line]] = []
@@ -105,14 +105,14 @@ class WrittenFacts:
 
     def add(self, entry: Entry) -> None:
         """Record an entry that cannot conflict with other lines."""
-        self._found.append(entry)
+        self._entries.append(entry)
 
-    def leave_unread(self, words: str, line: Line, error: ErrorDetail) -> None:
+    def leave_unread(self, typed: str, line: Line, error: ErrorDetail) -> None:
         """Record a statement that gives no fact, or in a strict reading its `error`."""
-        if self.is_strict or not words.strip():
+        if self.is_strict or not typed.strip():
             self.problems.append(error)
         else:
-            self.add(Interpretation(" ".join(words.split()), "", (), line.source, field=line.key))
+            self.add(Interpretation(" ".join(typed.split()), "", (), line.source, field=line.key))
 
     def record(self, field: str, item: str | None, value: Value | Absence, line: Line) -> None:
         """Record a field's value. A node field without an `item` applies to all nodes."""
@@ -126,24 +126,24 @@ class WrittenFacts:
             return
         # A value that was read from words gives way to a finer one, whichever comes first: the version in `release: MariaDB 10.11`
         # does not conflict with `version: 10.11.2`.
-        earlier = self._first.get((item, field))
+        earlier = self._statements.get((item, field))
         if earlier is None:
-            self._first[item, field] = _Statement(value, line)
+            self._statements[item, field] = _Statement(value, line)
         elif line.words and _is_finer(field, earlier.value, value):
             return
         elif earlier.line.words and _is_finer(field, value, earlier.value):
-            self._first[item, field] = _Statement(value, line)
-            self._found = [entry for entry in self._found if not _observes(entry, item, field)]
-        elif not self._has_syntax_problems and _comparable(field, earlier.value) != _comparable(field, value):
+            self._statements[item, field] = _Statement(value, line)
+            self._entries = [entry for entry in self._entries if not _observes(entry, item, field)]
+        elif not self._has_syntax_problems and _comparison_key(field, earlier.value) != _comparison_key(field, value):
             self._report_conflict(field, earlier, _Statement(value, line))
-        self._by_field.setdefault(field, {})[value] = None
-        self._found.append(Observation(field, value, line.source, item, written=line.words, named_by=NAMED_BY if line.words else None))
+        self._values_by_field.setdefault(field, {})[value] = None
+        self._entries.append(Observation(field, value, line.source, item, written=line.words, named_by=NAMED_BY if line.words else None))
 
     def _track_application(self, field: str, value: Value | Absence, line: Line) -> None:
         """If a fact names an application, note it and bring `_side_lines` up to date."""
         if field in NAMING_FIELDS and not self.is_strict:
             self._applications[Observation(field, value, line.source, written=line.words)] = line
-            if self._side_lines or value not in self._by_field.get(field, ()):
+            if self._side_lines or value not in self._values_by_field.get(field, ()):
                 self._forget_side_applications()
 
     def _is_of_side_application(self, field: str, line: Line) -> bool:
@@ -154,11 +154,11 @@ class WrittenFacts:
         self._side_lines = {self._applications[entry] for entry in find_side_applications(self._applications)}
         if not self._side_lines:
             return
-        for (item, field), (value, line) in list(self._first.items()):
+        for (item, field), (value, line) in list(self._statements.items()):
             if self._is_of_side_application(field, line):
-                del self._first[item, field]
-                self._by_field[field].pop(value, None)
-        self._by_field = {field: values for field, values in self._by_field.items() if values}
+                del self._statements[item, field]
+                self._values_by_field[field].pop(value, None)
+        self._values_by_field = {field: values for field, values in self._values_by_field.items() if values}
         self._implied = [
             (item, field, value, line) for item, field, value, line in self._implied if not self._is_of_side_application(field, line)
         ]
@@ -178,38 +178,38 @@ class WrittenFacts:
         """Return the stated and implied values so far. Where nodes differ, the `item` or any one of them stands for all."""
         values = {field: value for _, field, value, _ in self._implied}
         values |= {field: value for field, value, _ in self._for_all_nodes}
-        for field, stated in self._by_field.items():
-            own = self._first.get((item, field))
-            values[field] = own.value if own else next(reversed(stated))
+        for field, stated_values in self._values_by_field.items():
+            statement = self._statements.get((item, field))
+            values[field] = statement.value if statement else next(reversed(stated_values))
         return {field: value for field, value in values.items() if FIELDS[field].listing in (None, "nodes")}
 
     def allows(self, field: str, item: str | None, value: Value | Absence) -> bool:
         """Return whether no line so far states another value of a field, for one node or for any."""
-        stated = list(self._by_field.get(field, ()))
+        stated_values = list(self._values_by_field.get(field, ()))
         if item is not None or FIELDS[field].listing is None:
-            own = self._first.get((self._find_owner(field, item), field))
-            stated = [own.value] if own else []
-        stated += [other for name, other, _ in self._for_all_nodes if name == field]
-        return all(other == value or _is_finer(field, other, value) for other in stated)
+            statement = self._statements.get((self._find_owner(field, item), field))
+            stated_values = [statement.value] if statement else []
+        stated_values += [other for name, other, _ in self._for_all_nodes if name == field]
+        return all(other == value or _is_finer(field, other, value) for other in stated_values)
 
     def nodes(self) -> list[str]:
         """Return the names of the nodes so far."""
-        observations = (entry for entry in self._found if isinstance(entry, Observation) and entry.field == "nodes")
+        observations = (entry for entry in self._entries if isinstance(entry, Observation) and entry.field == "nodes")
         return [entry.item for entry in observations if entry.item]
 
     def lists_all_nodes(self) -> bool:
         """Return whether the file has a complete list of nodes."""
-        return any(isinstance(entry, Listed) and entry.listing == "nodes" for entry in self._found)
+        return any(isinstance(entry, Listed) and entry.listing == "nodes" for entry in self._entries)
 
     def observations(self) -> Iterator[Entry]:
         """Finish the file, and yield all its entries. This records the facts that were waiting, so call it once, and last."""
         if self._for_all_nodes or self._implied:
             self._record_shared_and_implied()
         if self._side_lines:
-            self._found = set_aside(self._found, find_side_applications(self._applications))
+            self._entries = set_aside(self._entries, find_side_applications(self._applications))
         # `ON_NODE` maps each of the application's fields that a node may have for itself to the node's field.
-        per_node_fields = self._list_per_node_fields([entry for entry in self._found if type(entry) is Observation])
-        for entry in map(Namesakes([self.nodes()]).mark, self._found):
+        per_node_fields = self._list_per_node_fields([entry for entry in self._entries if type(entry) is Observation])
+        for entry in map(Namesakes([self.nodes()]).mark, self._entries):
             if type(entry) is not Observation or entry.field not in ON_NODE or entry.item is None:
                 yield entry
             elif entry.field in per_node_fields:
@@ -227,14 +227,16 @@ class WrittenFacts:
         if list_contradicting_packs(observations):
             per_node |= {SERVICE_PACK, *list_finer_fields(SERVICE_PACK)}
         for field in ON_NODE:
-            stated = {
-                (item, _comparable(field, value)) for (item, name), (value, _) in self._first.items() if OF_CLUSTER.get(name, name) == field
+            stated_values = {
+                (item, _comparison_key(field, value))
+                for (item, name), (value, _) in self._statements.items()
+                if OF_CLUSTER.get(name, name) == field
             }
-            owners = {item for item, _ in stated}
+            owners = {item for item, _ in stated_values}
             # One node's release or purchase says nothing about another's.
             is_on_some_nodes = bool(owners) and None not in owners and not owners.issuperset(self.nodes())
             is_partial = field in (RELEASE, APPLICATION_EXTENDED_SUPPORT) and is_on_some_nodes
-            if is_partial or len({value for _, value in stated}) > 1:
+            if is_partial or len({value for _, value in stated_values}) > 1:
                 per_node |= {field, *list_finer_fields(field)}
         return per_node
 
@@ -255,7 +257,7 @@ class WrittenFacts:
             else:
                 owners = nodes if item is None else [item]
             for owner in owners:
-                is_stated = field in self._by_field if owner is None else (owner, field) in self._first
+                is_stated = field in self._values_by_field if owner is None else (owner, field) in self._statements
                 if not is_stated:
                     self.record(field, owner, value, line)
 
@@ -267,25 +269,25 @@ class WrittenFacts:
         (first, first_line), (second, line) = before, after
         # Plain values have a JSON pointer instead of a line.
         where = f"on line {first_line.place.line}" if first_line.place.line else f"at {first_line.place.file}"
-        what = f"{label(field)}: {name_of(field, second)} here, {name_of(field, first)} {where}"
+        message = f"{label(field)}: {name_of(field, second)} here, {name_of(field, first)} {where}"
         hint = "these two values conflict; correct one of them"
         if field == "workload.release":
             hint += ". If the nodes run different releases, give each its own `nodes.workload_release`"
-        self.problems.append(ErrorDetail(what, line.place, hint))
+        self.problems.append(ErrorDetail(message, line.place, hint))
 
 
 def _observes(entry: Entry, item: str | None, field: str) -> bool:
     return isinstance(entry, Observation) and (entry.item, entry.field) == (item, field)
 
 
-def _is_finer(field: str, value: Value | Absence, named: Value | Absence) -> bool:
+def _is_finer(field: str, value: Value | Absence, other: Value | Absence) -> bool:
     """Return whether a value says more than another: 10.11.2 refines 10.11, and a product the one that it is built on."""
-    if (value, named) in FIELDS[field].built_on:
+    if (value, other) in FIELDS[field].built_on:
         return True
-    return FIELDS[field].kind == "version" and isinstance(value, str) and value.startswith(f"{named}.")
+    return FIELDS[field].kind == "version" and isinstance(value, str) and value.startswith(f"{other}.")
 
 
-def _comparable(field: str, value: Value | Absence) -> object:
+def _comparison_key(field: str, value: Value | Absence) -> object:
     if FIELDS[field].kind == "version" and isinstance(value, str):
         return version_key(value) or value
     return value

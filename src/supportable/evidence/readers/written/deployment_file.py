@@ -43,22 +43,22 @@ _CONFIGURATION_ONLY = "workload.configuration_only_replica"
 
 def read(evidence: Evidence) -> list[Entry]:
     """Return the observations of one deployment file; raise `DeploymentFileError` with all problems."""
-    written, syntax_problems = _parse(evidence)
+    rewritten, syntax_problems = _parse(evidence)
     problems = list(syntax_problems)
-    observations = list(_observe(Walk(written, problems, in_pack=False))) if written else []
+    observations = list(_observe(Walk(rewritten, problems, in_pack=False))) if rewritten else []
     if problems:
         raise DeploymentFileError(problems)
-    return [*observations, *infer_unstated(written, observations)] if written else []
+    return [*observations, *infer_unstated(rewritten, observations)] if rewritten else []
 
 
-def infer_unstated(written: Rewritten, found: Sequence[Entry]) -> list[Observation | Interpretation]:
+def infer_unstated(rewritten: Rewritten, entries: Sequence[Entry]) -> list[Observation | Interpretation]:
     """Return what the observations of a whole file imply, if they name no cluster software and are not about hosts."""
-    if any(map(_rules_out_inference, found)):
+    if any(map(_rules_out_inference, entries)):
         return []
     # Imported lazily for fast startup: most files name their cluster software.
     from supportable.evidence.readers.written.deployment_inference import infer
 
-    return list(infer(found, counts_nodes=isinstance(written.tree.get("nodes"), Scalar)))
+    return list(infer(entries, counts_nodes=isinstance(rewritten.tree.get("nodes"), Scalar)))
 
 
 def _rules_out_inference(entry: Entry) -> bool:
@@ -72,34 +72,34 @@ def _rules_out_inference(entry: Entry) -> bool:
 
 def deployment_name(evidence: Evidence) -> str | None:
     """Return the name that a file gives its deployment, or `None`."""
-    written, _ = _parse(evidence)
-    return name_in(written) if written else None
+    rewritten, _ = _parse(evidence)
+    return name_in(rewritten) if rewritten else None
 
 
-def name_in(written: Rewritten) -> str | None:
+def name_in(rewritten: Rewritten) -> str | None:
     """Return the value of `deployment:`, or `None`."""
-    name = written.tree.get("deployment")
+    name = rewritten.tree.get("deployment")
     return name.text if isinstance(name, Scalar) and not is_null(name) else None
 
 
 def own_names(evidence: Evidence) -> tuple[Named, ...]:
     """Return the names of the machines, shares and the like in a file."""
-    written, _ = _parse(evidence)
-    return written.names if written else ()
+    rewritten, _ = _parse(evidence)
+    return rewritten.names if rewritten else ()
 
 
 def key_notes(evidence: Evidence) -> KeyNotes:
     """Return what the answer is to say about the keys of a file: which stated no fact, and which were guessed."""
-    written, _ = _parse(evidence)
-    if written is None:
+    rewritten, _ = _parse(evidence)
+    if rewritten is None:
         return KeyNotes()
     # In the rewritten file, other keys are called `notes` too, so the author's own notes are looked up in the original.
-    tree, _ = _read_tree(evidence) if written.unread_keys else (written.tree, ())
-    walk = Walk(written, [], in_pack=False)
-    if written.remarks:
+    tree, _ = _read_tree(evidence) if rewritten.unread_keys else (rewritten.tree, ())
+    walk = Walk(rewritten, [], in_pack=False)
+    if rewritten.remarks:
         walk.read()  # This fills `read_keys`.
-    unread = [key for key in written.unread_keys if key not in walk.read_keys]
-    return KeyNotes(tuple(dict.fromkeys((*_remark_keys(tree), *unread))), written.guesses)
+    unread = [key for key in rewritten.unread_keys if key not in walk.read_keys]
+    return KeyNotes(tuple(dict.fromkeys((*_remark_keys(tree), *unread))), rewritten.guesses)
 
 
 def _remark_keys(node: Node | None) -> Iterator[str]:
@@ -115,8 +115,8 @@ def _remark_keys(node: Node | None) -> Iterator[str]:
 
 def aliases_in(evidence: Evidence) -> dict[str, str]:
     """Return the keys of a file that stand for others, each with the usual one."""
-    written, _ = _parse(evidence)
-    return dict(written.aliases) if written else {}
+    rewritten, _ = _parse(evidence)
+    return dict(rewritten.aliases) if rewritten else {}
 
 
 @partial(per_catalogue, maxsize=1)
@@ -155,29 +155,29 @@ def observe(tree: Table, problems: list[ErrorDetail], *, in_pack: bool = False, 
     For a rule's example, `in_pack` gives `none` the meaning that it has in the rule's conditions: absent, also for a yes/no field.
     An example has no aliases. Unless it `is_strict`, unknown keys are left unread, as in a file.
     """
-    written = Rewritten(_clean_table(tree)) if in_pack else with_usual_keys(tree)
-    return _observe(Walk(written, problems, in_pack=in_pack, is_strict=is_strict))
+    rewritten = Rewritten(_clean_table(tree)) if in_pack else with_usual_keys(tree)
+    return _observe(Walk(rewritten, problems, in_pack=in_pack, is_strict=is_strict))
 
 
 def _observe(walk: Walk) -> Iterator[Entry]:
-    written, found = walk.written, walk.read()
+    rewritten, entries = walk.written, walk.read()
     if not walk.in_pack:
-        found = iter(_count_third_replica(list(found)))
-    walk.problems += written.problems
+        entries = iter(_count_third_replica(list(entries)))
+    walk.problems += rewritten.problems
     # If the rewriting already says how a line was read, the walk's interpretation of its value would repeat that.
-    explained = {_identify(reading) for reading in written.readings if isinstance(reading, Interpretation)}
-    kept = (entry for entry in found if not (isinstance(entry, Interpretation) and _identify(entry) in explained))
-    return chain(written.readings, kept, () if walk.in_pack else list_mentions(written.tree, walk.left.keys))
+    explained = {_reading_key(reading) for reading in rewritten.readings if isinstance(reading, Interpretation)}
+    kept_entries = (entry for entry in entries if not (isinstance(entry, Interpretation) and _reading_key(entry) in explained))
+    return chain(rewritten.readings, kept_entries, () if walk.in_pack else list_mentions(rewritten.tree, walk.left.keys))
 
 
-def _identify(reading: Interpretation) -> tuple[object, ...]:
+def _reading_key(reading: Interpretation) -> tuple[object, ...]:
     return reading.source.file, reading.source.line, reading.fields
 
 
 def _clean_table(table: Table) -> Table:
     """Remove empty strings and passwords. Once a text is split into words, passwords can no longer be recognised."""
-    stated = [(key, _hide_secret(key, node)) for key, node in table.pairs if not _is_empty_string(node)]
-    return table._replace(pairs=[(key._replace(text=redact_typed(key.text)), _clean_node(node)) for key, node in stated])
+    pairs = [(key, _hide_secret(key, node)) for key, node in table.pairs if not _is_empty_string(node)]
+    return table._replace(pairs=[(key._replace(text=redact_typed(key.text)), _clean_node(node)) for key, node in pairs])
 
 
 def _hide_secret(key: Scalar, node: Node) -> Node:
@@ -206,19 +206,19 @@ def _clean_node(node: Node) -> Node:
     return node._replace(text=redact_typed(node.text))
 
 
-def _count_third_replica(found: Sequence[Entry]) -> Sequence[Entry]:
+def _count_third_replica(entries: Sequence[Entry]) -> Sequence[Entry]:
     """Read "two replicas and a configuration-only replica" as three if there is a node for it, as a question and the rules do."""
-    stated = {entry.field: entry for entry in found if isinstance(entry, Observation)}
-    replicas, third = stated.get(_REPLICAS), stated.get(_CONFIGURATION_ONLY)
+    observation_by_field = {entry.field: entry for entry in entries if isinstance(entry, Observation)}
+    replicas, third = observation_by_field.get(_REPLICAS), observation_by_field.get(_CONFIGURATION_ONLY)
     if replicas is None or third is None:
-        return found
+        return entries
     if replicas.value != 2 or third.value is not True:
-        return found
-    node_lists = (entry for entry in found if isinstance(entry, Listed) and entry.listing == NODES)
+        return entries
+    node_lists = (entry for entry in entries if isinstance(entry, Listed) and entry.listing == NODES)
     if not any(len(nodes.names) > 2 for nodes in node_lists):
-        return found
-    counted = replicas._replace(value=3, written="2 and a configuration-only replica")
-    return [counted if entry is replicas else entry for entry in found]
+        return entries
+    three_replicas = replicas._replace(value=3, written="2 and a configuration-only replica")
+    return [three_replicas if entry is replicas else entry for entry in entries]
 
 
 READER = Reader(name="deployment-file", reads="deployment file (YAML or JSON)", recognises=recognises, read=read)

@@ -22,32 +22,32 @@ _JSON_PAIR = re.compile(r'"(\w[\w .-]{0,40})" ?: ?"?([^"{}\[,\n]{0,300})')
 _YAML_PAIR = re.compile(r"""(?m)^[ \t"'-]*+(\w[\w .-]{0,40})["']?:([^#\n]{0,300})""")
 
 
-def is_guessed_file(evidence: Evidence, *, is_named_so: bool) -> bool:
+def is_guessed_file(evidence: Evidence, *, has_data_suffix: bool) -> bool:
     """Whether a mapping names a product, and at least half of its keys are known.
 
-    Unless the file `is_named_so` (it ends in `.yaml`, `.yml` or `.json`), it must also have a key for the cluster or its nodes, or a
+    Unless the file `has_data_suffix` (it ends in `.yaml`, `.yml` or `.json`), it must also have a key for the cluster or its nodes, or a
     near miss of one.
     """
     tree, _ = read_marked(evidence.text, evidence.name)
     is_broken_json = tree is None and evidence.name.lower().endswith(".json")
-    if tree is None and is_named_so:
+    if tree is None and has_data_suffix:
         # Otherwise `--each` would skip a file with a typo.
         tree = _read_loosely(evidence, is_json=is_broken_json)
     if not isinstance(tree, Table):
         return False
     lines = read_lines(tree.pairs, "")
-    unknown = [line for line in lines if not _has_known_key(line)]
-    near_misses = set(filter(None, (closest_alias(line.key.text) for line in unknown)))
+    unknown_lines = [line for line in lines if not _has_known_key(line)]
+    near_misses = set(filter(None, (closest_alias(line.key.text) for line in unknown_lines)))
     node_lines = read_lines_of_nodes(lines)
     # A person mistypes one key. Several similar ones are another program's.
-    foreign_count = len(unknown) - 1 if near_misses else len(unknown)
+    foreign_count = len(unknown_lines) - 1 if near_misses else len(unknown_lines)
     if 2 * foreign_count > len(lines) or not any(map(_names_a_product, (*lines, *node_lines))):
         return False
     if is_broken_json:
         # That is often a program's damaged output, so its name counts only beside several keys that are all known.
-        is_named_so = len(lines) > 1 and not unknown
+        has_data_suffix = len(lines) > 1 and not unknown_lines
     has_cluster_key = any(line.field in (NODES, SERVICE) for line in lines)
-    return is_named_so or has_cluster_key or not near_misses.isdisjoint(_CLUSTER_KEYS)
+    return has_data_suffix or has_cluster_key or not near_misses.isdisjoint(_CLUSTER_KEYS)
 
 
 def _has_known_key(line: KeyLine) -> bool:

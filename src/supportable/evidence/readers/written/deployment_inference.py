@@ -3,7 +3,7 @@
 The file must count several nodes or have a fact about a cluster. A list of nodes alone is not enough.
 
 The rules for this are those for typed questions, and come from the packs (the data of each vendor). So the file's products are put
-into a short sentence, and that is read. Only the `_IDENTITY` fields are inferred, and the answer says so.
+into a short sentence, and that is read. Only the `_INFERABLE_FIELDS` fields are inferred, and the answer says so.
 """
 
 from __future__ import annotations
@@ -22,21 +22,21 @@ if TYPE_CHECKING:
     from supportable.evidence.readers.written.deployment_facts import Entry
     from supportable.language.phrases import Phrase
 
-_IDENTITY = frozenset({SERVICE, PRODUCT, "workload.replicas"})
-_USUAL_NODES = 2
+_INFERABLE_FIELDS = frozenset({SERVICE, PRODUCT, "workload.replicas"})
+_DEFAULT_NODE_COUNT = 2
 """The defaults already describe a cluster of this size, so only a larger one says more."""
 
 
-def infer(found: Sequence[Entry], *, counts_nodes: bool) -> Iterator[Observation | Interpretation]:
+def infer(entries: Sequence[Entry], *, counts_nodes: bool) -> Iterator[Observation | Interpretation]:
     """Yield what the facts of one file imply for all of its nodes. It `counts_nodes` if it gives their number instead of a list."""
-    deployment = assemble("", found)
+    deployment = assemble("", entries)
     # "Two nodes" are a cluster, as in a sentence. A list of machines does not say that they belong together.
-    is_clustered = (counts_nodes and len(deployment.nodes) > 1) or _describes_a_cluster(found)
+    is_clustered = (counts_nodes and len(deployment.nodes) > 1) or _describes_a_cluster(entries)
     if not is_clustered:
         return
-    for because, facts in _infer_for_cluster(deployment):
+    for reason, facts in _infer_for_cluster(deployment):
         yield from (Observation(field, value, INFERRED) for field, value in facts.items())
-        yield explain_inference(because, facts, INFERRED)
+        yield explain_inference(reason, facts, INFERRED)
 
 
 def infer_software(cluster: Deployment) -> Value | Absence | None:
@@ -44,10 +44,10 @@ def infer_software(cluster: Deployment) -> Value | Absence | None:
     return next((facts[SERVICE] for _, facts in _infer_for_cluster(cluster) if SERVICE in facts), None)
 
 
-def explain_inference(because: str, facts: Fields, source: Source) -> Interpretation:
+def explain_inference(reason: str, facts: Fields, source: Source) -> Interpretation:
     """Return the record that makes an answer name inferred facts."""
-    described = describe_values(facts)
-    return Interpretation(because, described, tuple(facts.items()), source, implied=True, warning=f"inferred: {described}")
+    description = describe_values(facts)
+    return Interpretation(reason, description, tuple(facts.items()), source, implied=True, warning=f"inferred: {description}")
 
 
 def _infer_for_cluster(cluster: Deployment) -> list[tuple[str, Fields]]:
@@ -57,30 +57,30 @@ def _infer_for_cluster(cluster: Deployment) -> list[tuple[str, Fields]]:
     # Without an operating system, these may be a few facts that are added to others.
     if not any(SYSTEM in view for view in cluster.node_views()):
         return []
-    count = len(cluster.nodes) if cluster.node_list.complete and len(cluster.nodes) > _USUAL_NODES else None
+    node_count = len(cluster.nodes) if cluster.node_list.complete and len(cluster.nodes) > _DEFAULT_NODE_COUNT else None
     # A view is what is known of one node together with its cluster. Equal views are asked about once.
     views = {frozenset(view.items()): view for view in cluster.node_views()}
-    first, *others = (_infer_for(view, count) for view in views.values())
+    first, *others = (_infer_from_names(view, node_count) for view in views.values())
     return first if all(other == first for other in others) else []
 
 
-def add_usual_software(system: Fields) -> Fields:
+def add_usual_software(known_facts: Fields) -> Fields:
     """Return the facts so far with the cluster software that will be inferred, for words that only that software has."""
-    if SERVICE in system or SYSTEM not in system:
-        return system
-    for _, facts in _infer_for(system, None):
+    if SERVICE in known_facts or SYSTEM not in known_facts:
+        return known_facts
+    for _, facts in _infer_from_names(known_facts, None):
         if SERVICE in facts:
-            return {**system, SERVICE: facts[SERVICE]}
-    return system
+            return {**known_facts, SERVICE: facts[SERVICE]}
+    return known_facts
 
 
 def _may_name_the_software(deployment: Deployment) -> bool:
     """Whether a key that takes cluster software has only words that were not understood."""
-    unread = {words.field for words in deployment.words if not words.fields}
-    return any(field in unread and field not in deployment.values for field in (SERVICE, TOPOLOGY, PRODUCT))
+    unread_fields = {phrase.field for phrase in deployment.words if not phrase.fields}
+    return any(field in unread_fields and field not in deployment.values for field in (SERVICE, TOPOLOGY, PRODUCT))
 
 
-def _infer_for(system: Fields, count: int | None) -> list[tuple[str, Fields]]:
+def _infer_from_names(known_facts: Fields, node_count: int | None) -> list[tuple[str, Fields]]:
     """Return the facts that a sentence with this system's names would imply, each with its reason."""
     # Imported lazily for fast startup: few files get this far.
     from supportable.evidence.names.parsing import mentions_in
@@ -90,20 +90,20 @@ def _infer_for(system: Fields, count: int | None) -> list[tuple[str, Fields]]:
     from supportable.evidence.phrases.phrase_index import phrases_for
     from supportable.language.tokens import tokens_of
 
-    words = f"{product_names(system)}, {count} nodes" if count else product_names(system)
-    text = Text(tokens_of(words), mentions_in(words))
-    entries = filter(_gives_identity, phrases_for("implied", text.stems))
-    implied = implied_by(text, [system], {}, entries=entries, clustered=True, nodes=count)
+    sentence = f"{product_names(known_facts)}, {node_count} nodes" if node_count else product_names(known_facts)
+    text = Text(tokens_of(sentence), mentions_in(sentence))
+    entries = filter(_sets_only_inferable_fields, phrases_for("implied", text.stems))
+    implied = implied_by(text, [known_facts], {}, entries=entries, clustered=True, nodes=node_count)
     return [(entry.because, facts) for entry, facts in implied.entries if facts]
 
 
-def _describes_a_cluster(found: Sequence[Entry]) -> bool:
+def _describes_a_cluster(entries: Sequence[Entry]) -> bool:
     """Whether a line is about a cluster. What only follows from a product, such as a feature that its release lacks, does not count."""
-    observations = (entry for entry in found if isinstance(entry, Observation))
+    observations = (entry for entry in entries if isinstance(entry, Observation))
     return any(entry.value is not ABSENT and entry.field.startswith(("cluster.", TOPOLOGY)) for entry in observations)
 
 
-def _gives_identity(entry: Phrase) -> bool:
-    """Whether a phrase of the packs sets only `_IDENTITY` fields, and adds no condition to a "supported" answer (`provided`)."""
+def _sets_only_inferable_fields(entry: Phrase) -> bool:
+    """Whether a phrase of the packs sets only `_INFERABLE_FIELDS` fields, and adds no condition to a "supported" answer (`provided`)."""
     fields = {field for field, _ in entry.sets or ()}
-    return bool(fields) and fields <= _IDENTITY and not entry.provided
+    return bool(fields) and fields <= _INFERABLE_FIELDS and not entry.provided

@@ -23,14 +23,14 @@ MAIN_FIELD = {
     "cluster.witness": "cluster.witness.kind", "cluster.witness.os": "cluster.witness.os.release",
 }  # fmt: skip
 """The field that receives the value if a group is given as text: `os: RHEL 9.4`."""
-_OF_A_HOST = r"(?:corosync|pmxcfs|virtuali[sz]ation|(?:(?:kvm|qemu|lxc) )?(?:virtual machines|vms|guests))"
-OF_EVERY_HOST = re.compile(rf"(?i){_OF_A_HOST}(?:(?:,| and| with) (?:{_OF_A_HOST}|(?:lxc )?containers|lxc))*")
-"""As the application or cluster software of hypervisor hosts, these name only what is part of them."""
-_OWN_GROUPS = ("workload.", "cluster.", "nodes.", "nodes.os.")
+_HOST_FEATURE = r"(?:corosync|pmxcfs|virtuali[sz]ation|(?:(?:kvm|qemu|lxc) )?(?:virtual machines|vms|guests))"
+OF_EVERY_HOST = re.compile(rf"(?i){_HOST_FEATURE}(?:(?:,| and| with) (?:{_HOST_FEATURE}|(?:lxc )?containers|lxc))*")
+"""Matches what all hypervisor hosts have. Given as their application or cluster software, it adds nothing."""
+_DEPLOYMENT_GROUPS = ("workload.", "cluster.", "nodes.", "nodes.os.")
 """These describe the deployment itself, so any field can stand in them by its full name."""
 COUNTS_OF_APPLICATIONS = ("workload.databases", "workload.instances")
 """These keys take a number, or the names of what is counted. People also list products there."""
-_TAKE_APPLICATIONS = ("application", "workload", PRODUCT, *COUNTS_OF_APPLICATIONS)
+_APPLICATION_KEYS = ("application", "workload", PRODUCT, *COUNTS_OF_APPLICATIONS)
 _SECOND_NUMBERED_NAME = re.compile(r"[,;+] ?[^,;+]{1,80} v?\d")
 """As in `SQL Server 2022, Tomcat 9`."""
 USUAL_AT_TOP = ("application", "os", "virtual", "cloud")
@@ -67,7 +67,7 @@ def full_name(prefix: str, key: str) -> str | None:
     name = prefix + key
     if name in FIELDS or name in field_groups() or name in LISTINGS:
         return name
-    may_be_full_name = prefix in _OWN_GROUPS and "." in key
+    may_be_full_name = prefix in _DEPLOYMENT_GROUPS and "." in key
     if may_be_full_name and (key in FIELDS or key in field_groups()):
         return key
     # Imported lazily for fast startup: a file of identifiers needs no names.
@@ -110,7 +110,7 @@ def _is_usual(prefix: str, key: str, node: Node) -> bool:
         return True
     if isinstance(node, Table):
         return name in field_groups() and has_usual_keys(node, f"{name}.")
-    if name in _TAKE_APPLICATIONS and _lists_releases(node):
+    if name in _APPLICATION_KEYS and _lists_releases(node):
         return False
     if isinstance(node, Scalar):
         # Under these usual keys, some values need rewriting all the same.

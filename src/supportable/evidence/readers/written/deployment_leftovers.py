@@ -44,84 +44,84 @@ _CLUSTER_GROUPS = ("", "workload.", "cluster.", "nodes.", "nodes.os.", "hardware
 """The phrases describe the cluster, and not its witness server or a contract."""
 
 
-def read_leftovers(left: LeftLines, written: Rewritten, facts: WrittenFacts, *, in_pack: bool) -> set[str]:
+def read_leftovers(leftovers: LeftLines, rewritten: Rewritten, facts: WrittenFacts, *, in_pack: bool) -> set[str]:
     """Record the facts and mistakes of the lines, and return the keys of the remarks that were read completely.
 
     With `in_pack`, the file is an example in a vendor's rules, which must use the exact names of fields and topics.
     """
-    if len({line.key.text for line in left.keys}) > _UNKNOWN_KEYS_MAX:
+    if len({line.key.text for line in leftovers.keys}) > _UNKNOWN_KEYS_MAX:
         hint = "keep the lines that describe the cluster, and move the others under `notes:`"
-        facts.problems.append(ErrorDetail(f"more than {_UNKNOWN_KEYS_MAX} keys are unknown", left.keys[0].key.place, hint))
-        left = left._replace(keys=[])
+        facts.problems.append(ErrorDetail(f"more than {_UNKNOWN_KEYS_MAX} keys are unknown", leftovers.keys[0].key.place, hint))
+        leftovers = leftovers._replace(keys=[])
 
-    without_variant = list(filter(_lacks_variant, left.values))
-    left = left._replace(values=[line for line in left.values if line not in without_variant])
-    left = _read_with_phrases(left, facts, in_pack=in_pack)
+    without_variant = list(filter(_lacks_variant, leftovers.values))
+    leftovers = leftovers._replace(values=[line for line in leftovers.values if line not in without_variant])
+    leftovers = _read_with_phrases(leftovers, facts, in_pack=in_pack)
     for line in without_variant:
         _record_variant(line, facts)
-    has_unread_values = any(line.value.unread for line in left.values)
-    has_unread_lines = left.features or left.keys or has_unread_values
+    has_unread_values = any(line.value.unread for line in leftovers.values)
+    has_unread_lines = leftovers.features or leftovers.keys or has_unread_values
     if has_unread_lines and not in_pack:
         # Imported lazily for fast startup: most files are read by now.
         from supportable.evidence.readers.written.deployment_parts import read_ordinary_parts
 
-        left = read_ordinary_parts(left, _CLUSTER_GROUPS, facts)
-    _report_unread(left, facts, in_pack=in_pack)
+        leftovers = read_ordinary_parts(leftovers, _CLUSTER_GROUPS, facts)
+    _report_unread(leftovers, facts, in_pack=in_pack)
 
     for name in facts.unknown_software:
         record_installed(name, facts)
-    for key, node in written.with_products:
+    for key, node in rewritten.with_products:
         doubt_beside_products(key, node, facts)
-    unread = set()
-    for key, node, _, item in left.remarks:
+    unread_keys = set()
+    for key, node, _, item in leftovers.remarks:
         if not record_remark(key, node, item, facts):
-            unread.add(key.text)
-    return {remark.key.text for remark in left.remarks} - unread
+            unread_keys.add(key.text)
+    return {remark.key.text for remark in leftovers.remarks} - unread_keys
 
 
-def _lacks_variant(left: LeftValue) -> bool:
-    return not left.error and bool(list_open_variants(left.value, left.text))
+def _lacks_variant(leftover: LeftValue) -> bool:
+    return not leftover.error and bool(list_open_variants(leftover.value, leftover.text))
 
 
-def _read_with_phrases(left: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> LeftLines:
+def _read_with_phrases(leftovers: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> LeftLines:
     """Record the lines that the phrases read completely, and return the others."""
-    unread = left._replace(values=[], features=[], keys=[])
+    unread = leftovers._replace(values=[], features=[], keys=[])
     # The kind of cluster decides what other words mean.
-    for value in sorted(left.values, key=lambda value: value.line.key not in (SERVICE, TOPOLOGY)):
+    for value in sorted(leftovers.values, key=lambda value: value.line.key not in (SERVICE, TOPOLOGY)):
         if not _record_value(value, facts):
             unread.values.append(value)
-    for name, node in left.features:
+    for name, node in leftovers.features:
         if in_pack or not _record_use(name, node, facts):
             unread.features.append((name, node))
-    for line in left.keys:
+    for line in leftovers.keys:
         if in_pack or not _record_key(line, facts):
             unread.keys.append(line)
     return unread
 
 
-def _record_variant(left: LeftValue, facts: WrittenFacts) -> None:
+def _record_variant(leftover: LeftValue, facts: WrittenFacts) -> None:
     """Record a kind of topology as the variant that another line names, or else as the usual one."""
-    value, text, line, item, _ = left
+    value, text, line, item, _ = leftover
     topology = facts.values()[TOPOLOGY]
     if topology in list_open_variants(value, text):
         value = value._replace(stated={**value.stated, TOPOLOGY: topology})
     record_value(value, text, line, item=item, facts=facts)
 
 
-def _report_unread(left: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> None:
-    for value in left.values:
+def _report_unread(leftovers: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> None:
+    for value in leftovers.values:
         _report_unread_value(value, facts)
-    for name, node in left.features:
+    for name, node in leftovers.features:
         report_topic(name, facts, in_pack=in_pack)
         doubt_unread(name, node, facts)
-    for line in left.keys:
+    for line in leftovers.keys:
         report_key(line, facts)
         if not in_pack and line.prefix in _CLUSTER_GROUPS:
             doubt_unread(line.key, line.value, facts)
 
 
-def _record_key(left: LeftKey, facts: WrittenFacts) -> bool:
-    key, node, prefix, item = left
+def _record_key(leftover: LeftKey, facts: WrittenFacts) -> bool:
+    key, node, prefix, item = leftover
     if prefix == "replication." and key.text in list_keys("nodes."):
         return False
     return prefix in _CLUSTER_GROUPS and isinstance(node, Scalar) and record_key(key, node, item, facts)
@@ -137,19 +137,19 @@ def _describes_cluster(field: str) -> bool:
     return field == _WITNESS or f"{field.rpartition('.')[0]}." in _CLUSTER_GROUPS
 
 
-def _record_value(left: LeftValue, facts: WrittenFacts) -> bool:
-    value, text, line, item, _ = left
+def _record_value(leftover: LeftValue, facts: WrittenFacts) -> bool:
+    value, text, line, item, _ = leftover
     is_ambiguous = any(unread.meanings for unread in value.unread) or bool(explain_ambiguous_number(text))
     if not _describes_cluster(line.key) or is_ambiguous or value.has_typo:
         return False
     return record_rest(value, " ".join(text.split()), line, item, facts)
 
 
-def _report_unread_value(left: LeftValue, facts: WrittenFacts) -> None:
-    value, text, line, _, error = left
+def _report_unread_value(leftover: LeftValue, facts: WrittenFacts) -> None:
+    value, text, line, _, error = leftover
     field = line.key
     if error:
-        report_value(left, facts)
+        report_value(leftover, facts)
     else:
         may_be_a_server = field == _WITNESS and not value.facts  # `witness: fs01`
         if not (may_be_a_server and record_witness_server(text, line, facts)):

@@ -33,10 +33,10 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _HEAD_KEYS = ("type", "product", "engine", "software", "kind", "family", "name", "vendor", "provider")
 """In a mapping, these name the product that the mapping describes."""
-_OWN_NAMES = ("name", "vendor", "provider")
-_GROUPS = {PRODUCT: "workload", SYSTEM: "nodes.os"}
+_NAME_KEYS = ("name", "vendor", "provider")
+_GROUP_BY_PRODUCT_FIELD = {PRODUCT: "workload", SYSTEM: "nodes.os"}
 """The group of a mapping that describes such a product. That of any other is `cluster`."""
-_OWN_GROUPS = ("workload", "cluster", "nodes.os")
+_USUAL_GROUPS = ("workload", "cluster", "nodes.os")
 _FENCING = "cluster.fencing_enabled"
 _SITE_KEYS = ("site", "datacenter", "datacentre", "data_center", "location")
 _STORE = "cluster.configuration_store"
@@ -49,8 +49,8 @@ _NAMES_LENGTH_MAX = 60
 def read_lines(pairs: Sequence[tuple[Scalar, Node]], prefix: str, *, head: Sequence[KeyLine] = ()) -> list[KeyLine]:
     """Return the lines of a mapping and of those in it. `head` is the product that it describes, if its keys do not say so."""
     lines = [line for key, value in pairs for line in _read_line(KeyLine(key, value, prefix))]
-    of_nodes = read_lines_of_nodes(lines) if any(line.is_bare_edition for line in lines) else ()
-    return join_details([*head, *lines], of_nodes)
+    node_lines = read_lines_of_nodes(lines) if any(line.is_bare_edition for line in lines) else ()
+    return join_details([*head, *lines], node_lines)
 
 
 def read_lines_of_nodes(lines: Sequence[KeyLine]) -> list[KeyLine]:
@@ -64,19 +64,19 @@ def read_lines_of_nodes(lines: Sequence[KeyLine]) -> list[KeyLine]:
 
 def _read_line(line: KeyLine) -> Iterator[KeyLine]:
     key = line.key.text
-    usual = full_name(line.prefix, key)
-    meanings = _meanings(line)
-    if _is_never_rewritten(line, usual):
+    usual_field = full_name(line.prefix, key)
+    meanings = _list_key_meanings(line)
+    if _is_never_rewritten(line, usual_field):
         yield line
-    elif _lists_nodes(line, usual, meanings):
-        lists, shared = split_nodes(line.value)
+    elif _lists_nodes(line, usual_field, meanings):
+        lists, shared_pairs = split_nodes(line.value)
         yield from (line._replace(value=nodes, field=NODES) for nodes in lists)
-        yield from read_lines(shared, "")
-    elif _has_no_value(line, usual):
+        yield from read_lines(shared_pairs, prefix="")
+    elif _has_no_value(line, usual_field):
         # A known alias without a value is harmless: `database: null`.
         yield line.rewrite(DESCRIPTION) if meanings or product_key(key) else line
     elif isinstance(line.value, Table):
-        yield from _read_mapping(line, line.value, usual, meanings)
+        yield from _read_mapping(line, line.value, usual_field, meanings)
     elif meanings_of(key, "zones"):
         yield _read_zones(line)
     elif meanings_of(key, "lists") and isinstance(line.value, Items):
@@ -86,28 +86,28 @@ def _read_line(line: KeyLine) -> Iterator[KeyLine]:
         # `database: [PostgreSQL 16]`
         yield from _read_line(line._replace(value=line.value.items[0]))
     else:
-        whole = read_single_value(line, MAIN_FIELD.get(usual or "", usual), meanings)
-        yield from _split_names(whole, meanings) or [whole]
+        whole_line = read_single_value(line, MAIN_FIELD.get(usual_field or "", usual_field), meanings)
+        yield from _split_names(whole_line, meanings) or [whole_line]
 
 
-def _is_never_rewritten(line: KeyLine, usual: str | None) -> bool:
+def _is_never_rewritten(line: KeyLine, usual_field: str | None) -> bool:
     key = line.key.text
     is_reserved = key.casefold() in NOTES or key in (USES, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED) or line.prefix + key == PROGRAMS
     is_site = line.prefix == IN_NODE and key.casefold() in _SITE_KEYS
-    is_other_listing = usual in LISTINGS and usual != NODES
+    is_other_listing = usual_field in LISTINGS and usual_field != NODES
     return is_reserved or is_site or is_other_listing
 
 
-def _lists_nodes(line: KeyLine, usual: str | None, meanings: tuple[str, ...]) -> bool:
+def _lists_nodes(line: KeyLine, usual_field: str | None, meanings: tuple[str, ...]) -> bool:
     if line.prefix == IN_NODE:
         return False
-    lists_replicas = usual == "workload.replicas" and isinstance(line.value, Items)
-    return usual == NODES or meanings == (NODES,) or lists_replicas
+    lists_replicas = usual_field == "workload.replicas" and isinstance(line.value, Items)
+    return usual_field == NODES or meanings == (NODES,) or lists_replicas
 
 
-def _has_no_value(line: KeyLine, usual: str | None) -> bool:
+def _has_no_value(line: KeyLine, usual_field: str | None) -> bool:
     is_empty = isinstance(line.value, Scalar) and not line.text
-    is_unusual_key = usual is None and line.key.text != NAME
+    is_unusual_key = usual_field is None and line.key.text != NAME
     return is_null(line.value) or (is_empty and is_unusual_key)
 
 
@@ -147,65 +147,65 @@ def _split_names(line: KeyLine, meanings: tuple[str, ...]) -> list[KeyLine]:
             continue
         # The gap may lie within the name of a release: `SQL` is a product, and `Server 2022` another.
         release = read_value(text, line.field).stated.get(RELEASE)
-        of_parts = {read_value(name, field).stated.get(RELEASE) for name, field in zip(names, fields, strict=True)}
-        if release is None or of_parts - {None} == {release}:
+        releases_of_parts = {read_value(name, field).stated.get(RELEASE) for name, field in zip(names, fields, strict=True)}
+        if release is None or releases_of_parts - {None} == {release}:
             return list(map(line.rewrite, fields, names))
     return []
 
 
-def _meanings(line: KeyLine) -> tuple[str, ...]:
+def _list_key_meanings(line: KeyLine) -> tuple[str, ...]:
     group = line.prefix.removesuffix(".") or "top"
     return meanings_of(line.key.text, group) or meanings_of(line.key.text)
 
 
-def _read_mapping(line: KeyLine, table: Table, usual: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
+def _read_mapping(line: KeyLine, table: Table, usual_field: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
     """Read a line whose value is a mapping. The first case that applies wins."""
     key = line.key.text
-    is_ambiguous_system = usual == "nodes.os" and len(meanings) > 1
-    if usual in _OWN_GROUPS and not is_ambiguous_system:
+    is_ambiguous_os = usual_field == "nodes.os" and len(meanings) > 1
+    if usual_field in _USUAL_GROUPS and not is_ambiguous_os:
         # A usual group: `cluster: {name: web}`.
         if line.prefix == IN_NODE:
-            yield line._replace(field=MAIN_FIELD[usual or ""])
+            yield line._replace(field=MAIN_FIELD[usual_field or ""])
         else:
-            yield from read_lines(table.pairs, f"{usual}.")
-    elif head := _find_head(table, usual, meanings):
+            yield from read_lines(table.pairs, f"{usual_field}.")
+    elif head := _find_head(table, usual_field, meanings):
         # One of its lines names a known product: `database: {engine: PostgreSQL, version: 16}`.
         pair, field = head
         _, name = pair
         product_line = KeyLine(line.key, name, line.prefix).rewrite(field)
-        yield from _read_described(product_line, [other for other in table.pairs if other is not pair])
-    elif usual in _PLATFORMS and table.pairs:
-        yield from _read_platform(line, table, usual or "")
-    elif product := _find_product_in_key(key, usual, meanings):
+        yield from _read_product_details(product_line, [other for other in table.pairs if other is not pair])
+    elif usual_field in _PLATFORMS and table.pairs:
+        yield from _read_platform(line, table, usual_field or "")
+    elif product := _find_product_in_key(key, usual_field, meanings):
         # `postgresql: {version: 16}`
-        yield from _read_described(line.rewrite(product.field, product.name)._replace(written=key), table.pairs)
-    elif usual in (None, "nodes.os") and not {NAME, *PRODUCT_KINDS}.isdisjoint(meanings):
-        yield from _read_gathered(line, table, usual, meanings)
-    elif usual is None and meanings:
-        yield from _read_parts(line.rename(meanings[-1]), table)
+        yield from _read_product_details(line.rewrite(product.field, product.name)._replace(written=key), table.pairs)
+    elif usual_field in (None, "nodes.os") and not {NAME, *PRODUCT_KINDS}.isdisjoint(meanings):
+        yield from _read_grouping_key(line, table, usual_field, meanings)
+    elif usual_field is None and meanings:
+        yield from _read_field_mapping(line.rename(meanings[-1]), table)
     else:
-        yield from _read_parts(line._replace(field=MAIN_FIELD.get(usual or "", usual or "")), table)
+        yield from _read_field_mapping(line._replace(field=MAIN_FIELD.get(usual_field or "", usual_field or "")), table)
 
 
-def _find_product_in_key(key: str, usual: str | None, meanings: tuple[str, ...]) -> ProductKey | None:
-    has_other_meaning = usual or meanings or topic_called(key)
+def _find_product_in_key(key: str, usual_field: str | None, meanings: tuple[str, ...]) -> ProductKey | None:
+    has_other_meaning = usual_field or meanings or topic_called(key)
     return None if has_other_meaning else product_key(key)
 
 
-def _read_gathered(line: KeyLine, table: Table, usual: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
+def _read_grouping_key(line: KeyLine, table: Table, usual_field: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
     """Read a mapping whose key only gathers other keys, as in `platform: {os: RHEL 9, hypervisor: KVM}`."""
-    prefix = "nodes.os." if usual and table.get("release") else line.prefix
+    prefix = "nodes.os." if usual_field and table.get("release") else line.prefix
     # The name of a database or a platform is not that of the deployment.
     describes_a_part = meanings[0] in (PRODUCT, SYSTEM, HYPERVISOR) and meanings != meanings_of("application")
     for inner in read_lines(table.pairs, prefix):
         yield inner.rename(DESCRIPTION) if inner.field == NAME and describes_a_part else inner
 
 
-def _find_head(table: Table, usual: str | None, meanings: tuple[str, ...]) -> tuple[Pair, str] | None:
+def _find_head(table: Table, usual_field: str | None, meanings: tuple[str, ...]) -> tuple[Pair, str] | None:
     """Return the head of a mapping, the line that names its product, with the field for that name."""
     kinds = [field for field in meanings if field in PRODUCT_KINDS]
     # The vendor of the hardware is a field of its own.
-    has_vendor_field = f"{usual}.vendor" in FIELDS
+    has_vendor_field = f"{usual_field}.vendor" in FIELDS
     for head_key in _HEAD_KEYS:
         for pair in table.pairs:
             key, value = pair
@@ -221,9 +221,9 @@ def _read_platform(line: KeyLine, table: Table, field: str) -> list[KeyLine]:
     if name_pair := _find_platform_name(table):
         _, name = name_pair
         head = line._replace(value=name).rewrite(HYPERVISOR if field == VIRTUAL else field)
-        return _read_described(head, [pair for pair in table.pairs if pair is not name_pair])
+        return _read_product_details(head, [pair for pair in table.pairs if pair is not name_pair])
     # Without a name, read the lines below an empty head, and drop that again. They still show that the machines are virtual.
-    lines = _read_described(line.rewrite(HYPERVISOR, ""), table.pairs)[1:]
+    lines = _read_product_details(line.rewrite(HYPERVISOR, text=""), table.pairs)[1:]
     is_named = any(other.field in _PLATFORMS for other in lines)
     return lines if is_named else [line.rewrite(VIRTUAL, "yes")._replace(written=""), *lines]
 
@@ -241,43 +241,43 @@ def _find_platform_name(table: Table) -> Pair | None:
     return None
 
 
-def _read_described(head: KeyLine, pairs: Sequence[tuple[Scalar, Node]]) -> list[KeyLine]:
+def _read_product_details(head: KeyLine, pairs: Sequence[tuple[Scalar, Node]]) -> list[KeyLine]:
     """Read the other lines about a product. A `name` among them is that of the instance, and its `vendor` did not make the hardware."""
-    names = [_read_own_name(KeyLine(key, value, head.prefix), head) for key, value in pairs if key.text.casefold() in _OWN_NAMES]
-    others = [(key, value) for key, value in pairs if key.text.casefold() not in _OWN_NAMES]
-    prefix = IN_NODE if head.prefix == IN_NODE else f"{_GROUPS.get(head.field, 'cluster')}."
+    names = [_read_instance_name(KeyLine(key, value, head.prefix), head) for key, value in pairs if key.text.casefold() in _NAME_KEYS]
+    others = [(key, value) for key, value in pairs if key.text.casefold() not in _NAME_KEYS]
+    prefix = IN_NODE if head.prefix == IN_NODE else f"{_GROUP_BY_PRODUCT_FIELD.get(head.field, 'cluster')}."
     lines = read_lines(others, prefix, head=[head._replace(is_head=True)])
-    lines = [_name_hypervisor(line) if head.field == HYPERVISOR else line for line in lines]
+    lines = [_read_hypervisor_version(line) if head.field == HYPERVISOR else line for line in lines]
     return [line._replace(about=(head.field,)) if line.field == NODES else line for line in (*lines, *names)]
 
 
-def _read_own_name(line: KeyLine, head: KeyLine) -> KeyLine:
+def _read_instance_name(line: KeyLine, head: KeyLine) -> KeyLine:
     """Read a name as no fact, unless it is that of a release: `{type: VMware, name: ESXi 6.5}`."""
     is_release = " " in line.text and any(map(str.isdigit, line.text)) and is_read_whole(line.text, head.field)
     return line.rewrite(head.field) if is_release else line.rename(DESCRIPTION)
 
 
-def _name_hypervisor(line: KeyLine) -> KeyLine:
+def _read_hypervisor_version(line: KeyLine) -> KeyLine:
     """Read a version that did not complete the hypervisor's name as one more name, or else as its version."""
     if line.detail != VERSION or line.about or not line.text:
         return line
     return line.rewrite(HYPERVISOR if choose_field(line.text, (HYPERVISOR,)) else HYPERVISOR_VERSION)
 
 
-def _read_parts(line: KeyLine, table: Table) -> Iterator[KeyLine]:
+def _read_field_mapping(line: KeyLine, table: Table) -> Iterator[KeyLine]:
     """Read a mapping for one field, such as `fencing: {enabled: yes, agent: SBD}`."""
     if line.field in ("", THIRD_PARTY, *NOTES) or not table.pairs:
         yield line
         return
-    rest = []
+    other_pairs = []
     for key, value in table.pairs:
         if parts := meanings_of(key.text, line.field):
             yield KeyLine(key, value, line.prefix).rewrite(parts[0])
         elif DESCRIPTION in meanings_of(key.text):
             yield KeyLine(key, value, line.prefix).rename(DESCRIPTION)
         else:
-            rest.append((key, value))
+            other_pairs.append((key, value))
     if line.field == _FENCING:
-        yield from (KeyLine(key, value, "cluster.") for key, value in rest)
-    elif rest:
-        yield line._replace(value=table._replace(pairs=rest))
+        yield from (KeyLine(key, value, "cluster.") for key, value in other_pairs)
+    elif other_pairs:
+        yield line._replace(value=table._replace(pairs=other_pairs))

@@ -20,23 +20,23 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 def list_mentions(tree: Table, unknown_keys: Iterable[LeftKey]) -> Iterator[Program]:
     """Yield each release that may still run. The answer ignores those that are current, and those that the file also states."""
-    texts = list(_list_texts(tree, is_wanted=False))
+    texts = list(_list_texts(tree, include_all=False))
     for line in unknown_keys:
         if not _is_about_other_thing(line.key.text):
-            texts += _list_texts(line.value, is_wanted=True)
-    numbered = [text for text in texts if any(map(str.isdigit, text.text))]
-    if not numbered:
+            texts += _list_texts(line.value, include_all=True)
+    texts_with_digits = [text for text in texts if any(map(str.isdigit, text.text))]
+    if not texts_with_digits:
         return
     # Imported lazily for fast startup: few notes have a number.
     from supportable.evidence.names.running_releases import list_running
 
-    for text in numbered:
+    for text in texts_with_digits:
         source = Source(text.place.file, text.place.line)
-        yield from (Program(found.name, source, Presence.MENTIONED) for found in list_running(text.text))
+        yield from (Program(release.name, source, Presence.MENTIONED) for release in list_running(text.text))
 
 
 def _is_about_other_thing(key: str) -> bool:
-    """Return whether the packs list a key as they do the header of another time or thing: `old_os`, `backup_server`."""
+    """Return whether the packs know a key as a column header about another time or machine: `old_os`, `backup_server`."""
     words = words_of(key)
     for export in table("exports"):
         if any(fnmatch(" ".join(words), header) for header in export.other_things) or not set(words).isdisjoint(export.second_things):
@@ -44,13 +44,13 @@ def _is_about_other_thing(key: str) -> bool:
     return False
 
 
-def _list_texts(node: Node, *, is_wanted: bool) -> Iterator[Scalar]:
-    """Yield the values below a key for notes, or with `is_wanted` all values."""
+def _list_texts(node: Node, *, include_all: bool) -> Iterator[Scalar]:
+    """Yield the values below a key for notes, or with `include_all` all values."""
     if isinstance(node, Table):
         for key, child in node.pairs:
-            yield from _list_texts(child, is_wanted=is_wanted or key.text.casefold() in NOTES)
+            yield from _list_texts(child, include_all=include_all or key.text.casefold() in NOTES)
     elif isinstance(node, Items):
         for item in node.items:
-            yield from _list_texts(item, is_wanted=is_wanted)
-    elif is_wanted:
+            yield from _list_texts(item, include_all=include_all)
+    elif include_all:
         yield node

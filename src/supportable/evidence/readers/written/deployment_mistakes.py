@@ -28,13 +28,13 @@ from supportable.files.yaml_nodes import Scalar
 _FIELDS_HINT = (
     "Write what the system has or does as `uses: [WORDS]`, and what is no part of it as a comment. All keys: `supportable facts --fields`"
 )
-_VALUES_LISTED = 12
+_LISTED_VALUES_MAX = 12
 """A hint lists the values of a key only if there are no more than these."""
 _TOPICS_HINT = "All topics: `supportable facts --topics`"
 _NUMBER = re.compile(r"[-+]?[0-9][0-9.,]*|[0-9]+-[0-9]+-[0-9]+")
 _ENDS_IN_A_LETTER = re.compile(r"[ _-][A-Fa-f]$")
-_NEAR_VALUE = 0.75
-_MISSPELT = 0.85
+_VALUE_SIMILARITY_MIN = 0.75
+_TOPIC_SIMILARITY_MIN = 0.85
 """How similar a name must be to a topic's id to be taken for a typo."""
 
 
@@ -45,52 +45,52 @@ def report_topic(key: Scalar, facts: WrittenFacts, *, in_pack: bool) -> None:
     """
     from supportable.evidence.phrases.features import has_phrase
 
-    near = nearest(key.text.lower(), [topic.removeprefix(USES) for topic in TOPICS], _MISSPELT)
+    suggestion = nearest(key.text.lower(), [topic.removeprefix(USES) for topic in TOPICS], _TOPIC_SIMILARITY_MIN)
     is_typo = False
-    if near and not in_pack and not has_phrase(key.text):
-        is_typo = is_misspelling(letters_of(key.text), letters_of(near))
+    if suggestion and not in_pack and not has_phrase(key.text):
+        is_typo = is_misspelling(letters_of(key.text), letters_of(suggestion))
         if not is_typo:
-            near = None
+            suggestion = None
     if in_pack or is_typo:
-        hint = f"did you mean `{near}`? {_TOPICS_HINT}" if near else _TOPICS_HINT
+        hint = f"did you mean `{suggestion}`? {_TOPICS_HINT}" if suggestion else _TOPICS_HINT
         facts.problems.append(ErrorDetail(f"unknown topic `{key.text}`", key.place, hint))
     else:
-        facts.add(Interpretation(key.text, near or "", (), Line(key.place, TOPIC_LIST).source, field=TOPIC_LIST))
+        facts.add(Interpretation(key.text, suggestion or "", (), Line(key.place, TOPIC_LIST).source, field=TOPIC_LIST))
 
 
-def report_key(left: LeftKey, facts: WrittenFacts) -> None:
+def report_key(leftover: LeftKey, facts: WrittenFacts) -> None:
     """Report a misspelt key, and leave any other unread. Only the key is kept, because its value could be a secret."""
-    key, node, prefix, _ = left
+    key, node, prefix, _ = leftover
     if (prefix + key.text).casefold() in ("waiver", "waivers"):
         hint = "move `waivers:` to a file of its own, and check both: `supportable check FILE waivers.yaml`"
         facts.problems.append(ErrorDetail("a deployment file cannot have waivers", key.place, hint))
         return
-    meant = _find_meant_key(key.text, prefix)
-    hint = f"did you mean `{meant}`? {_FIELDS_HINT}" if meant else _FIELDS_HINT
+    suggestion = _find_meant_key(key.text, prefix)
+    hint = f"did you mean `{suggestion}`? {_FIELDS_HINT}" if suggestion else _FIELDS_HINT
     error = ErrorDetail(f"unknown field `{prefix}{key.text}`", key.place, hint)
     is_empty = is_null(node) or (isinstance(node, Scalar) and not node.text)
     # `pacemaker: no` must be an error. If it were only left unread, that very software could be inferred.
     product = product_key(key.text)
     is_cluster_software = product is not None and product.field == SERVICE
     denies_software = is_cluster_software and isinstance(node, Scalar) and truth_of(node.text) is False
-    if meant or denies_software or facts.is_strict:
+    if suggestion or denies_software or facts.is_strict:
         facts.problems.append(error)
     elif not is_empty:
         facts.leave_unread(key.text, Line(key.place, UNKNOWN_KEY), error)
 
 
-def report_value(left: LeftValue, facts: WrittenFacts) -> None:
+def report_value(leftover: LeftValue, facts: WrittenFacts) -> None:
     """Report a misspelt identifier or an impossible number, and leave any other value unread."""
-    text, line, field = left.text, left.line, FIELDS[left.line.key]
+    text, line, field = leftover.text, leftover.line, FIELDS[leftover.line.key]
     if field.kind == "integer" and (readings := explain_ambiguous_number(text)):
         message = f"`{text}` is ambiguous: its last three digits may be thousands or a fraction"
         facts.problems.append(ErrorDetail(message, line.place, f"write {readings}"))
         return
-    near = nearest(text, field.values, _NEAR_VALUE)
-    hint = f"did you mean `{near}`? {_values_hint(field)}" if near else _values_hint(field)
-    error = ErrorDetail(left.error, line.place, hint)
+    suggestion = nearest(text, field.values, _VALUE_SIMILARITY_MIN)
+    hint = f"did you mean `{suggestion}`? {_values_hint(field)}" if suggestion else _values_hint(field)
+    error = ErrorDetail(leftover.error, line.place, hint)
     is_impossible = field.kind in ("integer", "date") and _NUMBER.fullmatch(text)
-    is_typo = near or left.value.has_typo
+    is_typo = suggestion or leftover.value.has_typo
     is_ambiguous_date = field.kind == "date" and is_ambiguous(text)
     if is_typo or is_impossible or is_ambiguous_date:
         facts.problems.append(error)
@@ -100,7 +100,7 @@ def report_value(left: LeftValue, facts: WrittenFacts) -> None:
 
 def _values_hint(field: Field) -> str:
     """Return what a key takes, including the values of the fields that it may also stand for."""
-    if len(field.values) > _VALUES_LISTED and field.name in PRODUCT_FIELDS:
+    if len(field.values) > _LISTED_VALUES_MAX and field.name in PRODUCT_FIELDS:
         return f"Write the name that its vendor uses. All values of `{field.name}`: `supportable facts --fields`"
     alternatives = [FIELDS[name] for name in field.or_else if name not in PRODUCT_FIELDS]
     with_values = [alternative for alternative in alternatives if alternative.values]
@@ -116,19 +116,22 @@ def _list_values(field: Field) -> str:
 
 def _find_meant_key(key: str, prefix: str) -> str | None:
     """Return the field or alias that a key is one typo away from."""
-    written = letters_of(key).replace(".", "")
+    letters = letters_of(key).replace(".", "")
     # Each spelling that a key may have here, with the name to suggest for it.
-    meant = {alias: alias for alias in list_stating_aliases()} | list_keys(prefix)
+    suggestion_by_spelling = {alias: alias for alias in list_stating_aliases()} | list_keys(prefix)
     for field in FIELDS:
         if field.startswith(prefix):
             group = field.removeprefix(prefix).partition(".")[0]
-            meant |= {field.removeprefix(prefix): field, group: prefix + group}
+            suggestion_by_spelling |= {field.removeprefix(prefix): field, group: prefix + group}
     if not prefix:
-        meant |= {name: name for name in (*LISTINGS, *USUAL_AT_TOP, "deployment", TOPIC_LIST, ACCEPT_UNCHECKED)}
-    if written == letters_of(ACCEPT_UNCHECKED):
+        suggestion_by_spelling |= {name: name for name in (*LISTINGS, *USUAL_AT_TOP, "deployment", TOPIC_LIST, ACCEPT_UNCHECKED)}
+    if letters == letters_of(ACCEPT_UNCHECKED):
         return ACCEPT_UNCHECKED
     # `contacts` is a plural and `server_a` a name, however near they are to other keys.
-    if meanings_of(written.removesuffix("s")) or _ENDS_IN_A_LETTER.search(key):
+    if meanings_of(letters.removesuffix("s")) or _ENDS_IN_A_LETTER.search(key):
         return None
-    alike = [known for known in meant if known[0] == written[:1]]
-    return next((meant[known] for known in alike if is_misspelling(written, letters_of(known).replace(".", ""))), None)
+    candidates = [spelling for spelling in suggestion_by_spelling if spelling[0] == letters[:1]]
+    return next(
+        (suggestion_by_spelling[spelling] for spelling in candidates if is_misspelling(letters, letters_of(spelling).replace(".", ""))),
+        None,
+    )

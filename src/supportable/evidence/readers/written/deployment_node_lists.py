@@ -19,21 +19,21 @@ _NUMBER = re.compile(r"([1-9][0-9]{0,2})(?: (?:nodes?|hosts?|servers?))?")
 _NAMES = re.compile(r"[A-Za-z][\w.-]*(?:, *[A-Za-z][\w.-]*)+")
 
 
-def split_nodes(written: Node) -> tuple[list[Node], list[Pair]]:
+def split_nodes(value: Node) -> tuple[list[Node], list[Pair]]:
     """Return the numbers and lists of nodes in a value, and its lines about all nodes, as in `{count: 2, os: RHEL 9}`."""
-    if isinstance(written, Scalar):
-        return [_read_text(written)], []
-    if isinstance(written, Items):
-        return [written._replace(items=[node for item in written.items for node in _expand_item(item)])], []
-    if written.get("partial") is not None or written.get("items") is not None:
-        return [written], []
-    lists = [node for key, node in written.pairs if meanings_of(key.text, "node lists")]
+    if isinstance(value, Scalar):
+        return [_read_text(value)], []
+    if isinstance(value, Items):
+        return [value._replace(items=[node for item in value.items for node in _expand_item(item)])], []
+    if value.get("partial") is not None or value.get("items") is not None:
+        return [value], []
+    lists = [node for key, node in value.pairs if meanings_of(key.text, "node lists")]
     if lists:
-        shared = [(key, node) for key, node in written.pairs if not meanings_of(key.text, "node lists")]
-        return [found for node in lists for found in split_nodes(node)[0]], shared
-    if written.pairs and all(_is_named_node(key, node) for key, node in written.pairs):
-        return [Items([_name_node(key, node) for key, node in written.pairs], written.place)], []
-    return [written], []
+        shared_pairs = [(key, node) for key, node in value.pairs if not meanings_of(key.text, "node lists")]
+        return [node_list for node in lists for node_list in split_nodes(node)[0]], shared_pairs
+    if value.pairs and all(_is_named_node(key, node) for key, node in value.pairs):
+        return [Items([_name_node(key, node) for key, node in value.pairs], value.place)], []
+    return [value], []
 
 
 def choose_list(lists: list[Node], problems: list[ErrorDetail]) -> list[Node]:
@@ -56,12 +56,12 @@ def _length_of(nodes: Node) -> str:
     return nodes.text if isinstance(nodes, Scalar) else str(len(nodes.items))
 
 
-def _read_text(written: Scalar) -> Node:
-    if number := _NUMBER.fullmatch(written.text):
-        return written._replace(text=number[1])
-    if _NAMES.fullmatch(written.text):
-        return Items([written._replace(text=name.strip()) for name in written.text.split(",")], written.place)
-    return written
+def _read_text(value: Scalar) -> Node:
+    if number := _NUMBER.fullmatch(value.text):
+        return value._replace(text=number[1])
+    if _NAMES.fullmatch(value.text):
+        return Items([value._replace(text=name.strip()) for name in value.text.split(",")], value.place)
+    return value
 
 
 def _expand_item(item: Node) -> list[Node]:

@@ -42,7 +42,9 @@ _FIELDS_WITH_PARTS = (PRODUCT, SERVICE, TOPOLOGY, REPLICATION, "replication.timi
 """Parts may stand beside a value of these fields. Beside a witness or a fence agent, they would be that device's."""
 _WITNESS = ("cluster.witness.kind", "cluster.quorum_devices")
 _FENCING = ("cluster.fencing_enabled", "cluster.fence_agent")
-_DETAILS = dict.fromkeys(_WITNESS, AFTER_WITNESS) | dict.fromkeys(_FENCING, AFTER_FENCING) | dict.fromkeys(_STORAGE, AFTER_STORAGE)
+_DETAIL_LIST_BY_FIELD = (
+    dict.fromkeys(_WITNESS, AFTER_WITNESS) | dict.fromkeys(_FENCING, AFTER_FENCING) | dict.fromkeys(_STORAGE, AFTER_STORAGE)
+)
 """For each of these fields, the name of the list of harmless details that may follow its value."""
 _THIRD_MACHINE = re.compile(r"(?i)\b(?:third|3rd) (?:\S+ ){0,2}(?:server|host|machine|box|system|vm|guest|instance)")
 # `64 GB`, `2 x 10 GbE`, `30 minutes`
@@ -52,19 +54,19 @@ _NAME = re.compile(r"[^\s,]+(?:, ?[^\s,]+)*")
 _VALUES_MAX = 50
 
 
-def read_ordinary_parts(left: LeftLines, own_groups: Collection[str], facts: WrittenFacts) -> LeftLines:
-    """Record the lines that name parts, and return the others. Only the keys in `own_groups` describe the cluster."""
-    still_unread = left._replace(values=[], features=[], keys=[])
+def read_ordinary_parts(leftovers: LeftLines, cluster_groups: Collection[str], facts: WrittenFacts) -> LeftLines:
+    """Record the lines that name parts, and return the others. Only the keys in `cluster_groups` describe the cluster."""
+    still_unread = leftovers._replace(values=[], features=[], keys=[])
     # Shared storage comes first, because what the nodes share decides what their other disks are.
-    for leftover in sorted(left.values, key=lambda leftover: leftover.line.key not in _SHARED_STORAGE):
+    for leftover in sorted(leftovers.values, key=lambda leftover: leftover.line.key not in _SHARED_STORAGE):
         is_read = _record_field(leftover, facts) or _record_without_details(leftover, facts)
         if not is_read:
             still_unread.values.append(leftover)
-    for name, node in left.features:
+    for name, node in leftovers.features:
         if not _record_use(name, node, facts):
             still_unread.features.append((name, node))
-    for line in left.keys:
-        if line.prefix not in own_groups or not _record_key(line.key, line.value, line.item, facts):
+    for line in leftovers.keys:
+        if line.prefix not in cluster_groups or not _record_key(line.key, line.value, line.item, facts):
             still_unread.keys.append(line)
     return still_unread
 
@@ -105,16 +107,16 @@ def _record_field(leftover: LeftValue, facts: WrittenFacts) -> bool:
     return record_meaning(meaning, text, line._replace(words=text), item, facts)
 
 
-def _fits_key(meaning: Meaning, field: str, from_names: Fields, system: Fields) -> bool:
-    """Return whether a value with a part in it says what its key asks for. `from_names` has what the known names in the value state."""
+def _fits_key(meaning: Meaning, field: str, name_facts: Fields, system: Fields) -> bool:
+    """Return whether a value with a part in it says what its key asks for. `name_facts` has what the known names in the value state."""
     is_only_a_part = meaning.stated.keys() == {ORDINARY_PARTS}
     if field == PRODUCT:
         # `software: [MySQL Router]` fits beside `application: MySQL 8.4`. Without such a line, the tool would pass for the application.
-        is_beside_application = RELEASE in system and RELEASE not in from_names and is_only_a_part
+        is_beside_application = RELEASE in system and RELEASE not in name_facts and is_only_a_part
         # `application: shared GFS2`
-        implies_application = not from_names and PRODUCT in meaning.implied
+        implies_application = not name_facts and PRODUCT in meaning.implied
         return is_beside_application or implies_application
-    if from_names:
+    if name_facts:
         # In `storage: HPE Nimble iSCSI`, the name `iSCSI` answers the key.
         return True
     if field in _STORAGE:
@@ -136,11 +138,11 @@ def _record_without_details(leftover: LeftValue, facts: WrittenFacts) -> bool:
     """Record a value as if the harmless details at its end had not been written: `witness: qdevice at another site` as `qdevice`."""
     line, item, full_text = leftover.line, leftover.item, leftover.text
     field = line.key
-    if field not in _DETAILS or not leftover.value.unread or len(full_text) > WORDS_MAX:
+    if field not in _DETAIL_LIST_BY_FIELD or not leftover.value.unread or len(full_text) > WORDS_MAX:
         return False
     # With three nodes, `qdevice on a third machine` may run on one of them.
     may_be_on_a_node = len(facts.nodes()) > 2 and _THIRD_MACHINE.search(full_text)
-    short_text = remove_details(full_text, _DETAILS[field], facts.values(item))
+    short_text = remove_details(full_text, _DETAIL_LIST_BY_FIELD[field], facts.values(item))
     # `none at the main site` does not say that there is none.
     is_denied = not list_words(short_text).isdisjoint(DENYING | {"none", "not"})
     if short_text == full_text or may_be_on_a_node or is_denied:
@@ -154,8 +156,8 @@ def _record_without_details(leftover: LeftValue, facts: WrittenFacts) -> bool:
         return False
     # Then record its known names, and quote the full text. If they were found in the full text too, as `file share` is in
     # `file share at the main site`, the first pass over the file has recorded them already, and this repeats the same facts.
-    from_names = Meaning(short_value.stated, short_value.implied)
-    return record_meaning(from_names, full_text, line._replace(words=full_text), item, facts)
+    name_facts = Meaning(short_value.stated, short_value.implied)
+    return record_meaning(name_facts, full_text, line._replace(words=full_text), item, facts)
 
 
 def _record_beyond_names(shortened: LeftValue, facts: WrittenFacts) -> bool:

@@ -13,11 +13,11 @@ from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, PROGRAMS, SOFTWAR
 
 _KEYS = {name.partition(".")[0] for name in FIELDS} | {"deployment", "uses", ACCEPT_UNCHECKED}
 _MAIN_KEYS = {"deployment", "workload", "cluster", "nodes"}
-_SHORT_KEYS = {"application", "os", PROGRAMS}
+_NEUTRAL_KEYS = {"application", "os", PROGRAMS}
 """Too common to show a deployment file, but no sign against one."""
-_has_key = top_key_test(_KEYS)
+_has_known_top_key = top_key_test(_KEYS)
 _TOP_KEY = re.compile(r"""(?m)^["']?([\w.-]{1,80})["']?[ \t]*:(?:\s|$)""")
-_PROGRAM = re.compile(r"(?m)\A#!/|^[A-Z_]{1,80} ?[:?+]?=|^\.PHONY:|^[\w.-]{1,80}:.*\n\t[ \t]*+(?!- |#|[\w.-]{1,80}:|[\[{])\S")
+_SCRIPT_OR_MAKEFILE = re.compile(r"(?m)\A#!/|^[A-Z_]{1,80} ?[:?+]?=|^\.PHONY:|^[\w.-]{1,80}:.*\n\t[ \t]*+(?!- |#|[\w.-]{1,80}:|[\[{])\S")
 """A script's first line, an assignment, or a rule of a Makefile with its command."""
 _SHORT_YAML = re.compile(r"(?:(?:[a-z][\w -]{0,40}:(?: [^\n]*+)?|[ #-][^\n]*+|)\r?(?:\n|\Z)){1,60}+")
 """Text whose keys begin in lower case, unlike the labels in a mail or in the output of a command."""
@@ -33,29 +33,29 @@ def recognises(evidence: Evidence) -> bool:
     head = evidence.head
     if "apiVersion" in head and all(top_key_test([key])(head) for key in ("apiVersion", "kind")):
         return False
-    is_named_so = evidence.name.lower().endswith((".yaml", ".yml", ".json"))
-    if _has_key(head):
-        if not is_named_so and _PROGRAM.search(head):
+    has_data_suffix = evidence.name.lower().endswith((".yaml", ".yml", ".json"))
+    if _has_known_top_key(head):
+        if not has_data_suffix and _SCRIPT_OR_MAKEFILE.search(head):
             return False
         keys = {key.partition(".")[0] for key in _TOP_KEY.findall(head)}
         # Keys such as `changes` and `components` are common in other YAML.
-        foreign_keys = keys - _KEYS - _SHORT_KEYS
+        foreign_keys = keys - _KEYS - _NEUTRAL_KEYS
         if not keys.isdisjoint(_MAIN_KEYS) or len(foreign_keys) <= len(keys & _KEYS):
             return True
-    if is_named_so and _has_only_fields(head):
+    if has_data_suffix and _has_only_fields(head):
         return True
     # What is left may be a short file that has only guessed keys, such as `database`.
     if len(evidence.text) > len(head):
         return False
     if _LIST_OF_SOFTWARE.fullmatch(head.strip()) and _VERSION.search(head):
         return True
-    may_be_yaml = is_named_so or _SHORT_YAML.fullmatch(head)
+    may_be_yaml = has_data_suffix or _SHORT_YAML.fullmatch(head)
     if not may_be_yaml or not _GUESSED_KEY.search(head):
         return False
     # Imported lazily for fast startup: most files have a usual key, or are no YAML.
     from supportable.evidence.readers.written.deployment_guesses import is_guessed_file
 
-    return is_guessed_file(evidence, is_named_so=is_named_so)
+    return is_guessed_file(evidence, has_data_suffix=has_data_suffix)
 
 
 def _has_only_fields(head: str) -> bool:

@@ -23,7 +23,7 @@ _ADDRESS = re.compile(r"[0-9]{1,3}(?:\.[0-9]{1,3}){3}|[0-9A-Fa-f]{1,4}(?::[0-9A-
 _HOST = re.compile(r"(?=.*[0-9])[A-Za-z][A-Za-z0-9-]*")  # fs01
 _KIND_WORDS = ("disk", "cloud", "azure", "blob", "lun", "none", "quorum", "majority", "qdevice")
 """A name with one of these words, such as `disk1`, tells the kind of witness and is no host name."""
-_NEAR_KIND = 0.7
+_KIND_SIMILARITY_MIN = 0.7
 
 
 def record_witness_server(name: str, line: Line, facts: WrittenFacts) -> bool:
@@ -31,7 +31,7 @@ def record_witness_server(name: str, line: Line, facts: WrittenFacts) -> bool:
     if facts.values().get(TOPOLOGY) != "database-availability-group" or not _HOST.fullmatch(name):
         return False
     for word in re.findall(r"[a-z]{3,}", name.casefold()):
-        if nearest(word, _KIND_WORDS, _NEAR_KIND) or any(kind in word for kind in _KIND_WORDS):
+        if nearest(word, _KIND_WORDS, _KIND_SIMILARITY_MIN) or any(kind in word for kind in _KIND_WORDS):
             return False
     facts.record("cluster.witness.kind", None, "file-share", line._replace(words=name))
     _record_membership(Scalar(name, line.place), facts)
@@ -81,13 +81,13 @@ class Shorthand:
             return True
         return False
 
-    def keep_witness(self, written: Scalar, facts: WrittenFacts) -> bool:
+    def keep_witness(self, value: Scalar, facts: WrittenFacts) -> bool:
         """Keep the value of `witness` if it is the path of a share or a server's full name or address, and return whether it was."""
-        if share := _SHARE.fullmatch(written.text):
-            facts.record("cluster.witness.kind", None, "file-share", Line(written.place, "cluster.witness.kind", written.text))
-            self._witness = written._replace(text=share[1])
-        elif _SERVER.fullmatch(written.text) or _ADDRESS.fullmatch(written.text):
-            self._witness = written
+        if share := _SHARE.fullmatch(value.text):
+            facts.record("cluster.witness.kind", None, "file-share", Line(value.place, "cluster.witness.kind", value.text))
+            self._witness = value._replace(text=share[1])
+        elif _SERVER.fullmatch(value.text) or _ADDRESS.fullmatch(value.text):
+            self._witness = value
         else:
             return False
         return True

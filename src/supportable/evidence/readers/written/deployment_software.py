@@ -23,23 +23,23 @@ from supportable.facts.fields import FIELDS, THIRD_PARTY
 _NAME_LENGTH_MAX = 100
 _NUMBERED_NAME = re.compile(r"\.?[A-Za-z].* v?\d.*")
 _STORE = "cluster.configuration_store"
-_OF_UNKNOWN_NAMES = (PRODUCT, THIRD_PARTY, USES)
+_FALLBACK_FIELDS = (PRODUCT, THIRD_PARTY, USES)
 """The fields that a name of software gets if it is no value of another."""
 _SEPARATORS = ",;+"
 
 
-def list_unknown_software(lines: Sequence[KeyLine], above: Sequence[KeyLine]) -> list[KeyLine]:
-    """Return the lines with such software. For the lines of a node, `above` has those of the whole file."""
-    of_software = list(filter(_is_about_software, lines))
-    naming = [line for line in (*above, *lines) if line.field in (PRODUCT, RELEASE, NODE_RELEASE)]
-    if len(naming) == 1 and of_software == naming:
+def list_unknown_software(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine]) -> list[KeyLine]:
+    """Return the lines with such software. For the lines of a node, `file_lines` has those of the whole file."""
+    software_lines = list(filter(_is_about_software, lines))
+    application_lines = [line for line in (*file_lines, *lines) if line.field in (PRODUCT, RELEASE, NODE_RELEASE)]
+    if len(application_lines) == 1 and software_lines == application_lines:
         return []  # A file's only application stays the main one.
-    system = _read_applications(line.text for line in naming)
-    return [line for line in of_software if _is_program(line, system)]
+    system = _read_applications(line.text for line in application_lines)
+    return [line for line in software_lines if _is_program(line, system)]
 
 
 def _is_program(line: KeyLine, system: Facts) -> bool:
-    if line.field in _OF_UNKNOWN_NAMES:
+    if line.field in _FALLBACK_FIELDS:
         return _is_other_software(line.text, system)
     # `Consul 1.10` is the store of a cluster's configuration, and has end dates too.
     return line.field == _STORE and _has_dates(line.text)
@@ -53,18 +53,18 @@ def list_stating_facts(programs: Sequence[KeyLine], lines: Sequence[KeyLine]) ->
     from supportable.evidence.phrases.features import read_words
 
     system = _read_applications(line.text for line in lines)
-    stating = []
+    fact_lines = []
     for line in programs:
         meaning = read_words(line.text, system)
         is_setting = not meaning.unread and any(field in FIELDS and field != PRODUCT for field in meaning.stated)
         is_component = line.field != PRODUCT and products_in(line.text)
         if is_setting or is_component or line.field == _STORE:
-            stating.append(line)
-    return stating
+            fact_lines.append(line)
+    return fact_lines
 
 
 def rewrite_as_fact(line: KeyLine) -> KeyLine:
-    """Return one of those lines under the key that reads it."""
+    """Return the line of a program that rules read too, under the key that gives them its fact."""
     return line if line.field == _STORE or products_in(line.text) else line.rewrite(USES)
 
 

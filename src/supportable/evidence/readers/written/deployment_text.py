@@ -1,7 +1,7 @@
 """Records what the names in one value of a deployment file mean, and which of its words gave no fact.
 
 A value is an identifier (`rhel-9`) or a name (`RHEL 9.4`). A name has been parsed into a `WrittenValue`: the facts that it states, those
-that it implies, and its unread words. Besides the facts, an `Interpretation` is recorded, so that the answer can say how it was read.
+that it implies, and its unread words. Besides the facts, a `ParsedPhrase` is recorded, so that the answer can say how it was read.
 """
 
 from __future__ import annotations
@@ -53,14 +53,14 @@ def list_open_variants(value: WrittenValue, text: str) -> list[str]:
 
 def record_value(value: WrittenValue, text: str, line: Line, *, item: str | None, facts: WrittenFacts) -> None:
     """Record the facts of a value that was written for the field `line.key`, with its interpretation."""
-    field, words = line.key, " ".join(text.split())
-    line = line._replace(words=words)
+    field, typed = line.key, " ".join(text.split())
+    line = line._replace(words=typed)
     for name, fact in value.stated.items():
         facts.record(name, item, fact, line)
     facts.imply(value.implied, item, line)
     if value.stated and (FIELDS[field].kind == "name" or set(value.stated) != {field}):
         warning = f"assumed: {value.assumption}" if value.assumption else ""
-        facts.add(Interpretation(words, describe_values(value.facts), tuple(value.facts.items()), line.source, warning=warning))
+        facts.add(Interpretation(typed, describe_values(value.facts), tuple(value.facts.items()), line.source, warning=warning))
 
 
 def record_unread(value: WrittenValue, line: Line, facts: WrittenFacts) -> None:

@@ -40,22 +40,22 @@ VOTER = "voter"
 _WITNESS_SERVER = "cluster.witness.server"
 
 
-def read_single_value(line: KeyLine, usual: str | None, meanings: tuple[str, ...]) -> KeyLine:
-    """Return the line with its field. `usual` is the field that its key names without any rewriting."""
+def read_single_value(line: KeyLine, usual_field: str | None, meanings: tuple[str, ...]) -> KeyLine:
+    """Return the line with its field. `usual_field` is the field that its key names without any rewriting."""
     key, text = line.key.text, line.text
-    field = usual or ""
+    field = usual_field or ""
     is_understood = field in FIELDS and bool(text) and is_read_whole(text, field)
     unchanged = line._replace(field=field, is_understood=is_understood)
     if meanings in ((NAME,), ("name",)):
         return line.rename(meanings[0])
-    if switch := _read_yes_or_no(line, usual, meanings, is_understood=is_understood):
-        return switch
+    if yes_or_no_line := _read_yes_or_no(line, usual_field, meanings, is_understood=is_understood):
+        return yes_or_no_line
     if not is_understood:
-        if usual == "nodes.domain_role" and (role := meanings_of(text, "node roles")):
+        if usual_field == "nodes.domain_role" and (role := meanings_of(text, "node roles")):
             return line.rewrite(role[0])
         if text and meanings_of(key, "licences") and not _names_an_edition(text):
             return line.rewrite(USES)
-    if text == "none" and usual:
+    if text == "none" and usual_field:
         return unchanged
     if meanings:
         return _choose_meaning(unchanged, meanings)
@@ -63,13 +63,13 @@ def read_single_value(line: KeyLine, usual: str | None, meanings: tuple[str, ...
         return unchanged
     if detail := _read_detail(unchanged):
         return detail
-    may_be_product = usual is None and not _is_topic(line)
+    may_be_product = usual_field is None and not _is_topic(line)
     if may_be_product and (product := product_key(key)):
         return _read_product(line, product)
     return unchanged
 
 
-def _read_yes_or_no(line: KeyLine, usual: str | None, meanings: tuple[str, ...], *, is_understood: bool) -> KeyLine | None:
+def _read_yes_or_no(line: KeyLine, usual_field: str | None, meanings: tuple[str, ...], *, is_understood: bool) -> KeyLine | None:
     """Rewrite a line whose value is yes or no. Return `None` for any other value, or if the key needs no such rewriting."""
     key, text = line.key.text, line.text
     if not is_understood and meanings_of(key, "features") and truth_of(text):
@@ -79,17 +79,17 @@ def _read_yes_or_no(line: KeyLine, usual: str | None, meanings: tuple[str, ...],
     opposite = meanings_of(key, "opposites")
     if opposite and (truth := truth_of(text)) is not None:
         return line.rewrite(opposite[0], "no" if truth else "yes")
-    if usual is None:
+    if usual_field is None:
         # The key may itself be a value of some field.
         fields = () if _is_topic(line) else meanings_of(key, "values")
         if fields and (truth := truth_of(text)) is not None:
             return line.rewrite(fields[0], " ".join(words_of(key))) if truth else line.rewrite("notes")
-    elif usual in FIELDS and not is_understood:
+    elif usual_field in FIELDS and not is_understood:
         # A field of names may take `yes` and `no`, and then also their other spellings: `validated: true`.
         truth = truth_of(text)
-        plain = "yes" if truth else "no"
-        if truth is not None and not meanings and is_read_whole(plain, usual):
-            return line.rewrite(usual, plain)
+        answer = "yes" if truth else "no"
+        if truth is not None and not meanings and is_read_whole(answer, usual_field):
+            return line.rewrite(usual_field, answer)
     return None
 
 
@@ -101,7 +101,7 @@ def _names_an_edition(text: str) -> bool:
 
 def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
     """Let the value choose among the fields of its key. The last of the `meanings` takes a value that chooses none."""
-    usual, fallback = line.field, meanings[-1]
+    usual_field, fallback = line.field, meanings[-1]
     if THIRD_PARTY in meanings and not _is_topic(line):
         # `backup: Veeam`
         texts = [line.text]
@@ -117,21 +117,21 @@ def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
     if truth is not None and fallback != HYPERVISOR:
         # Only under a key about virtualisation does a bare yes or no say whether the machines are virtual.
         meanings = tuple(field for field in meanings if field != VIRTUAL)
-    chosen = choose_field(line.text, meanings) if line.text else None
-    if chosen is None and letters_of(line.key.text) == "replication" and is_read_whole(f"{line.text} {line.key.text}", TOPOLOGY):
+    chosen_field = choose_field(line.text, meanings) if line.text else None
+    if chosen_field is None and letters_of(line.key.text) == "replication" and is_read_whole(f"{line.text} {line.key.text}", TOPOLOGY):
         # The key completes the value: `replication: streaming`.
         return line.rewrite(TOPOLOGY, f"{line.text} {line.key.text}")
     if line.is_understood:
-        return line._replace(named=chosen or "")
-    if chosen is None and fallback != "cluster.storage":
+        return line._replace(named=chosen_field or "")
+    if chosen_field is None and fallback != "cluster.storage":
         # A key that is also a field or a topic keeps a value that chose nothing.
-        if usual in FIELDS:
+        if usual_field in FIELDS:
             return line
         if topic_called(line.key.text) and fallback != "notes":
             return line
-    if chosen == PRODUCT and line.prefix == IN_NODE and is_read_whole(line.text, NODE_RELEASE):
-        chosen = NODE_RELEASE
-    return line if chosen == usual else line.rewrite(chosen or fallback)
+    if chosen_field == PRODUCT and line.prefix == IN_NODE and is_read_whole(line.text, NODE_RELEASE):
+        chosen_field = NODE_RELEASE
+    return line if chosen_field == usual_field else line.rewrite(chosen_field or fallback)
 
 
 def _read_detail(line: KeyLine) -> KeyLine | None:

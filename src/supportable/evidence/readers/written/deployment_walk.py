@@ -48,27 +48,27 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 _YEAR = re.compile(r"(?:19|20)[0-9]{2}(?:[ -]?[Rr]2)?$")
 _COUNT = re.compile(r"[1-9][0-9]{0,2}")
 _KIND_KEYS = ("type", "kind", "name", "protocol")
-_COUNTED = ("databases", "sbd_devices")
+_COUNT_FIELD_SUFFIXES = ("databases", "sbd_devices")
 """A list of names gives the number for such a field."""
-_SYSTEMS = ("nodes.os", "cluster.witness.os")
+_OS_GROUPS = ("nodes.os", "cluster.witness.os")
 
 
 class Walk:
     """The reading of one deployment file. Call `read` once; mistakes are appended to `problems`.
 
     With `in_pack`, the file is an example in a vendor's rules, which must be exact. In the methods, `item` is the name of the item that
-    a line stands in, if any, and `beside` is the mapping that holds the line.
+    a line stands in, if any, and `parent` is the mapping that holds the line.
     """
 
-    def __init__(self, written: Rewritten, problems: list[ErrorDetail], *, in_pack: bool, is_strict: bool = False) -> None:
-        self.written = written
+    def __init__(self, rewritten: Rewritten, problems: list[ErrorDetail], *, in_pack: bool, is_strict: bool = False) -> None:
+        self.written = rewritten
         self.problems = problems
         self.in_pack = in_pack
         self.facts = WrittenFacts(problems, is_strict=is_strict or in_pack)
-        self.facts.unknown_software += written.unknown_software
+        self.facts.unknown_software += rewritten.unknown_software
         self.shorthand = Shorthand()
-        self.left = LeftLines([], [], [], [])
-        self.remarks = {key.place: key for key in written.remarks}
+        self.left = LeftLines(values=[], features=[], keys=[], remarks=[])
+        self.remarks = {key.place: key for key in rewritten.remarks}
         self.read_keys: Collection[str] = ()
         """The keys of the remarks that were read completely."""
 
@@ -77,7 +77,7 @@ class Walk:
 
     def read(self) -> Iterator[Entry]:
         """Return all observations in the file."""
-        tree, earlier = self.written.tree, len(self.problems)
+        tree, problem_count = self.written.tree, len(self.problems)
         for key, node in tree.pairs:
             self._read_top_key(key, node, tree)
         self.shorthand.record(self.facts)
@@ -86,17 +86,17 @@ class Walk:
             from supportable.evidence.readers.written.deployment_leftovers import read_leftovers, sort_as_written
 
             self.read_keys = read_leftovers(self.left, self.written, self.facts, in_pack=self.in_pack)
-            self.problems[earlier:] = sort_as_written(self.problems[earlier:], tree)
+            self.problems[problem_count:] = sort_as_written(self.problems[problem_count:], tree)
         if tree.get(ASSUMED) or tree.get(UNCLEAR):
             self._read_unconfirmed(tree)
         self._check_physical(tree)
-        found = list(self.facts.observations())
+        entries = list(self.facts.observations())
         if accepted := tree.get(ACCEPT_UNCHECKED):
             # Imported lazily for fast startup: few files have this key.
             from supportable.evidence.readers.written.deployment_doubts import read_accepted
 
-            found += read_accepted(accepted, found, self.problems)
-        return iter(found)
+            entries += read_accepted(accepted, entries, self.problems)
+        return iter(entries)
 
     def _read_top_key(self, key: Scalar, node: Node, tree: Table) -> None:
         if key.text == "deployment":
@@ -111,7 +111,7 @@ class Walk:
             if name and name in LISTINGS:
                 self._read_listing(name, node)
             else:
-                self._read_key(key, node, "", None, beside=tree)
+                self._read_key(key, node, prefix="", item=None, parent=tree)
 
     def _check_physical(self, tree: Table) -> None:
         """Report the version of a hypervisor beside physical machines that run none themselves."""
@@ -150,7 +150,7 @@ class Walk:
         else:
             self._read_field(FIELDS[name], value or Scalar("true", key.place), None, key)
 
-    def _read_key(self, key: Scalar, node: Node, prefix: str, item: str | None, *, beside: Node) -> None:
+    def _read_key(self, key: Scalar, node: Node, prefix: str, item: str | None, *, parent: Node) -> None:
         """Read one key of the group `prefix`."""
         if key.text == "notes" and key.place in self.remarks:
             # A line such as `memory: 64 GB` was rewritten to `notes`. It is read later, under its original key.
@@ -181,7 +181,7 @@ class Walk:
             hint = "write the maker with its product, as in `platform: VMware vSphere 8` or `hardware: {vendor: Dell}`"
             self.facts.leave_unread(key.text, Line(key.place, UNKNOWN_KEY), ErrorDetail(f"`{key.text}` is not a key here", key.place, hint))
         else:
-            self._read_field(field, node, item, beside)
+            self._read_field(field, node, item, parent)
 
     def _read_unknown_key(self, key: Scalar, node: Node, prefix: str, item: str | None) -> None:
         """Read a key that is no field as a topic, or leave it for later. A known key in the wrong group is only mentioned in the answer."""
@@ -193,15 +193,17 @@ class Walk:
             return
         from supportable.evidence.names.keys import misplaced
 
-        full, right = prefix + key.text, misplaced(prefix, key.text)
-        if right is None:
+        full_key, suggestion = prefix + key.text, misplaced(prefix, key.text)
+        if suggestion is None:
             self.left.keys.append(LeftKey(key, node, prefix, item))
         elif not is_null(node):
             self.facts.add(
-                Interpretation(words=full, text=f"unknown key; did you mean {right}", fields=(), source=_source(key.place, full))
+                Interpretation(
+                    words=full_key, text=f"unknown key; did you mean {suggestion}", fields=(), source=_source(key.place, full_key)
+                )
             )
 
-    def _read_field(self, field: Field, node: Node, item: str | None, beside: Node) -> None:
+    def _read_field(self, field: Field, node: Node, item: str | None, parent: Node) -> None:
         """Read the value of a field, whatever its shape."""
         name = field.name
         if is_null(node):
@@ -210,27 +212,27 @@ class Walk:
         if takes_several_names and (texts := _list_texts(node)):
             self._read_names(texts, Line(node.place, name), item, {}, f"`{', '.join(texts)}` is not a value of `{name}`")
             return
-        names = _list_texts(node) if name.endswith(_COUNTED) else None
+        names = _list_texts(node) if name.endswith(_COUNT_FIELD_SUFFIXES) else None
         if names and " " not in "".join(names):
             node = Scalar(str(len(names)), node.place)
         if isinstance(node, Scalar):
-            self._read_scalar(name, node, item, beside)
+            self._read_scalar(name, node, item, parent)
         elif isinstance(node, Table) and field.kind == "name":
             self._read_name_with_details(field, node, item)
         else:
             error = ErrorDetail(f"`{name}` takes a single value", node.place, field.meaning)
-            self.facts.leave_unread(_name_value(node, name), Line(node.place, name), error)
+            self.facts.leave_unread(_quote_value(node, name), Line(node.place, name), error)
 
-    def _read_scalar(self, name: str, node: Scalar, item: str | None, beside: Node) -> None:
+    def _read_scalar(self, name: str, node: Scalar, item: str | None, parent: Node) -> None:
         """Read the single value of the field `name` as an identifier, or else as a name."""
         # `2019` is a release of Exchange and of SQL Server, and people call it a version. `16` needs its product too.
         is_bare_release = name == "workload.release" and node.text[:1].isdigit()
         is_year = name == "workload.version" and _YEAR.match(node.text)
-        product = _product_beside(beside) if is_bare_release or is_year else {}
+        product = _find_product_in(parent) if is_bare_release or is_year else {}
         if product:
             name = "workload.release"
         line = Line(node.place, name)
-        if name == "workload.edition" and _is_of_another_product(node.text, beside):
+        if name == "workload.edition" and _is_of_another_product(node.text, parent):
             self.facts.add(Interpretation(node.text, "", (), line.source, field=name))
             return
         is_no_identifier = product and product != {"workload.product": "exchange-server"}
@@ -251,7 +253,7 @@ class Walk:
             elif key.text.casefold() == "version":
                 self._read_version(field, key, node, item)
             else:
-                self._read_key(key, node, field.name.partition(".")[0] + ".", item, beside=table)
+                self._read_key(key, node, field.name.partition(".")[0] + ".", item, parent=table)
 
     def _read_version(self, field: Field, key: Scalar, node: Node, item: str | None) -> None:
         version = FIELDS.get(f"{field.name}_version") or FIELDS.get(f"{field.name.rpartition('.')[0]}.version")
@@ -261,19 +263,19 @@ class Walk:
             error = ErrorDetail(f"`{field.name}` has no version", key.place, "write it after the name")
             self.facts.leave_unread(f"{field.name}.{key.text}", Line(key.place, UNKNOWN_KEY), error)
 
-    def _read_names(self, texts: list[str], line: Line, item: str | None, known: dict[str, Value], error: str) -> None:
-        """Read values that are no identifiers, and report `error` if they cannot be meant. `known` has the product beside them."""
+    def _read_names(self, texts: list[str], line: Line, item: str | None, known_facts: dict[str, Value], error: str) -> None:
+        """Read values that are no identifiers, and report `error` if they cannot be meant. `known_facts` has the product beside them."""
         # Imported lazily for fast startup: a file of identifiers needs no names.
         from supportable.evidence.readers.written.deployment_components import record_products
         from supportable.evidence.readers.written.deployment_text import is_mistake, list_open_variants, record_value
 
         field = FIELDS[line.key]
         remainders = [record_products(text, field.name, line, self.facts) for text in texts]
-        rest = [text for text in remainders if text is not None]
-        if not rest:
+        remaining_texts = [text for text in remainders if text is not None]
+        if not remaining_texts:
             return
-        text = ", ".join(rest)
-        value = read_value(text, field.name, known) if len(rest) == 1 else read_values(rest, field.name)
+        text = ", ".join(remaining_texts)
+        value = read_value(text, field.name, known_facts) if len(remaining_texts) == 1 else read_values(remaining_texts, field.name)
         if is_mistake(value, text, field.name):
             self.left.values.append(LeftValue(value, text, line, item, error))
             return
@@ -300,10 +302,10 @@ class Walk:
             self._read_field(FIELDS[MAIN_FIELD[name]], node, item, node)
         elif isinstance(node, Table):
             for key, child in _join_release(name, node):
-                self._read_key(key, child, name + ".", item, beside=node)
+                self._read_key(key, child, name + ".", item, parent=node)
         else:
             error = ErrorDetail(f"`{name}` must be a group of fields", node.place, f"write its fields under it, or `{name}: none`")
-            self.facts.leave_unread(_name_value(node, name), Line(node.place, MAIN_FIELD.get(name, UNKNOWN_KEY)), error)
+            self.facts.leave_unread(_quote_value(node, name), Line(node.place, MAIN_FIELD.get(name, UNKNOWN_KEY)), error)
 
     def _read_listing(self, listing: str, node: Node) -> None:
         """Read a listing: a list, or `{partial: true, items: LIST}` if there may be more items."""
@@ -323,7 +325,7 @@ class Walk:
             self.add_problem(f"`{listing}` must be a list, or `partial: true` with `items:`", where, hint)
 
     def _read_items(self, listing: str, items: Node, place: Place, *, is_complete: bool) -> None:
-        """Read the items of a listing. Only a complete one is recorded as `Listed`, which says that there are no others."""
+        """Read the items of a listing. Only a complete one is recorded as a `NameList`, which says that there are no others."""
         source = _source(items.place, listing)
         if isinstance(items, Scalar) and items.text in ("none", "[]"):
             self.facts.add(Listed(listing, (), source))
@@ -356,9 +358,9 @@ class Walk:
         short_form = "`nodes: 2`" if listing == "nodes" else f"`{listing}: none`"
         hint = f"write `{listing}:` with one `- name: ...` per item, or {short_form}"
         error = ErrorDetail(f"`{listing}` must be a list of items with fields", place, hint)
-        words = _name_value(items, listing)
-        if any(map(str.isalpha, words)):
-            self.facts.leave_unread(words, Line(place, listing if listing == "nodes" else UNKNOWN_KEY), error)
+        typed = _quote_value(items, listing)
+        if any(map(str.isalpha, typed)):
+            self.facts.leave_unread(typed, Line(place, listing if listing == "nodes" else UNKNOWN_KEY), error)
         else:
             self.problems.append(error)
 
@@ -382,7 +384,7 @@ class Walk:
         self.facts.add(Observation(field=listing, value=name, source=_source(entry.place, listing), item=name))
         for key, child in entry.pairs if isinstance(entry, Table) else ():
             if key.text != "name":
-                self._read_key(key, child, listing + ".", name, beside=entry)
+                self._read_key(key, child, listing + ".", name, parent=entry)
             elif _is_invalid_name(child):
                 self.add_problem("`name` must be a non-empty string", child.place, "write `name: ...`")
 
@@ -397,7 +399,7 @@ def _feature_called(text: str) -> str | None:
     return feature_called(text)
 
 
-def _product_beside(table: Node) -> dict[str, Value]:
+def _find_product_in(table: Node) -> dict[str, Value]:
     """Return the product that the same mapping names."""
     for key, node in table.pairs if isinstance(table, Table) else ():
         if isinstance(node, Scalar) and full_name("workload.", key.text) == "workload.product":
@@ -410,15 +412,15 @@ def _product_beside(table: Node) -> dict[str, Value]:
     return {}
 
 
-def _is_of_another_product(edition: str, beside: Node) -> bool:
+def _is_of_another_product(edition: str, parent: Node) -> bool:
     """Return whether the only known meaning of an edition belongs to another product than the one stated beside it."""
     implied = read_value(edition, "workload.edition").implied.get("workload.product")
-    return implied is not None and _product_beside(beside).get("workload.product", implied) != implied
+    return implied is not None and _find_product_in(parent).get("workload.product", implied) != implied
 
 
 def _join_release(group: str, table: Table) -> Iterator[tuple[Scalar, Node]]:
     """Yield a group's entries, joining an operating system's name and release into one text: `{name: RHEL, release: 9.4}`."""
-    if group not in _SYSTEMS or all(f"{group}.{key.text}" in FIELDS for key, _ in table.pairs):
+    if group not in _OS_GROUPS or all(f"{group}.{key.text}" in FIELDS for key, _ in table.pairs):
         yield from table.pairs
         return
     other_pairs = [(key, node) for key, node in table.pairs if key.text != "release"]
@@ -435,9 +437,9 @@ def _join_release(group: str, table: Table) -> Iterator[tuple[Scalar, Node]]:
 
 
 def _name_item(listing: str, number: int, entry: Node) -> str:
-    given = entry.get("name") if isinstance(entry, Table) else entry
-    if isinstance(given, Scalar) and given.text and not is_null(given):
-        return given.text
+    name_node = entry.get("name") if isinstance(entry, Table) else entry
+    if isinstance(name_node, Scalar) and name_node.text and not is_null(name_node):
+        return name_node.text
     return f"{listing.removesuffix('s')} {number}"
 
 
@@ -448,7 +450,7 @@ def _list_texts(node: Node) -> list[str] | None:
     return texts if len(texts) == len(items) else None
 
 
-def _name_value(node: Node, key: str) -> str:
+def _quote_value(node: Node, key: str) -> str:
     """Return the words for a value of the wrong shape. A mapping may hold secrets, so its key stands for it."""
     return node.text if isinstance(node, Scalar) else ", ".join(_list_texts(node) or [key])
 

@@ -62,23 +62,23 @@ def record_rest(value: WrittenValue, text: str, line: Line, item: str | None, fa
     field = line.key
     key = "" if field in PRODUCT_FIELDS else label(field.removesuffix(".kind"))
     # If the names left nothing unread, the phrases may still find more in the whole text, as in `storage: shared SAS`.
-    open_text = " ".join(piece.words for piece in value.unread) or text
+    unread_text = " ".join(piece.words for piece in value.unread) or text
     # The words that a phrase has to read. It may take `TwoWords` as two words or as one.
-    open_words = list_words(open_text) | list_words(open_text.lower())
-    may_stay_unread = (list_words(key) | list_words(text)) - open_words
+    required_words = list_words(unread_text) | list_words(unread_text.lower())
+    may_stay_unread = (list_words(key) | list_words(text)) - required_words
     system = facts.values(item)
     facts_of_key = _list_facts_of_key(key, text, system)
-    for with_key in read_line(key, text, system):
-        stated = dict(fact for fact in with_key.stated.items() if fact not in facts_of_key)
+    for keyed_meaning in read_line(key, text, system):
+        stated = dict(fact for fact in keyed_meaning.stated.items() if fact not in facts_of_key)
         if field == "workload.file_system" and True in map(stated.get, ("uses.gfs2", "uses.ocfs2")):
             # `file_system: GFS2` states only a topic. Without a value for the field, the usual file system would be assumed.
             stated[field] = "other"
-        meaning = with_key._replace(stated=stated)
-        reads_open_words = meaning.unread <= may_stay_unread and not open_words.isdisjoint(meaning.read)
-        if not reads_open_words:
+        meaning = keyed_meaning._replace(stated=stated)
+        reads_required_words = meaning.unread <= may_stay_unread and not required_words.isdisjoint(meaning.read)
+        if not reads_required_words:
             continue
         # In `fencing: SBD on a node`, the phrases only find SBD again. The value says more than that, so it stays unread.
-        only_repeats_names = bool(with_key.stated) and stated.items() <= value.facts.items()
+        only_repeats_names = bool(keyed_meaning.stated) and stated.items() <= value.facts.items()
         if only_repeats_names and not meaning.is_one_phrase:
             continue
         if value.stated or _answers_field(meaning, field):
@@ -169,8 +169,8 @@ def record_remark(key: Scalar, node: Node, item: str | None, facts: WrittenFacts
                 facts.add(Interpretation(quotation, "", (), line.source))
         else:
             # `memory: dynamic, 8-64 GB` might mean dynamic memory.
-            possible = (*meanings, *_read_long_value(key.text, value.text, facts), *_list_lacks(key.text, value.text))
-            _record_doubts(possible, quotation, line, facts)
+            possible_meanings = (*meanings, *_read_long_value(key.text, value.text, facts), *_list_absence_meanings(key.text, value.text))
+            _record_doubts(possible_meanings, quotation, line, facts)
             are_all_read = False
         _doubt_feature(value.text, quotation, line, facts)
     return are_all_read
@@ -183,13 +183,13 @@ def _doubt_feature(name: str, quotation: str, line: Line, facts: WrittenFacts) -
         _record_doubts([Meaning({feature: True}, {})], quotation, line, facts)
 
 
-def _list_lacks(key: str, value: str) -> list[Meaning]:
+def _list_absence_meanings(key: str, value: str) -> list[Meaning]:
     """Return the topics `no-...` that a denial may mean: `subscription: none` might be `uses.no-ha-subscription`."""
     if truth_of(value) is not False:
         return []
     ending = f"-{key.casefold().removesuffix('s')}"
-    lacks = [topic for topic in TOPICS if topic.startswith(f"{USES}no-")]
-    return [Meaning({topic: True}, {}) for topic in lacks if topic.endswith(ending)]
+    absence_topics = [topic for topic in TOPICS if topic.startswith(f"{USES}no-")]
+    return [Meaning({topic: True}, {}) for topic in absence_topics if topic.endswith(ending)]
 
 
 def _read_long_value(key: str, text: str, facts: WrittenFacts) -> Iterator[Meaning]:
@@ -205,9 +205,9 @@ def _read_long_value(key: str, text: str, facts: WrittenFacts) -> Iterator[Meani
 def doubt_beside_products(key: Scalar, node: Node, facts: WrittenFacts) -> None:
     """Record what a line says besides the names of third parties' products: `backup: Acme, with VM snapshots`."""
     for _, value in list_values(node):
-        rest = blanked(value.text, [(start, end) for start, end, _ in products_in(value.text)])
-        meaning = read_words(f"{key.text}: {rest}", facts.values())
-        if _is_about_the_cluster(meaning, key.text, rest):
+        remaining_text = blanked(value.text, [(start, end) for start, end, _ in products_in(value.text)])
+        meaning = read_words(f"{key.text}: {remaining_text}", facts.values())
+        if _is_about_the_cluster(meaning, key.text, remaining_text):
             _record_doubts([meaning], _quote(f"{key.text}: {value.text}"), Line(value.place, SourceKind.REMARK.value), facts)
 
 
@@ -292,8 +292,8 @@ def record_meaning(meaning: Meaning, quotation: str, line: Line, item: str | Non
     """Record a meaning and return true. If the file contradicts any of it, record nothing and return false."""
     # `els: no` does not conflict with `eus: yes`. So an offer of extended support that was not bought is only implied.
     offers = {field: value for field, value in meaning.stated.items() if field in EXTENDED_RELEASES}
-    declined = {field: value for field, value in offers.items() if value is ABSENT}
-    stated = [(field, item, value) for field, value in meaning.stated.items() if field not in declined]
+    declined_offers = {field: value for field, value in offers.items() if value is ABSENT}
+    stated = [(field, item, value) for field, value in meaning.stated.items() if field not in declined_offers]
     if meaning.differ:
         # The words describe several kinds of node, which are dealt out to the nodes in turn.
         nodes = facts.nodes()
@@ -304,7 +304,7 @@ def record_meaning(meaning: Meaning, quotation: str, line: Line, item: str | Non
         return False
     for field, owner, value in stated:
         facts.record(field, owner, value, line)
-    facts.imply({**meaning.implied, **declined}, item, line)
+    facts.imply({**meaning.implied, **declined_offers}, item, line)
     if meaning.stated:
         facts.add(Interpretation(quotation, describe_values(meaning.stated), tuple(meaning.stated.items()), line.source))
     return True
