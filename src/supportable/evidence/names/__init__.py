@@ -18,7 +18,7 @@ from supportable.facts.scopes import fits
 if TYPE_CHECKING:
     from supportable.evidence.names.parsing import ParsedText
 
-_NUMBERED = {
+_PREFIXES_BY_NUMBERED_FIELD = {
     "workload.service_pack": ("SP", "Service Pack "),
     "workload.cumulative_update": ("CU", "Cumulative Update "),
     "workload.update_rollup": ("RU", "Update Rollup "),
@@ -26,7 +26,7 @@ _NUMBERED = {
     "nodes.os.minor_release": ("minor release ", "minor release "),
 }
 """The short and the full words before the number of these fields."""
-_NONE_OF = {"SP": "no service pack", "CU": "no cumulative update", "RU": "no update rollup"}
+_ZERO_NAME_BY_PREFIX = {"SP": "no service pack", "CU": "no cumulative update", "RU": "no update rollup"}
 _UNITS = {"_ms": " ms", "_percent": " %"}
 
 
@@ -36,7 +36,7 @@ def name_of(field: str, value: Value | Absence) -> str:
     >>> name_of("nodes.os.release", "rhel-9"), name_of("workload.cumulative_update", 15), name_of("nodes.virtual", True)
     ('RHEL 9', 'CU15', 'yes')
     """
-    return _write_name(field, value, full=False)
+    return _format_name(field, value, full=False)
 
 
 def full_name_of(field: str, value: Value | Absence) -> str:
@@ -45,7 +45,7 @@ def full_name_of(field: str, value: Value | Absence) -> str:
     >>> full_name_of("nodes.os.release", "rhel-9"), full_name_of("nodes.os.minor_release", 4)
     ('Red Hat Enterprise Linux 9', 'minor release 4')
     """
-    return _write_name(field, value, full=True)
+    return _format_name(field, value, full=True)
 
 
 def name_service_pack(known: Mapping[str, Value | Absence]) -> str:
@@ -84,14 +84,14 @@ def issuer_called(text: str) -> str:
     from supportable.evidence.names.atoms import joined
     from supportable.evidence.names.table import table
 
-    issuers, together = table()["issuer"], joined(text.strip().rstrip("."))
-    named = (issuer for issuer, name in issuers.items() if together in map(joined, (issuer, *name.spellings)))
-    if text in issuers or not together:
+    issuers, normalised = table()["issuer"], joined(text.strip().rstrip("."))
+    matching_issuers = (issuer for issuer, name in issuers.items() if normalised in map(joined, (issuer, *name.spellings)))
+    if text in issuers or not normalised:
         return text.strip()
-    return next(named, text.strip())
+    return next(matching_issuers, text.strip())
 
 
-def _write_name(field: str, value: Value | Absence, *, full: bool) -> str:
+def _format_name(field: str, value: Value | Absence, *, full: bool) -> str:
     if field in TOPICS:
         field = TOPICS[field].like or field
     if value is ABSENT or isinstance(value, Absence):
@@ -99,14 +99,14 @@ def _write_name(field: str, value: Value | Absence, *, full: bool) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, int):
-        words = _NUMBERED.get(OF_CLUSTER.get(field, field))
-        if words is None:
+        prefixes = _PREFIXES_BY_NUMBERED_FIELD.get(OF_CLUSTER.get(field, field))
+        if prefixes is None:
             unit = next((unit for ending, unit in _UNITS.items() if field.endswith(ending)), "")
             return f"{value}{unit}"
-        short_words, full_words = words
-        if value == 0 and short_words in _NONE_OF:
-            return _NONE_OF[short_words]
-        return f"{full_words}{value}" if full else f"{short_words}{value}"
+        short_prefix, full_prefix = prefixes
+        if value == 0 and short_prefix in _ZERO_NAME_BY_PREFIX:
+            return _ZERO_NAME_BY_PREFIX[short_prefix]
+        return f"{full_prefix}{value}" if full else f"{short_prefix}{value}"
     # Imported lazily for fast startup: many runs print no name.
     from supportable.evidence.names.table import names_of
 

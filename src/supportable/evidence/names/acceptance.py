@@ -3,8 +3,8 @@
 Words that gave no fact, such as an unknown product `Acme`, cannot be checked. The user accepts that by listing their name. Only details
 can be accepted, and never a *safeguard*, such as fencing or a witness.
 
-An `Interpretation` (here `phrase`) records some written `words`, the `field` that they were written for, and the facts (`fields`) they
-gave. `Deployment.words` has all of them. A *description* is a system told in sentences, whose words were written for no field.
+A `ParsedPhrase` records some typed words, the `field` that they were written for, and the facts that they gave.
+A *description* is a system told in sentences, whose words were written for no field.
 A *topic* is something that a system uses, such as BitLocker.
 """
 
@@ -21,16 +21,16 @@ from supportable.facts.fact import Absence, Interpretation, SourceKind, Value
 from supportable.facts.field_names import TOPOLOGY, VIRTUAL
 from supportable.facts.fields import FIELDS, TOPIC_LIST, UNKNOWN_KEY, USES
 
-_ESSENTIAL = (PRODUCT_FIELDS - {"workload.file_system"}) | {VIRTUAL, "nodes.hypervisor_host", "cluster.shared_storage"}
+_ESSENTIAL_FIELDS = (PRODUCT_FIELDS - {"workload.file_system"}) | {VIRTUAL, "nodes.hypervisor_host", "cluster.shared_storage"}
 PARTS_OF_SAFEGUARDS = ("witness", "quorum", "fenc", "sbd", "watchdog")
 """The name of every field about the witness or fencing has one of these."""
-_TAKE_DETAILS = (TOPOLOGY, "cluster.shared_storage")
+_FIELDS_WITH_DETAILS = (TOPOLOGY, "cluster.shared_storage")
 """Once such a field has a value, further words are only a detail."""
 
 
 def is_detail(field: str) -> bool:
     """Return whether a field is none of the products, the platform, a safeguard or a number."""
-    if field in _ESSENTIAL or any(part in field for part in PARTS_OF_SAFEGUARDS):
+    if field in _ESSENTIAL_FIELDS or any(part in field for part in PARTS_OF_SAFEGUARDS):
         return False
     definition = FIELDS[field] if field in FIELDS or field.startswith(USES) else None
     return definition is not None and definition.kind in ("name", "boolean", "text") and not definition.safeguard
@@ -50,7 +50,7 @@ def can_accept(phrase: Interpretation, deployment: Deployment) -> bool:
         # Disputed words contradict the files.
         return not deployment.from_question and not phrase.disputed
     # `Acme` can be accepted beside a known topology, but not in place of one.
-    return is_detail(phrase.field) or (phrase.field in _TAKE_DETAILS and phrase.field in deployment.values)
+    return is_detail(phrase.field) or (phrase.field in _FIELDS_WITH_DETAILS and phrase.field in deployment.values)
 
 
 def list_accepted_words(deployment: Deployment) -> list[Interpretation]:
@@ -97,18 +97,18 @@ def name_feature(field: str, value: Value | Absence) -> str:
     return spell_name(label(field) if value is True else f"{label(field)} {name_of(field, value)}")
 
 
-def spell_name(words: str) -> str:
+def spell_name(typed: str) -> str:
     """Return words as an item of the list that needs no quotes.
 
     >>> spell_name("Acme (v2), 10.1: #1")
     'Acme v2 10.1 1'
     """
-    return " ".join(re.findall(r"\w[\w./+-]*", words))
+    return " ".join(re.findall(r"\w[\w./+-]*", typed))
 
 
-def is_among(words: str, names: Iterable[str]) -> bool:
+def is_among(typed: str, names: Iterable[str]) -> bool:
     """Return whether a list has a name. Case and punctuation do not matter."""
-    return _letters(words) in map(_letters, names)
+    return _letters(typed) in map(_letters, names)
 
 
 def _letters(name: str) -> str:

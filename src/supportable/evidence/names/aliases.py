@@ -39,8 +39,8 @@ class ProductKey(NamedTuple):
 @cache
 def aliases(group: str) -> dict[str, tuple[str, ...]]:
     """Return the meanings of each key in a group of `names/keys.yaml`, by its letters and digits."""
-    found = (line for line in lines("names/keys.yaml") if line[0] == group)
-    return {letters_of(key): tuple(meanings.split("; ")) for _, keys, meanings in found for key in keys.split("; ")}
+    group_lines = (line for line in lines("names/keys.yaml") if line[0] == group)
+    return {letters_of(key): tuple(meanings.split("; ")) for _, keys, meanings in group_lines for key in keys.split("; ")}
 
 
 def letters_of(key: str) -> str:
@@ -70,9 +70,9 @@ def product_key(key: str) -> ProductKey | None:
     if letters_of(name) in FIELDS[_STORE].values and letters_of(name) != "other":
         return ProductKey(name, _STORE)
     parsed = read_text(name, None, {}, typos=False)
-    found = [(part.start, part.end, part.fields) for part in parsed.mentions]
-    found += [(part.start, part.end, part.meanings[0]) for part in parsed.questions]
-    for start, end, facts in found:
+    spans = [(part.start, part.end, part.fields) for part in parsed.mentions]
+    spans += [(part.start, part.end, part.meanings[0]) for part in parsed.questions]
+    for start, end, facts in spans:
         if (start, end) == (0, len(name)):
             return next((ProductKey(name, field) for field in PRODUCT_KINDS if field in facts), None)
     return None
@@ -92,11 +92,11 @@ def closest_alias(key: str) -> str | None:
 
 def list_stating_aliases() -> list[str]:
     """Return the aliases that are meant to state a fact."""
-    stating = []
+    key_lists = []
     for group, keys, meanings in lines("names/keys.yaml"):
         if group == "anywhere" and meanings not in ("description", "notes"):
-            stating.append(keys)
-    return "; ".join(stating).split("; ")
+            key_lists.append(keys)
+    return "; ".join(key_lists).split("; ")
 
 
 def words_of(key: str) -> list[str]:
@@ -115,19 +115,19 @@ def choose_field(text: str, fields: Sequence[str]) -> str | None:
     ('nodes.hypervisor', 'nodes.os.release', None)
     """
     values = {field: read_value(text, field) for field in fields if field in FIELDS}
-    fitting = [field for field, value in values.items() if names_a_value(value, field)]
-    return min(fitting, key=lambda field: bool(values[field].unread), default=None)
+    fitting_fields = [field for field, value in values.items() if names_a_value(value, field)]
+    return min(fitting_fields, key=lambda field: bool(values[field].unread), default=None)
 
 
 def names_a_value(value: WrittenValue, field: str) -> bool:
     """Return whether a value is one of this field, even if it lacks its release."""
-    named = set(value.stated)
+    named_fields = set(value.stated)
     for unread in value.unread:
-        named.update(*unread.meanings)
-    if field == PRODUCT and "workload.release" in named:
+        named_fields.update(*unread.meanings)
+    if field == PRODUCT and "workload.release" in named_fields:
         # A release only implies its product.
-        named.update(value.implied)
-    return not value.has_typo and not named.isdisjoint((field, *FIELDS[field].or_else))
+        named_fields.update(value.implied)
+    return not value.has_typo and not named_fields.isdisjoint((field, *FIELDS[field].or_else))
 
 
 def is_read_whole(text: str, field: str) -> bool:

@@ -44,7 +44,7 @@ _PACKAGE_VERSION = re.compile(r"\d\.\d[\w.]{0,20}-\d[\w.]{0,20}(?:\+[\w.~]{1,20}
 """Its `+` separates nothing: `8.2.7-1+deb12u1`."""
 _IN_BRACKETS = re.compile(r"\([^()\n]*\)|(?<!^)\[[^\[\]\n]*\]")
 """A remark, as in `SQL Server 2019 (SSRS, SSIS)`. Square brackets at the start enclose a list instead."""
-_ALSO_IN_NAMES = re.compile(r"&| and | / (?=\D)")
+_WEAK_SEPARATORS = re.compile(r"&| and | / (?=\D)")
 """These separate only beside a release: `Veeam Backup & Replication` is one name."""
 _NAME_LENGTH_MAX = 200
 
@@ -121,11 +121,11 @@ def is_made_for_product(name: str) -> bool:
     >>> [is_made_for_product(name) for name in ("Veeam Explorer for PostgreSQL 12.1", "PostgreSQL 12 for the shop", "Acme for Windows")]
     [True, False, False]
     """
-    served = find_served_product(name[:_NAME_LENGTH_MAX])
-    if not served:
+    served_product = find_served_product(name[:_NAME_LENGTH_MAX])
+    if not served_product:
         return False
-    own_words = name[:_NAME_LENGTH_MAX].removesuffix(served)
-    return _has_releases(served) and not _has_releases(own_words)
+    own_words = name[:_NAME_LENGTH_MAX].removesuffix(served_product)
+    return _has_releases(served_product) and not _has_releases(own_words)
 
 
 def _has_releases(name: str) -> bool:
@@ -160,7 +160,7 @@ def split_list(text: str) -> list[str]:
     """
     pieces = []
     for piece in _split_outside_brackets(text, _BETWEEN_PROGRAMS):
-        parts = _split_outside_brackets(piece, _ALSO_IN_NAMES)
+        parts = _split_outside_brackets(piece, _WEAK_SEPARATORS)
         has_release = len(parts) > 1 and any(read_application(part.strip()) for part in parts)
         pieces += parts if has_release else [piece]
     return [" ".join(piece.split()) for piece in pieces if piece.strip()]
@@ -199,10 +199,10 @@ def split_applications(text: str) -> list[str]:
 
 def _completes(name: str, piece: str) -> bool:
     """Return whether a piece says more about the release before it, such as its edition."""
-    alone = read_application(name)
-    if not alone or read_application(piece):
+    facts_without_piece = read_application(name)
+    if not facts_without_piece or read_application(piece):
         return False
-    return alone.items() < read_application(f"{name} {piece}").items()
+    return facts_without_piece.items() < read_application(f"{name} {piece}").items()
 
 
 def name_application(facts: Facts) -> str:
@@ -215,14 +215,14 @@ def name_application(facts: Facts) -> str:
     for field in (SERVICE_PACK, CUMULATIVE_UPDATE, EDITION):
         if not facts.get(field):
             continue
-        own_name = name_service_pack(facts) if field == SERVICE_PACK else ""
-        longer = f"{name} {own_name or name_of(field, facts[field])}"
-        if read_application(longer).get(field) == facts[field]:
-            name = longer
+        vendor_name = name_service_pack(facts) if field == SERVICE_PACK else ""
+        longer_name = f"{name} {vendor_name or name_of(field, facts[field])}"
+        if read_application(longer_name).get(field) == facts[field]:
+            name = longer_name
     if DISTRIBUTION_PACKAGE in facts:
-        whose = "distribution" if facts[DISTRIBUTION_PACKAGE] else "vendor"
-        longer = f"{name} ({whose}'s package)"
-        return longer if read_application(longer) else name
+        packager = "distribution" if facts[DISTRIBUTION_PACKAGE] else "vendor"
+        longer_name = f"{name} ({packager}'s package)"
+        return longer_name if read_application(longer_name) else name
     return name
 
 

@@ -15,7 +15,7 @@ _ATOM = re.compile(
     r"|(?:(?![a-z][A-Z])[^\W\d_])*[^\W\d_]"  # `SLES`
 )
 # Trade marks, and what `SELECT @@VERSION` and the tables of builds have around names.
-_SILENT = re.compile(
+_NOISE = re.compile(
     r"\((?:R|TM)\)|®|™"
     r"|\(?\bKB[0-9]{5,8}\b\)?"  # `(KB5008996)`
     r"|\b[A-Z][a-z]{2} +[0-9]{1,2} [0-9]{4} [0-9:]{8}"  # `Jan 12 2022 22:30:08`
@@ -36,7 +36,7 @@ _AIX_LEVEL = re.compile(
 )
 _UMLAUTS = (("ä", "ae"), ("ö", "oe"), ("ü", "ue"), ("ß", "ss"))
 # Characters that are ignored in vocabulary names.
-_DROPPED = str.maketrans("", "", " \t-/()&,_'\"+")
+_IGNORED_CHARACTERS = str.maketrans("", "", " \t-/()&,_'\"+")
 
 
 class Atom(NamedTuple):
@@ -57,12 +57,12 @@ def atoms(text: str) -> list[Atom]:
     >>> [atom.text for atom in atoms("W2K12R2, SLES-15.5")]
     ['w', '2012', 'r', '2', 'sles', '15.5']
     """
-    plain = _SILENT.sub(lambda silent: " " * len(silent[0]), text)
-    found = [Atom(_normalise(match[0]), match.start(), match.end()) for match in _ATOM.finditer(plain)]
-    return _join_aix_levels(plain, found) if "aix" in plain.lower() else found
+    cleaned = _NOISE.sub(lambda noise: " " * len(noise[0]), text)
+    text_atoms = [Atom(_normalise(match[0]), match.start(), match.end()) for match in _ATOM.finditer(cleaned)]
+    return _join_aix_levels(cleaned, text_atoms) if "aix" in cleaned.lower() else text_atoms
 
 
-def _join_aix_levels(text: str, found: list[Atom]) -> list[Atom]:
+def _join_aix_levels(text: str, text_atoms: list[Atom]) -> list[Atom]:
     """Return the atoms with one number for each level of AIX, however it is written.
 
     >>> [atoms(f"AIX {level}")[1].text for level in ("7.2 TL05 SP3", "7200-05-03-2148", "7.2.5.3", "7.2 TL0", "7.2.0.0")]
@@ -75,10 +75,10 @@ def _join_aix_levels(text: str, found: list[Atom]) -> list[Atom]:
         level = match["of_oslevel"] or match["level"] or match["third"]
         start, end = match.span("all")
         number = Atom(f"{version}.{int(level)}" if level else version, start, end)
-        before = [atom for atom in found if atom.end <= start]
-        after = [atom for atom in found if atom.start >= end]
-        found = [*before, number, *after]
-    return found
+        before = [atom for atom in text_atoms if atom.end <= start]
+        after = [atom for atom in text_atoms if atom.start >= end]
+        text_atoms = [*before, number, *after]
+    return text_atoms
 
 
 def _normalise(text: str) -> str:
@@ -111,4 +111,4 @@ def joined(name: str) -> str:
     >>> joined("Microsoft Cluster Service (MSCS)")
     'microsoftclusterservicemscs'
     """
-    return plain(name).translate(_DROPPED)
+    return plain(name).translate(_IGNORED_CHARACTERS)

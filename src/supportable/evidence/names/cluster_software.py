@@ -1,7 +1,7 @@
 """Tells what a value that names no known cluster software may be: a third party's product, or the cluster's own name.
 
 `Acme (third-party)` says which it is. A plain `Acme` is probably a product, and `sql-prod01` is the name of the cluster.
-`Deployment.words` records each written phrase, with the `field` that it was written for and the facts (`fields`) that it gave.
+A parsed phrase records typed words, the `field` that they were written for, and the facts that they gave.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ def name_beside_third_party(text: str) -> str | None:
 
 def is_service_open(deployment: Deployment) -> bool:
     """Whether nobody named known cluster software. One that was only inferred may be wrong."""
-    is_inferred = any(words.implied and SERVICE in dict(words.fields) for words in deployment.words)
+    is_inferred = any(phrase.implied and SERVICE in dict(phrase.fields) for phrase in deployment.words)
     return is_inferred or SERVICE not in deployment.values
 
 
@@ -53,23 +53,23 @@ def find_mentioned_software(deployment: Deployment) -> str:
     return name if SERVICE in deployment.values and is_proper_name(name) else ""
 
 
-def is_proper_name(words: str) -> bool:
+def is_proper_name(text: str) -> bool:
     """Whether unrecognised words may be a name. A whole clause can stay unrecognised too, and has plain words.
 
     >>> is_proper_name("Evidian SafeKit"), is_proper_name("Do I need a licence from Evidian")
     (True, False)
     """
-    return not words.islower() and not any(map(is_plain, words.split()))
+    return not text.islower() and not any(map(is_plain, text.split()))
 
 
 def _find_product_name(deployment: Deployment, field: str) -> str:
     """Return the only unknown name written for `field` (empty: for no field), if it may be cluster software; otherwise nothing."""
-    of_field = [words for words in deployment.words if words.field == field]
-    # Words with a `text` have known meanings, among which the user must choose.
-    unknown = {words.words for words in of_field if not (words.fields or words.text)}
-    if len(unknown) != 1 or not is_service_open(deployment):
+    phrases = [phrase for phrase in deployment.words if phrase.field == field]
+    # An ambiguous phrase has known meanings, among which the user must choose.
+    unknown_names = {phrase.words for phrase in phrases if not (phrase.fields or phrase.text)}
+    if len(unknown_names) != 1 or not is_service_open(deployment):
         return ""
-    (name,) = unknown
-    is_own = _HOST_NAME.fullmatch(name) or name.casefold().removesuffix("cluster").strip() == deployment.name.casefold()
+    (name,) = unknown_names
+    is_cluster_name = _HOST_NAME.fullmatch(name) or name.casefold().removesuffix("cluster").strip() == deployment.name.casefold()
     is_no_name = _NO_NAME.fullmatch(name) or is_truth_word(name) or is_everyday(name)
-    return "" if is_own or is_no_name else name
+    return "" if is_cluster_name or is_no_name else name

@@ -14,7 +14,7 @@ from supportable.facts.topic_fields import Setting, definitions
 
 _Facts = Mapping[str, Value | Absence]
 
-_TAKE_SEVERAL = ("cluster.storage", "cluster.shared_storage_system", "cluster.fence_agent")
+_MULTI_VALUE_FIELDS = ("cluster.storage", "cluster.shared_storage_system", "cluster.fence_agent")
 """Rules read the values of these fields as topics, so they also see a second value."""
 _FILE_SYSTEM = "workload.file_system"
 _WINDOWS_FILE_SYSTEMS = ("refs", "ntfs")
@@ -25,10 +25,10 @@ def combine_facts(earlier: _Facts, later: _Facts) -> dict[str, Value | Absence] 
     """Return the facts of two names together, or `None` if they contradict each other."""
     combined = dict(earlier)
     for field, value in later.items():
-        both = _state_both_values(field, earlier.get(field, value), value)
-        if both is None:
+        merged_facts = _state_both_values(field, earlier.get(field, value), value)
+        if merged_facts is None:
             return None
-        combined |= both
+        combined |= merged_facts
     return combined
 
 
@@ -45,13 +45,13 @@ def _state_both_values(field: str, one: Value | Absence, other: Value | Absence)
         return {field: other}
     if field == _FILE_SYSTEM and {one, other} == set(_WINDOWS_FILE_SYSTEMS):
         orders = [_WINDOWS_FILE_SYSTEMS]
-    elif field in _TAKE_SEVERAL and ABSENT not in (one, other):
+    elif field in _MULTI_VALUE_FIELDS and ABSENT not in (one, other):
         first, second = sorted((str(one), str(other)), key=definition.values.index)
         orders = [(first, second), (second, first)]
     else:
         return None
-    for in_field, as_topic in orders:
+    for field_value, topic_value in orders:
         for topic, meaning in definitions().items():
-            if (Setting(field, as_topic),) in meaning.cases:
-                return {field: in_field, topic: True}
+            if (Setting(field, topic_value),) in meaning.cases:
+                return {field: field_value, topic: True}
     return None

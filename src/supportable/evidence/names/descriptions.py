@@ -12,7 +12,7 @@ from supportable.evidence.names.table import names_of, table
 from supportable.facts.fact import Absence, Interpretation, Value
 from supportable.facts.fields import FIELDS, USES
 
-_FEW = 3
+_LISTED_CHOICES_MAX = 3
 
 
 def describe_values(fields: Mapping[str, Value | Absence]) -> str:
@@ -40,17 +40,17 @@ def describe_values(fields: Mapping[str, Value | Absence]) -> str:
 def describe_choices(meanings: Sequence[Mapping[str, Value | Absence]]) -> str:
     """Describe alternative meanings: all of them if there are few, otherwise the first and the last."""
     texts = list(dict.fromkeys(describe_values(meaning) for meaning in meanings))
-    if len(texts) > _FEW:
+    if len(texts) > _LISTED_CHOICES_MAX:
         return f"one of {texts[0]} to {texts[-1]}"
     return " or ".join(texts)
 
 
-def adds_information(words: Interpretation) -> bool:
+def adds_information(phrase: Interpretation) -> bool:
     """Return whether the interpretation adds anything to the typed words. It does not for `Pacemaker`, for example."""
-    names = [joined(names_of(field, value).short) for field, value in words.fields if isinstance(value, str)]
-    labels = [label(field) for field, value in words.fields if value is True or isinstance(value, str)]
+    names = [joined(names_of(field, value).short) for field, value in phrase.fields if isinstance(value, str)]
+    labels = [label(field) for field, value in phrase.fields if value is True or isinstance(value, str)]
     names += map(joined, labels)
-    typed = joined(words.words).replace("edition", "")
+    typed = joined(phrase.words).replace("edition", "")
     for name in sorted(names, key=len, reverse=True):
         typed = typed.replace(name, "", 1)
     return bool(typed.replace("microsoft", ""))
@@ -60,8 +60,8 @@ def _describe_value(field: str, value: Value | Absence) -> str:
     if field.startswith(USES):
         return label(field) if value is True else f"{label(field)}: {full_name_of(field, value)}"
     if isinstance(value, bool):
-        named = table().get(field, {}).get(str(value).lower())
-        if named:
+        name_entry = table().get(field, {}).get(str(value).lower())
+        if name_entry:
             return names_of(field, str(value).lower()).full
         return f"{label(field)}: {'yes' if value else 'no'}"
     if isinstance(value, Absence):

@@ -29,16 +29,16 @@ def spell_out_series(text: str, product: str, major: str) -> SpelledOut | None:
     'Oracle 11.2 RAC'
     """
     # The banner `Oracle Database 12c Release 12.1.0.2.0` gives the number in full later on.
-    full = re.search(rf" ({major}\.\d[\d.]*)", text)
-    number = full[1] if full else _find_newest_ended(product, major)
-    rest = text.replace(full[0], "") if full else text
-    written = re.search(rf"(?<![\d.]){major}(?:\.?[a-zA-Z])?(?![\w.])", rest)
-    if number is None or written is None:
+    full_number = re.search(rf" ({major}\.\d[\d.]*)", text)
+    number = full_number[1] if full_number else _find_newest_ended(product, major)
+    remaining_text = text.replace(full_number[0], "") if full_number else text
+    major_match = re.search(rf"(?<![\d.]){major}(?:\.?[a-zA-Z])?(?![\w.])", remaining_text)
+    if number is None or major_match is None:
         return None
-    name, ending = rest[: written.start()], rest[written.end() :]
+    name, ending = remaining_text[: major_match.start()], remaining_text[major_match.end() :]
     if text == name + major and SYSTEM in understand(f"{name} Linux {major}", field=SYSTEM).fields:
         return None  # `Oracle 9` may be Oracle Linux 9.
-    return SpelledOut(name + number + ending, is_assumed=full is None)
+    return SpelledOut(name + number + ending, is_assumed=full_number is None)
 
 
 def _find_newest_ended(product: str, major: str) -> str | None:

@@ -16,7 +16,7 @@ FEATURE_KEYS = ("cluster.storage", "cluster.fence_agent", "cluster.quorum", "clu
 """The keys whose values are names of features. Each also reaches its `or_else` fields."""
 NAME_MAX = 300
 """A longer text is no name, and would be parsed once for each field that it might belong to."""
-_NEED_THEIR_KEY = frozenset({"cluster.witness.kind", "cluster.witness.os.release"})
+_FIELDS_NEEDING_KEY = frozenset({"cluster.witness.kind", "cluster.witness.os.release"})
 """`disk` or `cloud` alone is not a witness."""
 
 
@@ -32,11 +32,11 @@ def feature_named(text: str) -> WrittenValue | None:
     is_list = BETWEEN_PARTS.search(text) and joined(text) not in index().values
     for key in () if is_list else FEATURE_KEYS:
         value = read_value(text, key)
-        is_of_key = not value.stated.keys().isdisjoint({key, *FIELDS[key].or_else} - _NEED_THEIR_KEY)
+        fits_key = not value.stated.keys().isdisjoint({key, *FIELDS[key].or_else} - _FIELDS_NEEDING_KEY)
         # Without the key, `Azure` is the cloud and `SCSI` a bus.
         is_ambiguous = "cluster.fence_agent" in value.stated and not _names_a_fence_agent(text)
         is_exact = not value.unread and not value.has_typo
-        if is_of_key and is_exact and not is_ambiguous:
+        if fits_key and is_exact and not is_ambiguous:
             return value
     field = feature_called(text)
     return WrittenValue({field: True}) if field and FIELDS[field].kind == "boolean" else None

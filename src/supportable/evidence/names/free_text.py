@@ -18,11 +18,11 @@ def list_named_releases(text: str) -> list[tuple[str, Value]]:
     """
     text = remove_former_systems(text[:_TEXT_MAX])
     releases: list[tuple[str, Value]] = []
-    for name in mentions_in(text).mentions:
+    for mention in mentions_in(text).mentions:
         # A year alone may be a date.
-        if not any(map(str.isalpha, text[name.start : name.end])):
+        if not any(map(str.isalpha, text[mention.start : mention.end])):
             continue
-        for field, value in name.fields.items():
+        for field, value in mention.fields.items():
             if field in (RELEASE, SYSTEM) and isinstance(value, str):
                 releases.append((field, value))
     return list(dict.fromkeys(releases))

@@ -48,8 +48,8 @@ class Index(NamedTuple):
 
     def has_beginning(self, letters: str) -> bool:
         """Return whether any name or keyword begins with these letters."""
-        place = bisect_left(self.spellings, letters)
-        return place < len(self.spellings) and self.spellings[place].startswith(letters)
+        position = bisect_left(self.spellings, letters)
+        return position < len(self.spellings) and self.spellings[position].startswith(letters)
 
 
 @per_catalogue
@@ -63,33 +63,33 @@ def index() -> Index:
 def _build_index() -> Index:
     values: dict[str, tuple[Sense, ...]] = {}
     heads: dict[str, tuple[Sense, ...]] = {}
-    also: dict[Sense, tuple[tuple[str, str], ...]] = {}
+    implied_facts: dict[Sense, tuple[tuple[str, str], ...]] = {}
     names: dict[Sense, list[str]] = {}
-    same = {field.name: field.like for field in (*FIELDS.values(), *TOPICS.values()) if field.like}
+    lender_by_field = {field.name: field.like for field in (*FIELDS.values(), *TOPICS.values()) if field.like}
     # For each name, meanings of named values come before those of Boolean fields.
     fields_with_names = [field for field in FIELDS if field in table()]
     for field in sorted(fields_with_names, key=lambda field: FIELDS[field].kind == "boolean"):
-        for value, named in table()[field].items():
+        for value, entry in table()[field].items():
             sense = (field, value)
             # All spellings are normalised in one call, and then split again.
-            names[sense] = written = joined(";".join(named.spellings)).split(";")
-            if named.implies:
-                also[sense] = named.implies
+            names[sense] = spellings = joined(";".join(entry.spellings)).split(";")
+            if entry.implies:
+                implied_facts[sense] = entry.implies
             # The name of a series, `rhel*`, is filed among the heads as `rhel`.
             is_series = value.endswith(SERIES)
             senses_by_name = heads if is_series else values
-            for name in written:
+            for name in spellings:
                 key = name.replace(SERIES, "") if is_series else name
                 if key and sense not in senses_by_name.get(key, ()):
                     senses_by_name[key] = (*senses_by_name.get(key, ()), sense)
 
-    # These steps complete `also`, `heads` and `values` in place, and each needs the one before.
+    # These steps complete `implied_facts`, `heads` and `values` in place, and each needs the one before.
     all_series = [sense for sense in names if sense[1].endswith(SERIES)]
     all_series.sort(key=lambda sense: -len(sense[1]))
-    releases = _assign_releases(all_series, values, names, also)
-    _add_product_heads(all_series, heads, names, also)
+    releases = _assign_releases(all_series, values, names, implied_facts)
+    _add_product_heads(all_series, heads, names, implied_facts)
     if added_vocabularies():
-        _prefer_added_values(values, heads, also, releases)
+        _prefer_added_values(values, heads, implied_facts, releases)
     words: dict[str, dict[str, str]] = {}
     for group, key, _, line in lines_joined("names/words.yaml"):
         words.setdefault(group, {}).update(dict.fromkeys(line.split(";"), key))
@@ -98,11 +98,11 @@ def _build_index() -> Index:
         values=values,
         heads=heads,
         releases=releases,
-        also=also,
+        also=implied_facts,
         words=words,
-        same=same,
+        same=lender_by_field,
         earlier=_map_earlier_releases(releases),
-        secondary=_list_secondary(releases, also),
+        secondary=_list_secondary(releases, implied_facts),
         listed_in={series: file for series, file in files.items() if file},
         spellings=_sort_spellings(values, heads, *words.values()),
     )
@@ -113,48 +113,50 @@ def _sort_spellings(*names: Iterable[str]) -> tuple[str, ...]:
     return tuple(sorted(set(identifiers).union(*names)))
 
 
-def _list_secondary(releases: Mapping[Sense, Mapping[str, str]], also: Mapping[Sense, tuple[tuple[str, str], ...]]) -> frozenset[str]:
+def _list_secondary(
+    releases: Mapping[Sense, Mapping[str, str]], implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]]
+) -> frozenset[str]:
     """Return what is marked as secondary. The mark of a product or a series holds for both, and for their releases."""
     entries = (name for field in (PRODUCT, RELEASE, SYSTEM) for name in table()[field].values())
     marked = {name.value for name in entries if name.secondary}
-    for sense, of_series in releases.items():
-        products = [value for field, value in also.get(sense, ()) if field == PRODUCT]
+    for sense, series_releases in releases.items():
+        products = [value for field, value in implied_facts.get(sense, ()) if field == PRODUCT]
         owners = {sense[1], *products}
         if not owners.isdisjoint(marked):
-            marked.update(owners, of_series.values())
+            marked.update(owners, series_releases.values())
     return frozenset(marked)
 
 
 def _prefer_added_values(
     values: dict[str, tuple[Sense, ...]],
     heads: dict[str, tuple[Sense, ...]],
-    also: Mapping[Sense, tuple[tuple[str, str], ...]],
+    implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]],
     releases: Mapping[Sense, Mapping[str, str]],
 ) -> None:
     """Give a name to the user's value where a built-in value of the same field has it too, so that a new product breaks no pack."""
-    own_names = [name for vocabulary in own_vocabularies() for name in names_from(vocabulary)]
-    own_senses = {(name.field, name.value) for name in own_names}
+    user_names = [name for vocabulary in own_vocabularies() for name in names_from(vocabulary)]
+    user_senses = {(name.field, name.value) for name in user_names}
     # A value that a built-in pack defines too is preferred only under the names that the user gave it.
-    given = {(joined(spelling), (name.field, name.value)) for name in own_names for spelling in name.spellings}
+    user_spellings = {(joined(spelling), (name.field, name.value)) for name in user_names for spelling in name.spellings}
     # First the heads: a user's series replaces the built-in ones with the same head.
-    for name, of_head in heads.items():
-        own = [series for series in of_head if series in own_senses]
-        if own:
-            heads[name] = tuple(own)
-            replaced = [series for series in of_head if series not in own]
+    for name, head_series in heads.items():
+        user_series = [series for series in head_series if series in user_senses]
+        if user_series:
+            heads[name] = tuple(user_series)
+            replaced = [series for series in head_series if series not in user_series]
             _hide_releases(values, name, {(series[0], value) for series in replaced for value in releases[series].values()})
     # Then the names of single values.
     for name, senses in values.items():
         if len(senses) < 2:
             continue
-        added = {sense for sense in senses if (name, sense) in given}
-        fields = {field for field, _ in added}
-        hidden = {sense for sense in senses if sense[0] in fields} - added
+        added_senses = {sense for sense in senses if (name, sense) in user_spellings}
+        fields = {field for field, _ in added_senses}
+        hidden = {sense for sense in senses if sense[0] in fields} - added_senses
         if not hidden:
             continue
         values[name] = tuple(sense for sense in senses if sense not in hidden)
         # The releases of a hidden product are hidden with it.
-        kept = tuple(series for series in heads.pop(name, ()) if hidden.isdisjoint(also.get(series, ())))
+        kept = tuple(series for series in heads.pop(name, ()) if hidden.isdisjoint(implied_facts.get(series, ())))
         if kept:
             heads[name] = kept
 
@@ -163,8 +165,8 @@ def _hide_releases(values: dict[str, tuple[Sense, ...]], head: str, hidden: Coll
     """Remove the names of these releases that begin with the head of a user's series, such as `AIX 7.2 TL5`."""
     if not hidden:
         return
-    with_head = [name for name in values if name.startswith(head)]
-    for name in with_head:
+    names_with_head = [name for name in values if name.startswith(head)]
+    for name in names_with_head:
         kept = tuple(sense for sense in values.pop(name) if sense not in hidden)
         if kept:
             values[name] = kept
@@ -174,11 +176,11 @@ def _map_earlier_releases(series: Iterable[Sense]) -> dict[Sense, dict[str, str]
     """Return `Index.earlier`. A value such as `rhel-4-or-earlier` goes to the series with the longest prefix that it has."""
     earlier: dict[Sense, dict[str, str]] = {sense: {} for sense in series}
     for field in dict.fromkeys(field for field, _ in earlier):
-        of_field = [pattern for owner, pattern in earlier if owner == field]
+        field_patterns = [pattern for owner, pattern in earlier if owner == field]
         for name in table()[field].values():
             if not name.numbers:
                 continue
-            patterns = [pattern for pattern in of_field if name.value.startswith(pattern.removesuffix(SERIES))]
+            patterns = [pattern for pattern in field_patterns if name.value.startswith(pattern.removesuffix(SERIES))]
             if patterns:
                 earlier[field, max(patterns, key=len)].update((joined(number), name.value) for number in name.numbers)
     return earlier
@@ -188,9 +190,9 @@ def _assign_releases(
     all_series: Sequence[Sense],
     values: Mapping[str, tuple[Sense, ...]],
     names: Mapping[Sense, list[str]],
-    also: dict[Sense, tuple[tuple[str, str], ...]],
+    implied_facts: dict[Sense, tuple[tuple[str, str], ...]],
 ) -> dict[Sense, dict[str, str]]:
-    """Return `Index.releases`, and let each release in `also` imply what its series does. `all_series` has the longest prefix first."""
+    """Return `Index.releases`, and give each release the implied facts of its series. `all_series` has the longest prefix first."""
     releases: dict[Sense, dict[str, str]] = {series: {} for series in all_series}
     for field in dict.fromkeys(field for field, _ in all_series):
         prefixes = [pattern.removesuffix(SERIES) for owner, pattern in all_series if owner == field]
@@ -203,7 +205,7 @@ def _assign_releases(
             series, release = (field, prefix + SERIES), (field, value)
             releases[series][value.removeprefix(prefix).replace("-", "")] = value
             # A placeholder (`*`, `**`) needs a written number, so the release does not inherit it.
-            also.setdefault(release, tuple(pair for pair in also.get(series, ()) if pair[1][0] != SERIES))
+            implied_facts.setdefault(release, tuple(pair for pair in implied_facts.get(series, ()) if pair[1][0] != SERIES))
             # A release's own names may follow the head too, unless they mean something else as well.
             releases[series].update((name, value) for name in names.get(release, ()) if len(values.get(name, ())) == 1)
             if field == SYSTEM:
@@ -218,11 +220,11 @@ def _add_product_heads(
     all_series: Sequence[Sense],
     heads: dict[str, tuple[Sense, ...]],
     names: Mapping[Sense, list[str]],
-    also: Mapping[Sense, tuple[tuple[str, str], ...]],
+    implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]],
 ) -> None:
     """Add each name of the product that a series implies to the heads of that series."""
     for series in all_series:
-        for product in also.get(series, ()):
+        for product in implied_facts.get(series, ()):
             for name in names.get(product, ()):
                 if name and series not in heads.get(name, ()):
                     heads[name] = (*heads.get(name, ()), series)
@@ -230,9 +232,9 @@ def _add_product_heads(
 
 def ways_to_write(field: str, value: str) -> Iterator[str]:
     """Yield the names of a value as its vocabulary writes them, the short one first, without former names."""
-    named = names_in(field).get(value)
+    entry = names_in(field).get(value)
     seen = set()
-    for name in (named.short, named.full, *named.aliases) if named else ():
+    for name in (entry.short, entry.full, *entry.aliases) if entry else ():
         if joined(name) not in seen:
             seen.add(joined(name))
             yield name

@@ -14,9 +14,9 @@ from supportable.evidence.names.table import lines
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPICS, field_groups, topic_called
 from supportable.facts.vocabulary import own_vocabularies, per_catalogue
 
-_ITEMS = (THIRD_PARTY, "components.")
+_ITEM_LISTINGS = (THIRD_PARTY, "components.")
 """Outside these lists, a key such as `vendor` is not about one of their items."""
-_OF_OTHER_THINGS = ("cluster.witness.", "directory.", "replication.", "contracts.", "changes.", "components.")
+_NON_CLUSTER_GROUPS = ("cluster.witness.", "directory.", "replication.", "contracts.", "changes.", "components.")
 
 
 @per_catalogue
@@ -46,7 +46,7 @@ def field_called(prefix: str, key: str) -> str | None:
     ('nodes.domain_role', 'cluster.fencing_enabled', None)
     """
     name = _look_up(prefix, key)
-    return None if name is None or _is_elsewhere(name, prefix) else name
+    return None if name is None or _is_in_wrong_group(name, prefix) else name
 
 
 def feature_called(text: str) -> str | None:
@@ -67,18 +67,18 @@ def misplaced(prefix: str, key: str) -> str | None:
     ('cluster.witness.in_domain', 'nodes.virtual', None)
     """
     name = _look_up(prefix, key)
-    if name is None or not _is_elsewhere(name, prefix):
+    if name is None or not _is_in_wrong_group(name, prefix):
         return None
     in_group = (field for field in FIELDS if field.startswith(prefix))
     return next((field for field in in_group if joined(key) in joined(field.removeprefix(prefix))), name)
 
 
-def _is_elsewhere(name: str, prefix: str) -> bool:
+def _is_in_wrong_group(name: str, prefix: str) -> bool:
     """Return whether the key stands in a group about another thing, such as the witness, and its field lies outside that group."""
     # The quorum model is the same fact whether it is written under the witness or under the cluster.
     if name == "cluster.quorum":
         return False
-    return any(prefix.startswith(group) and not name.startswith(group) for group in _OF_OTHER_THINGS)
+    return any(prefix.startswith(group) and not name.startswith(group) for group in _NON_CLUSTER_GROUPS)
 
 
 @partial(per_catalogue, maxsize=4096)
@@ -88,30 +88,30 @@ def _look_up(prefix: str, key: str) -> str | None:
     1. The key spells the rest of a name after `prefix`: `Domain Role` under `nodes.` is `nodes.domain_role`.
     2. It is an alias of something directly under `prefix`: `stonith` under `cluster.` is `cluster.fencing_enabled`.
     3. It is an alias of something deeper under `prefix`: `stonith` at the top of a file.
-    4. It is the last part of the name of a field outside `_ITEMS`: `virtual` under `cluster.` is `nodes.virtual`.
+    4. It is the last part of the name of a field outside `_ITEM_LISTINGS`: `virtual` under `cluster.` is `nodes.virtual`.
     5. It is an alias of anything else: `stonith` under `nodes.`.
 
     If a step finds several, one of them must cover all the others. At the top, `os` finds the group `nodes.os` and one of its fields,
     so it is the group. `edition` finds that of the application and that of the operating system, so it is `None`.
     Otherwise a field of the user's wins, because a release may have added the others.
     """
-    together = joined(key).replace(".", "")
-    known: list[str] = [*FIELDS, *field_groups(), *(LISTINGS if not prefix else ())]
-    for name in known:
-        if name.startswith(prefix) and name[len(prefix) :].replace("_", "").replace(".", "") == together:
+    normalised = joined(key).replace(".", "")
+    known_names: list[str] = [*FIELDS, *field_groups(), *(LISTINGS if not prefix else ())]
+    for name in known_names:
+        if name.startswith(prefix) and name[len(prefix) :].replace("_", "").replace(".", "") == normalised:
             return name
-    by_alias = _map_aliases().get(together, [])
+    by_alias = _map_aliases().get(normalised, [])
     inside = [name for name in by_alias if name.startswith(prefix)]
     directly_inside = [name for name in inside if name.count(".") == prefix.count(".")]
-    outside_lists = (name for name in FIELDS if not name.startswith(_ITEMS))
-    by_last_part = [name for name in outside_lists if name.rpartition(".")[2].replace("_", "") == together]
+    outside_lists = (name for name in FIELDS if not name.startswith(_ITEM_LISTINGS))
+    by_last_part = [name for name in outside_lists if name.rpartition(".")[2].replace("_", "") == normalised]
     candidates: list[str] = directly_inside or inside or by_last_part or by_alias
     for name in candidates:
         if all(_covers(name, other) for other in candidates):
             return name
-    own_fields = {field.name for vocabulary in own_vocabularies() for field in vocabulary.fields}
-    own = [name for name in candidates if name in own_fields]
-    return own[0] if len(own) == 1 else None
+    user_fields = {field.name for vocabulary in own_vocabularies() for field in vocabulary.fields}
+    user_candidates = [name for name in candidates if name in user_fields]
+    return user_candidates[0] if len(user_candidates) == 1 else None
 
 
 def _covers(name: str, other: str) -> bool:
@@ -138,5 +138,5 @@ def label(field: str) -> str:
     """
     if field in TOPICS:
         return TOPICS[field].meaning
-    written = FIELDS[field].label if field in FIELDS else _groups().get(field, ("",))[0]
-    return written or field.rpartition(".")[2].replace("_", " ")
+    declared_label = FIELDS[field].label if field in FIELDS else _groups().get(field, ("",))[0]
+    return declared_label or field.rpartition(".")[2].replace("_", " ")

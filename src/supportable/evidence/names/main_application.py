@@ -104,18 +104,18 @@ def list_names_of_other(deployment: Deployment) -> list[Interpretation]:
 
 
 def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployment:
-    former = _list_main_as_programs(deployment)
+    former_programs = _list_main_as_programs(deployment)
     lacked_release = RELEASE not in deployment.values and not deployment.nodes_by_release()
     if lacked_release and PRODUCT in facts and values_of(facts)[PRODUCT] == deployment.values.get(PRODUCT):
         # The new one only adds the release to the same product.
-        former = []
-    programs = (*deployment.programs, *former)
+        former_programs = []
+    programs = (*deployment.programs, *former_programs)
     design = _read_design(deployment)
     details = [field for field in (PRODUCT, *OF_A_RELEASE, *list_details(PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.
-    words = [phrase for phrase in deployment.words if dict(phrase.fields).keys().isdisjoint((PRODUCT, RELEASE))]
-    words = [phrase for phrase in words if phrase not in list_names_of_other(deployment)]
-    changed = deployment.without(details).with_facts(facts).with_words(words).with_programs(programs)
+    phrases = [phrase for phrase in deployment.words if dict(phrase.fields).keys().isdisjoint((PRODUCT, RELEASE))]
+    phrases = [phrase for phrase in phrases if phrase not in list_names_of_other(deployment)]
+    changed = deployment.without(details).with_facts(facts).with_words(phrases).with_programs(programs)
     return derive_again(changed, newer=facts, before=deployment)
 
 

@@ -18,11 +18,11 @@ from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release, dotte
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 
-_WITHOUT_ENTERPRISE = "windows-server-2012"
+_FIRST_WINDOWS_WITHOUT_ENTERPRISE = "windows-server-2012"
 _ROLES_OF_WINDOWS = ("file-server", "hyper-v", "print-server", "dhcp-server")
 """An edition or architecture that follows one of these roles belongs to the operating system."""
 _YEAR_AND_MONTH = re.compile("(?:2[3-9]|3[0-9])(?:0[1-9]|1[0-2])")
-_NOT_OF_WINDOWS = ("7.", "8.", "9.")
+_NON_WINDOWS_VERSIONS = ("7.", "8.", "9.")
 """Windows Server skipped these versions, so such a number is another product's."""
 _EXCHANGE_WITH_SERVICE_PACKS = ("2000", "2003", "2007", "2010")
 
@@ -30,8 +30,8 @@ _EXCHANGE_WITH_SERVICE_PACKS = ("2000", "2003", "2007", "2010")
 def list_subjects(pieces: Sequence[Piece], field: str | None) -> list[str]:
     """Return each piece's subject: its own, that of the preceding pieces, that of the following ones, or else that of `field`."""
     groups = [_find_own_subject(piece) for piece in pieces]
-    of_field = field.rpartition(".")[0] if field else ""
-    subject = next(filter(None, groups), of_field)
+    field_subject = field.rpartition(".")[0] if field else ""
+    subject = next(filter(None, groups), field_subject)
     subjects = []
     for group in groups:
         subject = group or subject
@@ -56,8 +56,8 @@ def find_meanings(
     if piece.kind == "release":
         return piece.meanings
     if piece.kind == "head":
-        every = {(field, value): None for field, series in piece.about for value in names.releases[field, series].values()}
-        return tuple(Meaning({field: value}) for field, value in every)
+        all_releases = {(field, value): None for field, series in piece.about for value in names.releases[field, series].values()}
+        return tuple(Meaning({field: value}) for field, value in all_releases)
     if piece.kind == "numbered":
         return _read_update(piece, subject, mentions)
     if piece.kind == "linux":
@@ -80,14 +80,14 @@ def _meanings_for_subject(piece: Piece, subject: str, mentions: Sequence[NameMen
         subject = "workload"
     elif subject == "workload" and find_last_value(mentions, "workload.product") in _ROLES_OF_WINDOWS:
         subject = "nodes.os"
-    fitting = []
+    fitting_meanings = []
     for meaning in piece.meanings:
         first_field = next(iter(meaning.fields))
         if first_field.rpartition(".")[0] == subject:
-            fitting.append(meaning)
+            fitting_meanings.append(meaning)
     # None may fit: `SQL Server (64-bit)` does not describe the operating system.
-    if fitting or subject in ("workload", "nodes.os"):
-        return tuple(fitting)
+    if fitting_meanings or subject in ("workload", "nodes.os"):
+        return tuple(fitting_meanings)
     return piece.meanings
 
 
@@ -97,8 +97,8 @@ def is_enterprise_of_application(piece: Piece, mentions: Sequence[NameMention]) 
     An example is `SQL Server 2019 on Windows Server 2022, Enterprise`.
     """
     editions = {meaning.fields.get("nodes.os.edition") for meaning in piece.meanings}
-    releases = next(family for family in FIELDS["nodes.os.release"].families if _WITHOUT_ENTERPRISE in family)
-    lacks_enterprise = find_last_value(mentions, "nodes.os.release") in releases[releases.index(_WITHOUT_ENTERPRISE) :]
+    releases = next(family for family in FIELDS["nodes.os.release"].families if _FIRST_WINDOWS_WITHOUT_ENTERPRISE in family)
+    lacks_enterprise = find_last_value(mentions, "nodes.os.release") in releases[releases.index(_FIRST_WINDOWS_WITHOUT_ENTERPRISE) :]
     if not lacks_enterprise or "enterprise" not in editions:
         return False
     return bool(find_last_value(mentions, "workload.release") or find_last_value(mentions, "workload.product"))
@@ -135,9 +135,9 @@ def _read_linux_cluster(mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
 
 def _read_build(number: str, subject: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ...]:
     """Assign a version number to the adjacent product or operating system. `10.0` next to Windows adds nothing."""
-    system, product = find_last_value(mentions, "nodes.os.release"), find_last_value(mentions, "workload.release")
-    if subject == "nodes.os" and system.startswith("windows"):
-        if number.startswith(_NOT_OF_WINDOWS):
+    os_release, product = find_last_value(mentions, "nodes.os.release"), find_last_value(mentions, "workload.release")
+    if subject == "nodes.os" and os_release.startswith("windows"):
+        if number.startswith(_NON_WINDOWS_VERSIONS):
             return ()
         return (Meaning({"nodes.os.build": number} if number.count(".") > 1 else {}),)
     if subject == "workload" and product and number.count(".") > 1:
@@ -163,13 +163,13 @@ def _read_patch(name: str, mentions: Sequence[NameMention]) -> tuple[Meaning, ..
 def read_suffix(piece: Piece, text_atoms: Sequence[Atom], subject: str, mentions: Sequence[NameMention]) -> dict[str, Value | Absence]:
     """Read a word that has a meaning only after a certain product: `Evaluation`, `Core`, or the month of `Azure Local 2604`."""
     first, last = text_atoms[piece.first].text, text_atoms[piece.last - 1].text
-    is_of_windows = subject == "nodes.os" and find_last_value(mentions, "nodes.os.release").startswith("windows")
+    describes_windows = subject == "nodes.os" and find_last_value(mentions, "nodes.os.release").startswith("windows")
     edition = {"nodes.os.edition": first} if first in FIELDS["nodes.os.edition"].values else {}
     is_server_core = last == "core" and (edition or first in ("server", "core"))
-    if is_server_core and is_of_windows:
+    if is_server_core and describes_windows:
         return {**edition, "nodes.os.server_core": True}
     if last in ("evaluation", "eval"):
-        if is_of_windows:
+        if describes_windows:
             return {**edition, "uses.windows-evaluation": True}
         if piece.kind == "silent" and subject == "workload" and find_last_value(mentions, "workload.release").startswith("sql-server"):
             return {"workload.edition": "enterprise-evaluation"}

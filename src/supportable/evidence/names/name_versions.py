@@ -15,8 +15,8 @@ _VERSION_FIELDS = {
     "cluster.service": "cluster.version",
     "workload.product": "workload.version",
 }
-_WITHOUT_VERSION = ("mscs", "exchange-server", "hyper-v", "sql-server", "other")
-_MACHINES = frozenset({"nodes", "knoten", "server", "servers", "members", "machines", "hosts", "vms"})
+_PRODUCTS_WITHOUT_VERSION = ("mscs", "exchange-server", "hyper-v", "sql-server", "other")
+_MACHINE_WORDS = frozenset({"nodes", "knoten", "server", "servers", "members", "machines", "hosts", "vms"})
 
 _Version = tuple[dict[str, Value | Absence], int]
 """The facts that a version states, and the position after it."""
@@ -39,9 +39,9 @@ def read_version(text: AtomText, sense: Sense, name: str, at: int) -> _Version:
     following = text.join(last, last + 1)
     if field == "nodes.hypervisor" and number.isdecimal() and number.startswith("0"):
         return {}, at  # It numbers a host: `esx01`.
-    if text.is_counted(last) and not (following in _MACHINES and is_host_version(product, number, following)):
+    if text.is_counted(last) and not (following in _MACHINE_WORDS and is_host_version(product, number, following)):
         return {}, at  # `VMware 16 hosts` counts them, but `VMware 7 hosts` has a version.
-    if product in _WITHOUT_VERSION or (product == "pacemaker" and name != "pacemaker"):
+    if product in _PRODUCTS_WITHOUT_VERSION or (product == "pacemaker" and name != "pacemaker"):
         return {}, at
     # In a sentence, a number that is not a known release stays unrecognised. Treated as a version, it would match any release.
     if text.field is None and field == "workload.product" and not _is_padded_release(text, name, number):
@@ -74,20 +74,20 @@ def _is_padded_release(text: AtomText, product: str, number: str) -> bool:
 
 def _read_aos_version(text: AtomText, at: int) -> _Version | None:
     """Match `AOS 7.3` after the name of Nutanix or its hypervisor, which has version numbers of its own."""
-    place = at + 1 if text.join(at, at + 1) in ("with", "on") else at
-    if text.join(place, place + 1) != "aos" or not text.join(place + 1, place + 2)[:1].isdigit():
+    position = at + 1 if text.join(at, at + 1) in ("with", "on") else at
+    if text.join(position, position + 1) != "aos" or not text.join(position + 1, position + 2)[:1].isdigit():
         return None
-    return {"nodes.nutanix_aos_version": text.atoms[place + 1].text}, place + 2
+    return {"nodes.nutanix_aos_version": text.atoms[position + 1].text}, position + 2
 
 
 def _read_hyper_v_year(text: AtomText, at: int) -> _Version:
     """Match the year in `Hyper-V 2016`. Used only for the hypervisor field, because in a sentence it may refer to the nodes."""
-    place = at
-    while text.join(place, place + 1) in ("on", "windows", "server"):
-        place += 1
-    year = text.join(place, place + 1)
+    position = at
+    while text.join(position, position + 1) in ("on", "windows", "server"):
+        position += 1
+    year = text.join(position, position + 1)
     if f"windows-server-{year}" not in FIELDS["nodes.os.release"].values:
         return {}, at
-    if text.join(place + 1, place + 3) == "r2" and f"windows-server-{year}-r2" in FIELDS["nodes.os.release"].values:
-        return {"nodes.hypervisor_version": f"{year} R2"}, place + 3
-    return {"nodes.hypervisor_version": year}, place + 1
+    if text.join(position + 1, position + 3) == "r2" and f"windows-server-{year}-r2" in FIELDS["nodes.os.release"].values:
+        return {"nodes.hypervisor_version": f"{year} R2"}, position + 3
+    return {"nodes.hypervisor_version": year}, position + 1

@@ -1,6 +1,6 @@
-"""A written value as names: what they state for the field that it was written for, and which of its words stay unread.
+"""Reads the names in a written value: what they state for the field that it was written for, and which words stay unread.
 
-This is the usual reading. `written.py` is the way in, and tries the others.
+This is the usual reading. Callers use `read_value` in `written.py`, which also tries the rarer ones.
 
 A *mention* is a name that `parsing.py` has recognised in the text; the offsets of the other words are in `ParsedText.left`.
 
@@ -32,8 +32,8 @@ PRODUCT_FIELDS = frozenset({
 })  # fmt: skip
 """Fields that name a product. No list of their values is complete, and people describe a whole system in them."""
 
-_PLATFORM = ("nodes.hypervisor", "nodes.cloud", "nodes.virtual")
-_RUNS_ON_A_MACHINE = ("nodes.os.release", "workload.product", "cluster.service")
+_PLATFORM_FIELDS = ("nodes.hypervisor", "nodes.cloud", "nodes.virtual")
+_SOFTWARE_FIELDS = ("nodes.os.release", "workload.product", "cluster.service")
 """Written for one of these fields, the name of a hypervisor describes a host."""
 _FIRST_WORD = re.compile(r"[A-Za-z]+(?= )")
 _WITH_VERSION = re.compile(r"(.+?) v?([0-9][0-9.]*)")
@@ -68,21 +68,21 @@ def read_for_first_fitting_field(text: str, field: str, known: Mapping[str, Valu
     >>> read_for_first_fitting_field("XFS", "cluster.storage", {}).stated
     {'workload.file_system': 'xfs'}
     """
-    direct = read_for_field(text, field, known)
+    direct_value = read_for_field(text, field, known)
     # Another field's whole name is better than a part: a vSAN is no SAN.
     is_named_elsewhere = not _is_whole_value(text, field) and any(_is_whole_value(text, other) for other in FIELDS[field].or_else)
-    if not direct.unread and not direct.has_typo and not is_named_elsewhere:
-        return direct
-    if field == "workload.product" and not direct.facts and not begins_with_unknown_word(text):
+    if not direct_value.unread and not direct_value.has_typo and not is_named_elsewhere:
+        return direct_value
+    if field == "workload.product" and not direct_value.facts and not begins_with_unknown_word(text):
         # As the application, a protocol means the server for it: "NFS". In a sentence it is more often the storage.
-        served = read_for_field(f"{text} server", field, known)
-        if field in served.stated and not served.unread and not served.has_typo:
-            return served
+        server_value = read_for_field(f"{text} server", field, known)
+        if field in server_value.stated and not server_value.unread and not server_value.has_typo:
+            return server_value
     for other in FIELDS[field].or_else:
         value = _read_for_other_field(text, other)
         if other in value.facts and not value.unread and not value.has_typo:
             return value
-    return _read_with_last_word(text, field, known) or direct
+    return _read_with_last_word(text, field, known) or direct_value
 
 
 def _read_with_last_word(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
@@ -174,7 +174,7 @@ def _collect_facts(text: str, parsed: ParsedText, field: str) -> WrittenValue:
     stated = {name: value for mention in relevant for name, value in mention.fields.items()}
     stated |= {name: True for mention in relevant for name in _list_special_cases(mention, parsed)}
     implied = {name: value for mention in reversed(relevant) for name, value in mention.implied.items()}
-    if field in _RUNS_ON_A_MACHINE and _is_only_a_hypervisor(parsed):
+    if field in _SOFTWARE_FIELDS and _is_only_a_hypervisor(parsed):
         # `VMware ESXi 8` as the operating system: the nodes are the hosts, and not their guests.
         implied |= {"nodes.hypervisor_host": True, "nodes.virtual": False}
     ambiguous = tuple(UnreadWords(text[question.start : question.end], question.meanings) for question in parsed.questions)
@@ -189,8 +189,8 @@ def _collect_facts(text: str, parsed: ParsedText, field: str) -> WrittenValue:
         # `Acme` is unread as a whole. As the hypervisor or the cloud, it still shows that the machine is not physical.
         is_platform = field in ("nodes.hypervisor", "nodes.cloud")
         return WrittenValue({}, {"nodes.virtual": True} if is_platform else {}, (UnreadWords(text),), has_typo)
-    lacks_system = field == "nodes.os.release" and field not in stated
-    if lacks_system and parsed.left and _names_newer_release(text):
+    lacks_os = field == "nodes.os.release" and field not in stated
+    if lacks_os and parsed.left and _names_newer_release(text):
         # `RHEL 14 x86_64` states the architecture. The whole text is unread, because `14` means nothing without the product's name.
         return WrittenValue(stated, without(implied, stated), (UnreadWords(text),))
     # The usual case: `RHEL 9.4 Acme` states its facts, and only `Acme` is unread.
@@ -207,10 +207,10 @@ def _names_newer_release(text: str) -> bool:
 
 def _list_special_cases(mention: NameMention, parsed: ParsedText) -> list[str]:
     """Return the yes/no fields that a name also states: a "basic availability group" is an availability group, and more."""
-    words = parsed.text[mention.start : mention.end]
+    typed_name = parsed.text[mention.start : mention.end]
     others = (other for field in mention.fields for other in FIELDS[field].or_else)
     yes_no_fields = (other for other in others if FIELDS[other].kind == "boolean")
-    return [other for other in yes_no_fields if is_name_of(other, words)]
+    return [other for other in yes_no_fields if is_name_of(other, typed_name)]
 
 
 def _split_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention], list[NameMention]]:
@@ -218,14 +218,14 @@ def _split_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention]
     subject = _find_subject(field)
     on_subject, without_facts = [], []
     for mention in parsed.mentions:
-        its_fields = (*mention.fields, *mention.implied)
-        if not its_fields:
+        mention_fields = (*mention.fields, *mention.implied)
+        if not mention_fields:
             without_facts.append(mention)
-        elif subject in map(_find_subject, its_fields):
+        elif subject in map(_find_subject, mention_fields):
             on_subject.append(mention)
     on_subject += without_facts
     others = [mention for mention in parsed.mentions if mention not in on_subject]
-    if field in PRODUCT_FIELDS and not parsed.left and not field.startswith(_PLATFORM):
+    if field in PRODUCT_FIELDS and not parsed.left and not field.startswith(_PLATFORM_FIELDS):
         # "SQL Server 2022 on RHEL 9" is a description, and every word of it is accounted for. "KVM on RHEL 7" is not: it names the host.
         return list(parsed.mentions), []
     if field in PRODUCT_FIELDS:
@@ -240,7 +240,7 @@ def _split_by_subject(parsed: ParsedText, field: str) -> tuple[list[NameMention]
 
 def _find_subject(field: str) -> str:
     """Return what a field describes: the platform, the operating system, the application or the cluster software."""
-    if field.startswith(_PLATFORM) or field in SUITE_VERSIONS:
+    if field.startswith(_PLATFORM_FIELDS) or field in SUITE_VERSIONS:
         return "platform"
     if field in ("cluster.service", "cluster.version"):
         return "cluster software"
@@ -253,8 +253,8 @@ def _with_release(edition: ParsedText, known: Mapping[str, Value]) -> ParsedText
     release = understand(edition.text[offset:], field="nodes.os.release", known=known)
     if release.left or release.questions or "nodes.os.release" not in release.fields:
         return edition
-    moved = (mention._replace(start=mention.start + offset, end=mention.end + offset) for mention in release.mentions)
-    return edition._replace(mentions=(*edition.mentions, *moved), left=tuple(span for span in edition.left if span[0] < offset))
+    shifted_mentions = (mention._replace(start=mention.start + offset, end=mention.end + offset) for mention in release.mentions)
+    return edition._replace(mentions=(*edition.mentions, *shifted_mentions), left=tuple(span for span in edition.left if span[0] < offset))
 
 
 def _is_only_a_hypervisor(parsed: ParsedText) -> bool:

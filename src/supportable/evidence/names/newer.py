@@ -57,16 +57,16 @@ def newer_releases_in(text: str, *, anywhere: bool = False) -> Iterator[NewerRel
     from supportable.evidence.names.atoms import atoms
     from supportable.evidence.names.index import index
 
-    found, names = atoms(text), index()
-    words = [atom.text for atom in found]
+    text_atoms, names = atoms(text), index()
+    words = [atom.text for atom in text_atoms]
     if names.listed_in:
-        yield from _find_unlisted(text, found, names, anywhere=anywhere)
-    for place, number in enumerate(words):
-        if not found[place].number or _is_count(words, place):
+        yield from _find_unlisted(text, text_atoms, names, anywhere=anywhere)
+    for position, number in enumerate(words):
+        if not text_atoms[position].number or _is_count(words, position):
             continue
-        starts = range(max(0, place - _NAME_ATOMS_MAX), place)
+        starts = range(max(0, position - _NAME_ATOMS_MAX), position)
         allowed_starts = [start for start in starts if anywhere or start == 0]
-        heads = (head for start in allowed_starts for head in _list_heads(words[start:place], names))
+        heads = (head for start in allowed_starts for head in _list_heads(words[start:position], names))
         head = next(heads, "")
         # "Server 2030" alone may be anybody's, and "CentOS 9" is the name of a release in another series.
         if len(head) < 2 or head in names.words["silent"] or head + number.partition(".")[0] in names.values:
@@ -76,18 +76,18 @@ def newer_releases_in(text: str, *, anywhere: bool = False) -> Iterator[NewerRel
             yield newer
 
 
-def _find_unlisted(text: str, found: Sequence[Atom], names: Index, *, anywhere: bool) -> Iterator[NewerRelease]:
+def _find_unlisted(text: str, text_atoms: Sequence[Atom], names: Index, *, anywhere: bool) -> Iterator[NewerRelease]:
     """Yield the releases that follow the name of a product from a user's list, and that the list lacks: `Quillbook 6`, `Ledger R2025`."""
-    words = [atom.text for atom in found]
+    words = [atom.text for atom in text_atoms]
     for start in range(len(words)) if anywhere else (0,):
         for end in range(min(len(words), start + _NAME_ATOMS_MAX), start, -1):
             series = names.heads.get("".join(words[start:end]), [None])[0]
             if series is None or series not in names.listed_in:
                 continue
-            written = _RELEASE_AFTER_NAME.match(text, found[end - 1].end)
-            if written and not _is_count(words, end):
+            release_match = _RELEASE_AFTER_NAME.match(text, text_atoms[end - 1].end)
+            if release_match and not _is_count(words, end):
                 field, pattern = series
-                name = table()[field][pattern].short.replace(SERIES, written["release"])
+                name = table()[field][pattern].short.replace(SERIES, release_match["release"])
                 # In `Quillbook 8 connector` it is not the release that is unknown.
                 if not _is_listed(name, field):
                     yield NewerRelease(field, name, newest="", listed_in=names.listed_in[series])
@@ -102,12 +102,12 @@ def _is_listed(name: str, field: str) -> bool:
     return not parsed.left and (field in parsed.fields or bool(parsed.questions))
 
 
-def _is_count(words: Sequence[str], place: int) -> bool:
+def _is_count(words: Sequence[str], position: int) -> bool:
     """Return whether a number counts what follows it, as in `RHEL 20 nodes`."""
     from supportable.evidence.names.pieces import COUNTED
 
-    following = words[place + 1] if place + 1 < len(words) else ""
-    return following in COUNTED and following not in ("server", "core") and "." not in words[place]
+    following = words[position + 1] if position + 1 < len(words) else ""
+    return following in COUNTED and following not in ("server", "core") and "." not in words[position]
 
 
 def _list_heads(words: Sequence[str], names: Index) -> Iterator[str]:
@@ -126,14 +126,14 @@ def _find_in_series(field: str, series: str, version: str) -> NewerRelease | Non
     if not newest:
         return None
     numbers = _parse_numbers(version)
-    known = _parse_numbers(newest.removeprefix(prefix)) or _find_year(field, newest)
-    if is_ahead(numbers[: len(known)], known):
-        parts = len(known)
+    newest_numbers = _parse_numbers(newest.removeprefix(prefix)) or _find_year(field, newest)
+    if is_ahead(numbers[: len(newest_numbers)], newest_numbers):
+        part_count = len(newest_numbers)
     elif _is_later_build(numbers, newest):
-        parts = 2
+        part_count = 2
     else:
         return None
-    release = ".".join(re.findall("[0-9]+", version)[:parts])
+    release = ".".join(re.findall("[0-9]+", version)[:part_count])
     return NewerRelease(field, table()[field][series].short.replace(SERIES, release), names_of(field, newest).short, newest)
 
 
@@ -165,14 +165,14 @@ def _is_later_build(numbers: tuple[int, ...], newest: str) -> bool:
     return is_ahead(numbers[:1], builds.builds[-1].numbers[:1])
 
 
-def is_ahead(stated: tuple[int, ...], newest: tuple[int, ...]) -> bool:
+def is_ahead(numbers: tuple[int, ...], newest: tuple[int, ...]) -> bool:
     """Return whether the numbers of a version can be those of a release after the newest."""
-    if not newest or stated <= newest:
+    if not newest or numbers <= newest:
         return False
-    is_year_and_month = len(stated) > 1 and stated[0] in _CALENDAR_YEARS and 1 <= stated[1] <= 12
-    return stated[0] <= newest[0] + AHEAD_MAX or is_year_and_month
+    is_year_and_month = len(numbers) > 1 and numbers[0] in _CALENDAR_YEARS and 1 <= numbers[1] <= 12
+    return numbers[0] <= newest[0] + AHEAD_MAX or is_year_and_month
 
 
 def _parse_numbers(version: str) -> tuple[int, ...]:
-    found = _NUMBER.match(version)
-    return tuple(map(int, found[0].split("."))) if found else ()
+    match = _NUMBER.match(version)
+    return tuple(map(int, match[0].split("."))) if match else ()

@@ -24,18 +24,18 @@ def open_range(text: str, field: str) -> OpenRange | None:
     >>> open_range("RHEL 6 or earlier (64-bit)", "nodes.os.release")
     OpenRange(releases=('rhel-5', 'rhel-6'), includes_later=False)
     """
-    words, lists = atoms(text), index().words
+    words, word_lists = atoms(text), index().words
     for first, second in pairwise(words):
-        if lists["open"].get(first.text + second.text) != "after":
+        if word_lists["open"].get(first.text + second.text) != "after":
             continue
-        rest = understand(text[: first.start] + text[second.end :], field=field)
-        release = rest.fields.get(field)
-        if rest.left or not isinstance(release, str):
+        parsed = understand(text[: first.start] + text[second.end :], field=field)
+        release = parsed.fields.get(field)
+        if parsed.left or not isinstance(release, str):
             return None
         family = next(family for family in FIELDS[field].families if release in family)
-        place = family.index(release)
+        position = family.index(release)
         # This list has only the words that point back, such as `earlier` and `older`.
-        if second.text in lists["direction"]:
-            return OpenRange(family[: place + 1], includes_later=False)
-        return OpenRange(family[place:], includes_later=True) if len(family) > 1 else None
+        if second.text in word_lists["direction"]:
+            return OpenRange(family[: position + 1], includes_later=False)
+        return OpenRange(family[position:], includes_later=True) if len(family) > 1 else None
     return None

@@ -25,16 +25,16 @@ _KINDS = {
 }
 _KIND_BY_ENDING = {ending: kind for kind, endings in _KINDS.items() for ending in endings.split()}
 """The kind of name that a key takes, by the end of the key: `WitnessServer` and `witness host` both take a machine."""
-_IN_FILES = {**_KIND_BY_ENDING, "witness": "node", "quorum": "node", "cluster": "cluster"}
-_IN_FILES |= dict.fromkeys(("name", "id", "title", "deployment"), "deployment")
-_ALSO_VALUES = {
+_KIND_BY_FILE_KEY_ENDING = {**_KIND_BY_ENDING, "witness": "node", "quorum": "node", "cluster": "cluster"}
+_KIND_BY_FILE_KEY_ENDING |= dict.fromkeys(("name", "id", "title", "deployment"), "deployment")
+_FIELD_BY_AMBIGUOUS_KEY = {
     "witness": "cluster.witness.kind", "quorum": "cluster.quorum", "cluster": "cluster.service", "domain": "nodes.domain_role",
     "datastore": "cluster.storage", "datastores": "cluster.storage",
 }  # fmt: skip
 """Keys that take either a name or a value of this field."""
-_OF_PRODUCTS = frozenset({"third_party", "components", "contracts", "changes", "uses", "assumed", "os", "antivirus", "av", "agents"})
+_PRODUCT_KEYS = frozenset({"third_party", "components", "contracts", "changes", "uses", "assumed", "os", "antivirus", "av", "agents"})
 """Below these keys, `name` is that of a product or an entry."""
-_NAMING = ("cluster.name", "nodes.domain", "nodes.ad_site")
+_NAME_FIELDS = ("cluster.name", "nodes.domain", "nodes.ad_site")
 _NO_NAMES = frozenset({"yes", "no", "true", "false", "on", "off", "none", "null", "unknown"})
 
 _HOST = r"[^\W_](?:[\w.-]{0,200}[^\W_])?"
@@ -87,15 +87,15 @@ def names_in_output(text: str, groups: Iterable[str] = ()) -> list[Named]:
     text = text[:SCANNED_CHARS_MAX]
     # A search that ignores case is much slower. Only a capital I with a dot becomes two characters, which would move the offsets.
     lowered = text.replace("\u0130", "I").lower()
-    keyed = [(found[1], text[slice(*found.span(2))]) for found in _VALUE_AFTER_KEY.finditer(lowered)]
-    keyed += _list_table_cells(text)
-    named = []
-    for key, name in keyed:
+    keyed_values = [(match[1], text[slice(*match.span(2))]) for match in _VALUE_AFTER_KEY.finditer(lowered)]
+    keyed_values += _list_table_cells(text)
+    names = []
+    for key, name in keyed_values:
         ending = _ending_of(key, _KIND_BY_ENDING)
         if ending and _is_name(name):
-            named.append((_KIND_BY_ENDING[ending], name))
-    named += [("cluster", name) for name in groups if _is_name(name.replace(" ", ""))]
-    return list(dict.fromkeys((*named, *names_in_paths(text))))
+            names.append((_KIND_BY_ENDING[ending], name))
+    names += [("cluster", name) for name in groups if _is_name(name.replace(" ", ""))]
+    return list(dict.fromkeys((*names, *names_in_paths(text))))
 
 
 def _list_table_cells(text: str) -> Iterator[tuple[str, str]]:
@@ -111,20 +111,20 @@ def _list_table_cells(text: str) -> Iterator[tuple[str, str]]:
                     yield header[0], cell[0]
 
 
-def with_other_names(deployment: Deployment, found: Iterable[Named]) -> Deployment:
+def with_other_names(deployment: Deployment, names: Iterable[Named]) -> Deployment:
     """Return the deployment with those of the names that it does not have already."""
-    known = {deployment.name, *(node.name for node in deployment.nodes)}
+    known_names = {deployment.name, *(node.name for node in deployment.nodes)}
     for view in deployment.node_views():
-        known.update(str(view[field]) for field in _NAMING if field in view)
-    folded = {name.casefold() for name in known}
-    return deployment._replace(other_names=tuple(dict.fromkeys(named for named in found if named[1].casefold() not in folded)))
+        known_names.update(str(view[field]) for field in _NAME_FIELDS if field in view)
+    folded = {name.casefold() for name in known_names}
+    return deployment._replace(other_names=tuple(dict.fromkeys(entry for entry in names if entry[1].casefold() not in folded)))
 
 
 def names_in_file(node: Node, key: str = "", *, is_product: bool = False) -> Iterator[Named]:
     """Yield the names in a deployment file, also under the keys that state no fact."""
     if isinstance(node, Table):
-        for inner, child in node.pairs:
-            yield from names_in_file(child, inner.text, is_product=is_product or key in _OF_PRODUCTS)
+        for child_key, child in node.pairs:
+            yield from names_in_file(child, child_key.text, is_product=is_product or key in _PRODUCT_KEYS)
     elif isinstance(node, Items):
         for item in node.items:
             yield from names_in_file(item, key, is_product=is_product)
@@ -134,17 +134,17 @@ def names_in_file(node: Node, key: str = "", *, is_product: bool = False) -> Ite
 
 
 def _names_in_value(value: Scalar, key: str, *, is_product: bool) -> Iterator[Named]:
-    ending = _ending_of(key, _IN_FILES)
-    if not ending or (is_product and _IN_FILES[ending] == "deployment"):
+    ending = _ending_of(key, _KIND_BY_FILE_KEY_ENDING)
+    if not ending or (is_product and _KIND_BY_FILE_KEY_ENDING[ending] == "deployment"):
         return
-    kind = _IN_FILES[ending]
+    kind = _KIND_BY_FILE_KEY_ENDING[ending]
     url = _URL.fullmatch(value.text) if "://" in value.text else None
     for part in _BETWEEN_NAMES.split(url[1] if url else value.text):
         # Only a site has spaces in its name. After any other name, they start a remark: `fs01 (in Hamburg)`.
         first, _, rest = part.strip().partition(" ")
         name = part.strip() if kind == "site" else _PORT.sub("", first)
         is_sentence = bool(rest) and kind != "site" and first.isalpha()
-        if not is_sentence and _is_name(name.replace(" ", "")) and not _is_value(name, _ALSO_VALUES.get(ending)):
+        if not is_sentence and _is_name(name.replace(" ", "")) and not _is_value(name, _FIELD_BY_AMBIGUOUS_KEY.get(ending)):
             yield kind, name
 
 

@@ -17,29 +17,29 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.restating import OWNERS, product_of, restate, with_product
 
 
-def name_releases(given: Mapping[str, Value], present: Facts) -> dict[str, Value]:
-    """Return typed values by field, with the product's name before a bare release. `present` are the values of the system.
+def name_releases(typed_values: Mapping[str, Value], system_values: Facts) -> dict[str, Value]:
+    """Return typed values by field, with the product's name before a bare release. `system_values` are the values of the system.
 
     Raise `UsageError` for a release that the product does not have, or one that contradicts a product among the values.
 
     >>> name_releases({RELEASE: "2019"}, {PRODUCT: "sql-server"})
     {'workload.release': 'SQL Server 2019'}
     """
-    named = dict(given)
-    fields = [field for field in (RELEASE, NODE_RELEASE) if field in given]
+    completed_values = dict(typed_values)
+    fields = [field for field in (RELEASE, NODE_RELEASE) if field in typed_values]
     if not fields:
-        return named
-    stated = read_value(str(given[PRODUCT]), PRODUCT).facts if PRODUCT in given else {}
-    product = with_product(stated if PRODUCT in given else present).get(PRODUCT)
+        return completed_values
+    stated = read_value(str(typed_values[PRODUCT]), PRODUCT).facts if PRODUCT in typed_values else {}
+    product = with_product(stated if PRODUCT in typed_values else system_values).get(PRODUCT)
     if not isinstance(product, str) or product == OTHER:
-        return named
+        return completed_values
     for field in fields:
-        text = str(given[field]).strip()
+        text = str(typed_values[field]).strip()
         if text[:1].isdigit() and FIELDS[RELEASE].family(product):
-            named[field] = _name_bare_release(text, product)
-        elif PRODUCT in given:
+            completed_values[field] = _name_bare_release(text, product)
+        elif PRODUCT in typed_values:
             refuse_foreign(text, field, {PRODUCT: product}, hint="give only the release, or the product that it belongs to")
-    return named
+    return completed_values
 
 
 def _name_bare_release(text: str, product: str) -> str:
@@ -55,10 +55,10 @@ def _name_bare_release(text: str, product: str) -> str:
     return text
 
 
-def refuse_foreign(text: str, field: str, present: Facts, *, hint: str) -> None:
-    """Raise `UsageError` if a value for a field names another product than the `present` one."""
-    named = read_value(text, field).facts
-    outdated = restate(present, named).outdated
+def refuse_foreign(text: str, field: str, system_values: Facts, *, hint: str) -> None:
+    """Raise `UsageError` if a value for a field names another product than the `system_values` one."""
+    typed_facts = read_value(text, field).facts
+    outdated = restate(system_values, typed_facts).outdated
     for owner in OWNERS:
         if owner in outdated and owner != field:
-            raise UsageError(f"`{text}` does not belong to {name_of(owner, with_product(present)[owner])}", hint=hint)
+            raise UsageError(f"`{text}` does not belong to {name_of(owner, with_product(system_values)[owner])}", hint=hint)

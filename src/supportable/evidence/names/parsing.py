@@ -37,10 +37,10 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.fields import FIELDS
 
-_NEEDING_A_MEANING = ("unknown", "elsewhere", "open", "linux", "build", "patch")
-"""A piece of these kinds (see `Piece`) is unrecognised if it has no meaning. Any other is then passed over, as `on` is."""
-_FIRST_LOOK, _FINAL_LOOK = "first", "final"
-"""The values of `prose` for a sentence, which is read twice. The first look skips step 4. For a value, `prose` is empty."""
+_KINDS_NEEDING_A_MEANING = ("unknown", "elsewhere", "open", "linux", "build", "patch")
+"""A piece of these kinds (see `Piece`) is unrecognised if it has no meaning. A piece of another kind is skipped then, like `on`."""
+_FIRST_PASS, _FINAL_PASS = "first", "final"
+"""The values of `prose` for a sentence, which is read twice. The first pass skips step 4. For a value, `prose` is empty."""
 
 
 class ParsedText(NamedTuple):
@@ -91,9 +91,9 @@ def read_text(text: str, field: str | None, known: Mapping[str, Value | Absence]
 
         corrections, corrected_atoms = correct_typos(text_atoms, result.left)
         if corrections:
-            again = _read_atoms(text, corrected_atoms, names, names_field, known, prose)
-            if len(again.left) < len(result.left) and (again.fields or again.questions):
-                result = again._replace(corrections=corrections)
+            corrected_result = _read_atoms(text, corrected_atoms, names, names_field, known, prose)
+            if len(corrected_result.left) < len(result.left) and (corrected_result.fields or corrected_result.questions):
+                result = corrected_result._replace(corrections=corrections)
     if field and names_field and field != names_field:
         return _move_to_field(result, names_field, field)
     return result
@@ -104,7 +104,7 @@ def mentions_in(text: str, *, final: bool = False) -> ParsedText:
 
     Only the `final` pass corrects typos and drops names that are qualified by words such as `older than`.
     """
-    return read_text(text, None, {}, typos=final, prose=_FINAL_LOOK if final else _FIRST_LOOK)
+    return read_text(text, None, {}, typos=final, prose=_FINAL_PASS if final else _FIRST_PASS)
 
 
 def _move_to_field(result: ParsedText, names_field: str, field: str) -> ParsedText:
@@ -113,11 +113,11 @@ def _move_to_field(result: ParsedText, names_field: str, field: str) -> ParsedTe
     Other facts are dropped, or they would describe the nodes: for a witness, `RHEL 9.4 on VMware` states only its release.
     """
     mentions = []
-    left = list(result.left)
+    unread_spans = list(result.left)
     for mention in result.mentions:
         if names_field in mention.fields and is_desktop(mention.fields):
             # The rules on other machines have their own values for desktops.
-            left.append((mention.start, mention.end))
+            unread_spans.append((mention.start, mention.end))
         elif names_field in mention.fields:
             mentions.append(mention._replace(fields={field: mention.fields[names_field]}, implied={}))
     questions = []
@@ -125,7 +125,7 @@ def _move_to_field(result: ParsedText, names_field: str, field: str) -> ParsedTe
         meanings = tuple({field: meaning[names_field]} for meaning in question.meanings if names_field in meaning)
         if meanings:
             questions.append(question._replace(meanings=meanings))
-    return result._replace(mentions=tuple(mentions), questions=tuple(questions), left=tuple(sorted(left)))
+    return result._replace(mentions=tuple(mentions), questions=tuple(questions), left=tuple(sorted(unread_spans)))
 
 
 def _read_atoms(
@@ -134,12 +134,12 @@ def _read_atoms(
     """Carry out steps 2 to 6 of the module's list. A piece's *subject* is what it describes, such as `workload` or `nodes.os`."""
     pieces = Segmenter(AtomText(text_atoms, names, field, prose=bool(prose)), _series_of(names, field, known)).pieces()
     pieces = drop_secondary_names(text, pieces, text_atoms, names, is_value=field is not None)
-    if prose != _FIRST_LOOK:
+    if prose != _FIRST_PASS:
         pieces = _without_qualified(pieces)
 
     mentions: list[NameMention] = []
     questions: list[Question] = []
-    left: list[tuple[int, int]] = []
+    unread_spans: list[tuple[int, int]] = []
     subjects = list_subjects(pieces, field)
     for position, piece in enumerate(pieces):
         # `first` and `last` count atoms; `start` and `end` count characters.
@@ -170,12 +170,12 @@ def _read_atoms(
             mentions.append(NameMention(start, end, meanings[0].fields, meanings[0].implied))
         elif meanings:
             questions.append(Question(start, end, tuple(meaning.fields for meaning in meanings)))
-        elif is_edition or piece.kind in _NEEDING_A_MEANING:
-            left.append((start, end))
+        elif is_edition or piece.kind in _KINDS_NEEDING_A_MEANING:
+            unread_spans.append((start, end))
     if not prose:
         mentions, conflicts = _without_conflicts(mentions)
         questions += conflicts
-    return ParsedText(text=text, mentions=tuple(mentions), questions=tuple(questions), left=_merge_adjacent(text, left))
+    return ParsedText(text=text, mentions=tuple(mentions), questions=tuple(questions), left=_merge_adjacent(text, unread_spans))
 
 
 def _is_bare_release(text: str, names: Index, field: str, known: Mapping[str, Value | Absence]) -> bool:
@@ -234,18 +234,20 @@ def _open_last_release(marked: list[Piece]) -> None:
 
 def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMention], tuple[Question, ...]]:
     """Remove the fields that have conflicting values, and return a question for each."""
-    kept = list(mentions)
+    kept_mentions = list(mentions)
     questions = []
-    for field in dict.fromkeys(name for mention in kept for name in mention.fields):
-        rivals = [mention for mention in kept if field in mention.fields]
+    for field in dict.fromkeys(name for mention in kept_mentions for name in mention.fields):
+        rivals = [mention for mention in kept_mentions if field in mention.fields]
         values = list(dict.fromkeys(mention.fields[field] for mention in rivals))
         if field == PRODUCT and tuple(values) in FIELDS[field].built_on:
             # The second name is that of a layer of the first product, as in `S/4HANA 2023 ASCS/ERS`.
-            kept = [mention._replace(fields={**mention.fields, field: values[0]}) if mention in rivals else mention for mention in kept]
+            kept_mentions = [
+                mention._replace(fields={**mention.fields, field: values[0]}) if mention in rivals else mention for mention in kept_mentions
+            ]
         elif len(values) > 1:
             questions.append(Question(rivals[0].start, rivals[-1].end, tuple({field: value} for value in values)))
-            kept = [_without_field(mention, field) for mention in kept]
-    meaningful = [mention for mention in kept if mention.fields or mention.implied]
+            kept_mentions = [_without_field(mention, field) for mention in kept_mentions]
+    meaningful = [mention for mention in kept_mentions if mention.fields or mention.implied]
     return meaningful, tuple(questions)
 
 
@@ -253,10 +255,10 @@ def _without_field(mention: NameMention, field: str) -> NameMention:
     return mention._replace(fields={name: value for name, value in mention.fields.items() if name != field})
 
 
-def _merge_adjacent(text: str, left: Iterable[tuple[int, int]]) -> tuple[tuple[int, int], ...]:
+def _merge_adjacent(text: str, unread_spans: Iterable[tuple[int, int]]) -> tuple[tuple[int, int], ...]:
     """Merge adjacent unrecognised words, so that `Contoso Mail Suite` is reported once."""
     spans: list[tuple[int, int]] = []
-    for start, end in left:
+    for start, end in unread_spans:
         if spans and not text[spans[-1][1] : start].strip(" -./"):
             spans[-1] = (spans[-1][0], end)
         else:

@@ -19,7 +19,7 @@ _REMARK = re.compile(r" *\((?! *\d+[ -]?bit)")
 """After a name, brackets list what comes with the server: `SQL Server 2014 (client tools)`."""
 
 
-class _Words(NamedTuple):
+class _PartPatterns(NamedTuple):
     """The lists of `names/parts.yaml`, as regular expressions."""
 
     part: re.Pattern[str]
@@ -36,20 +36,20 @@ def is_only_part(before: str, after: str) -> bool:
     >>> is_only_part("", " with Native Client"), is_only_part("", " client database"), is_only_part("reserved for ", "")
     (False, False, False)
     """
-    words = _load_words()
-    if is_for_product(before) and words.part_for.search(_simplify(_FOR_PRODUCT.sub("", before))):
+    patterns = _load_patterns()
+    if is_for_product(before) and patterns.part_for.search(_simplify(_FOR_PRODUCT.sub("", before))):
         return True
     if _REMARK.match(after):
         return False
     # What follows "for" is the purpose: `Data Tools for Visual Studio`.
     own_words = _simplify(_FOR.split(after)[0])
-    rest, parts = words.part.subn("", own_words)
-    return parts > 0 and not words.beside_part.sub("", rest).strip()
+    rest, part_count = patterns.part.subn("", own_words)
+    return part_count > 0 and not patterns.beside_part.sub("", rest).strip()
 
 
 def is_add_on(before: str) -> bool:
     """Return whether the words before the name of a product make it that of another program: `Veeam Explorer for `."""
-    return is_for_product(before) and _load_words().program_for.search(_simplify(_FOR_PRODUCT.sub("", before))) is not None
+    return is_for_product(before) and _load_patterns().program_for.search(_simplify(_FOR_PRODUCT.sub("", before))) is not None
 
 
 def find_served_product(text: str) -> str:
@@ -59,7 +59,7 @@ def find_served_product(text: str) -> str:
 
 def begins_with_part(after: str) -> bool:
     """Return whether the word for a part directly follows the name of a product, so that it is not sure to be the server."""
-    return not _REMARK.match(after) and _load_words().part.match(_simplify(after)) is not None
+    return not _REMARK.match(after) and _load_patterns().part.match(_simplify(after)) is not None
 
 
 def is_for_product(before: str) -> bool:
@@ -73,7 +73,7 @@ def _simplify(text: str) -> str:
 
 
 @cache
-def _load_words() -> _Words:
+def _load_patterns() -> _PartPatterns:
     import yaml
 
     text = (Path(__file__).parents[2] / "names" / "parts.yaml").read_text(encoding="utf-8")
@@ -83,7 +83,7 @@ def _load_words() -> _Words:
         longest_first = sorted((phrase for name in names for phrase in lists[name]), key=len, reverse=True)
         return rf"\b(?:{'|'.join(longest_first)})s?\b"
 
-    return _Words(
+    return _PartPatterns(
         part=re.compile(match_any("parts")),
         beside_part=re.compile(match_any("beside_parts")),
         part_for=re.compile(match_any("parts", "parts_for") + "$"),

@@ -47,7 +47,7 @@ _SERIAL_NUMBER = re.compile(r"[^/]*\d{3}")
 _PART_OF_IDENTIFIER = "-_./\\@="
 
 
-class _Names(NamedTuple):
+class _ProductNames(NamedTuple):
     """The names of products, in lower case and without spaces."""
 
     numbered: Mapping[str, Collection[str]]
@@ -86,8 +86,8 @@ def _list_releases(value: WrittenValue) -> tuple[Facts, ...]:
     # `Oracle 11g` fits two releases, and its letter stays unread.
     if VERSION in value.stated and len(unread) <= len("g"):
         product = value.facts.get(PRODUCT, "")
-        fitting = [release for release in FIELDS[RELEASE].family(str(product)) if f"-{value.stated[VERSION]}." in release]
-        return tuple({PRODUCT: product, RELEASE: release} for release in fitting)
+        fitting_releases = [release for release in FIELDS[RELEASE].family(str(product)) if f"-{value.stated[VERSION]}." in release]
+        return tuple({PRODUCT: product, RELEASE: release} for release in fitting_releases)
     # `AIX 7.2` fits several too. `RHEL` alone also has several meanings, but names no release.
     if len(value.unread) == 1 and any(map(str.isdigit, unread)):
         return tuple(filter(_has_release, value.unread[0].meanings))
@@ -104,18 +104,18 @@ def locate_releases(text: str) -> Iterator[tuple[int, int]]:
     >>> list(locate_releases("RHEL 9 for MySQL 5.7"))
     [(0, 6), (11, 20)]
     """
-    parts = atoms(text)
-    done = 0
-    for place, first in enumerate(parts):
-        if first.start < done or not _begins_word(text, first.start):
+    text_atoms = atoms(text)
+    previous_end = 0
+    for position, first in enumerate(text_atoms):
+        if first.start < previous_end or not _begins_word(text, first.start):
             continue
-        last = _find_last_atom(parts, place)
+        last = _find_last_atom(text_atoms, position)
         if last is None or not _may_be_release(text, first.start, last):
             continue
         end = _find_end(text, first.start, last)
         if end is not None and not _is_host_or_count(text[first.start : end]):
             yield first.start, end
-            done = end
+            previous_end = end
 
 
 def may_be_numbered(name: str) -> bool:
@@ -136,19 +136,19 @@ def _begins_word(text: str, start: int) -> bool:
     return word is not None and word[0].isalpha()
 
 
-def _find_last_atom(parts: Sequence[Atom], first: int) -> Atom | None:
+def _find_last_atom(text_atoms: Sequence[Atom], first: int) -> Atom | None:
     """Return the number after the longest name of a product that begins at `first`, or the last word of a name without one."""
     names = _list_names()
-    written, last = "", None
-    for place in range(first, len(parts)):
-        written += parts[place].text
-        if written not in names.beginnings:
+    letters_so_far, last = "", None
+    for position in range(first, len(text_atoms)):
+        letters_so_far += text_atoms[position].text
+        if letters_so_far not in names.beginnings:
             break
-        following = [part for part in parts[place + 1 : place + 4] if part.text not in names.between]
-        if following and following[0].text.partition(".")[0] in names.numbered.get(written, ()):
+        following = [part for part in text_atoms[position + 1 : position + 4] if part.text not in names.between]
+        if following and following[0].text.partition(".")[0] in names.numbered.get(letters_so_far, ()):
             last = following[0]
-        elif written in names.complete:
-            last = parts[place]
+        elif letters_so_far in names.complete:
+            last = text_atoms[position]
     return last
 
 
@@ -172,9 +172,9 @@ def _find_end(text: str, start: int, last: Atom) -> int | None:
             break
         if position > last.start and _begins_numbered_name(text[position : position + _LETTERS_AT_MOST]):
             break
-        longer = read_release_name(text[start : word.end()])
-        if longer and longer != releases:
-            end, releases = word.end(), longer
+        longer_releases = read_release_name(text[start : word.end()])
+        if longer_releases and longer_releases != releases:
+            end, releases = word.end(), longer_releases
         position = word.end()
         if text.startswith(" ", position):
             position += 1
@@ -233,13 +233,13 @@ def _is_host_or_count(name: str) -> bool:
 
 
 @per_catalogue
-def _list_names() -> _Names:
+def _list_names() -> _ProductNames:
     names = index()
     numbered: dict[str, set[str]] = {}
     for head, series in names.heads.items():
-        numbered[head] = _list_first_numbers(release for one in series for release in (*names.releases[one], *names.earlier[one]))
-    of_hosts = _list_first_numbers(str(release.value) for product in table("numbered_releases") for release in product.releases)
-    numbered |= {joined(suite): set(of_hosts) for suite in SUITE_VERSIONS.values()}
+        numbered[head] = _list_first_numbers(release for sense in series for release in (*names.releases[sense], *names.earlier[sense]))
+    hypervisor_numbers = _list_first_numbers(str(release.value) for product in table("numbered_releases") for release in product.releases)
+    numbered |= {joined(suite): set(hypervisor_numbers) for suite in SUITE_VERSIONS.values()}
 
     complete, between = set(), set(_BEFORE_NUMBER)
     for name, senses in names.values.items():
@@ -248,7 +248,7 @@ def _list_names() -> _Names:
         if name.isalpha() and any(field.endswith(".edition") for field in fields):
             between.add(name)
         if HYPERVISOR in fields:
-            numbered.setdefault(name, set()).update(of_hosts)
+            numbered.setdefault(name, set()).update(hypervisor_numbers)
         if not letters or fields.isdisjoint((RELEASE, SYSTEM)):
             continue
         if letters != name:
@@ -259,7 +259,7 @@ def _list_names() -> _Names:
         # `W2K12` is Windows, but `e5` begins many an id.
         numbered[letter] = {number for number in numbered[letter] if len(number) == len("2012")}
     beginnings = {beginning for name in (*numbered, *complete) for beginning in accumulate(name)}
-    return _Names(numbered, frozenset(complete), frozenset(between), frozenset(beginnings))
+    return _ProductNames(numbered, frozenset(complete), frozenset(between), frozenset(beginnings))
 
 
 def _list_first_numbers(releases: Iterable[str]) -> set[str]:

@@ -116,14 +116,14 @@ def _list_point_releases(text: AtomText, series: Sense, at: int, *, is_named: bo
     That holds for operating systems, and for the products in a user's list.
     """
     is_listed = series in text.index.listed_in
-    is_system = is_named and series[0] == "nodes.os.release"
-    if not (is_system or is_listed):
+    is_os = is_named and series[0] == "nodes.os.release"
+    if not (is_os or is_listed):
         return []
     if at >= len(text.atoms) or _is_count(text, at, is_named=is_named):
         return []
     start = f"{text.atoms[at].text}."
     numbers = [number for number in text.index.releases[series] if number.startswith(start)]
-    if is_system:
+    if is_os:
         # A year and a month are no point release.
         numbers = [number for number in numbers if not _YEAR_AND_MONTH.fullmatch(number)]
     elif len(numbers) == 1 and numbers != [f"{start}0"]:

@@ -18,9 +18,9 @@ from supportable.evidence.names.release_names import RELEASE_FIELDS, is_only_rel
 from supportable.evidence.names.written import Facts
 from supportable.facts.field_names import RELEASE, SYSTEM
 
-_NEAR = 80
+_CONTEXT_CHARS = 80
 """How many letters before and after a name are looked at."""
-_CODE = re.compile(r"(?i)(?:[a-z]|srv|server)[_-]?\d{4}")
+_ASSET_TAG = re.compile(r"(?i)(?:[a-z]|srv|server)[_-]?\d{4}")
 """An asset tag or a host, such as `E2010` or `srv2012`."""
 _TOO_SHORT = re.compile(r"(?i)[a-z]{1,2}[ _-]?\d\d?$")
 """Among other words, `OL 7` may be anything."""
@@ -62,7 +62,7 @@ class Found(NamedTuple):
             field = next(field for field in RELEASE_FIELDS if field in release)
             if field in (RELEASE, SYSTEM) and release[field] in values:
                 return True
-            if any(known == field and f"{value}.".startswith(f"{release[field]}.") for known, value in stated):
+            if any(stated_field == field and f"{value}.".startswith(f"{release[field]}.") for stated_field, value in stated):
                 return True
         return False
 
@@ -71,8 +71,8 @@ def list_running(text: str) -> Iterator[Found]:
     """Yield each release, except a former one and that of a client, a driver, a tool or an update."""
     for piece in split_list(text):
         for start, end in locate_releases(piece):
-            name, before, after = piece[start:end], piece[max(start - _NEAR, 0) : start], piece[end : end + _NEAR]
-            if _CODE.fullmatch(name) or _is_former(before, name, after) or is_only_part(before, after) or is_add_on(before):
+            name, before, after = piece[start:end], piece[max(start - _CONTEXT_CHARS, 0) : start], piece[end : end + _CONTEXT_CHARS]
+            if _ASSET_TAG.fullmatch(name) or _is_former(before, name, after) or is_only_part(before, after) or is_add_on(before):
                 continue
             is_alone = is_only_release(piece, name)
             is_vague = _TOO_SHORT.match(name) or (_ANY_SERVER.match(name) and _NAME_BEFORE.search(before))

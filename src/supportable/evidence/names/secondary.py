@@ -13,11 +13,11 @@ from supportable.evidence.names.index import Index, index
 from supportable.evidence.names.pieces import COUNTED, Piece
 from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SERVICE, SYSTEM, TOPOLOGY
 
-_OF_THE_APPLICATION = frozenset({PRODUCT, RELEASE, TOPOLOGY})
-_OF_A_SERVER = frozenset({*_OF_THE_APPLICATION, SYSTEM, SERVICE, HYPERVISOR})
+_APPLICATION_FIELDS = frozenset({PRODUCT, RELEASE, TOPOLOGY})
+_SERVER_FIELDS = frozenset({*_APPLICATION_FIELDS, SYSTEM, SERVICE, HYPERVISOR})
 _DESKTOPS, _OTHERS = "desktops", "others"
 """The two groups of secondary products. `names/words.yaml` lists the beginnings of their identifiers, such as `windows-desktop`."""
-_VENDOR = ("microsoft", "ms")
+_VENDOR_WORDS = ("microsoft", "ms")
 
 
 def is_secondary(facts: Mapping[str, object]) -> bool:
@@ -39,7 +39,7 @@ def drop_secondary_names(text: str, pieces: list[Piece], atoms: Sequence[Atom], 
     dropped = []
     for piece in secondary:
         is_subject = _is_the_subject(_extend_to_product(piece, secondary[0]), others, atoms, text, is_value=is_value)
-        if not is_subject or _names_a_part(piece, atoms, names) or _was_left_behind(piece, atoms, text):
+        if not is_subject or _names_a_part(piece, atoms, names) or _is_former_system(piece, atoms, text):
             dropped.append(piece)
     return [Piece("elsewhere", piece.first, piece.last) if piece in dropped else piece for piece in pieces]
 
@@ -77,7 +77,7 @@ def _names_a_part(piece: Piece, atoms: Sequence[Atom], names: Index) -> bool:
     return following.start == atoms[piece.last - 1].end + 1 and following.text in names.words["parts"]
 
 
-def _was_left_behind(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
+def _is_former_system(piece: Piece, atoms: Sequence[Atom], text: str) -> bool:
     """Whether the name is that of a former system: `migrated from Solaris 10`."""
     # Imported lazily for fast startup: few texts have such a name.
     from supportable.language.moves import remove_former_systems
@@ -99,10 +99,10 @@ def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom]
         # An application gives way to any other. As a value, it must also be all of the text, apart from its vendor:
         # `SharePoint 2019 connector` and `Acme SharePoint 2019` are other products.
         has_unread_words = any(other.kind in ("unknown", "elsewhere") for other in others)
-        is_whole_text = not has_unread_words and all(atom.text in _VENDOR for atom in atoms[: piece.first])
-        return fields_of_others.isdisjoint(_OF_THE_APPLICATION) and (is_whole_text or not is_value)
+        is_whole_text = not has_unread_words and all(atom.text in _VENDOR_WORDS for atom in atoms[: piece.first])
+        return fields_of_others.isdisjoint(_APPLICATION_FIELDS) and (is_whole_text or not is_value)
     if not is_desktop(facts):
-        # A system for servers gives way only to another operating system: `Solaris 10 RHEL 9`.
+        # An OS for servers gives way only to another operating system: `Solaris 10 RHEL 9`.
         return SYSTEM not in fields_of_others
 
     # The rest is about desktops.
@@ -115,4 +115,4 @@ def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom]
     if any(other.kind == "elsewhere" for other in others):
         return False  # `Windows 7 VMware Tools`
     # `Windows 7 on VMware` is the system as a value. In a sentence, it gives way to anything that a server runs.
-    return fields_of_others.isdisjoint({SYSTEM} if is_value else _OF_A_SERVER)
+    return fields_of_others.isdisjoint({SYSTEM} if is_value else _SERVER_FIELDS)

@@ -62,9 +62,9 @@ class Segmenter:
 
             if piece.kind == "release":
                 # In `Windows Server Standard 2019`, the head `Windows Server` no longer stands for all its releases.
-                for place, earlier in enumerate(pieces):
+                for position, earlier in enumerate(pieces):
                     if earlier.kind == "head" and earlier.about == piece.about:
-                        pieces[place] = earlier._replace(kind="silent")
+                        pieces[position] = earlier._replace(kind="silent")
             if piece.kind == "release" and len(piece.meanings) > 1:
                 # `Windows Server 2012 Windows Server 2016 or 2019` becomes one piece with three meanings.
                 while pieces and (pieces[-1].kind, pieces[-1].about) == (piece.kind, piece.about):
@@ -179,12 +179,14 @@ class Segmenter:
                 continue
             if senses[0][0] == "workload.edition" and self._ends_in_a_count(last):
                 continue  # A shorter name, without the number, is tried next.
-            fitting = [sense for sense in senses if sense[0] == self.text.field]
-            if not fitting and not name.replace(".", "").isdigit():
-                fitting = self._list_senses_for_other_fields(senses, name, at)
-            if fitting:
-                version, end = read_version(self.text, fitting[0], name, last)
-                return Piece(kind="name", first=at, last=end, meanings=tuple(self._make_meaning(sense, version) for sense in fitting))
+            fitting_senses = [sense for sense in senses if sense[0] == self.text.field]
+            if not fitting_senses and not name.replace(".", "").isdigit():
+                fitting_senses = self._list_senses_for_other_fields(senses, name, at)
+            if fitting_senses:
+                version, end = read_version(self.text, fitting_senses[0], name, last)
+                return Piece(
+                    kind="name", first=at, last=end, meanings=tuple(self._make_meaning(sense, version) for sense in fitting_senses)
+                )
         return None
 
     def _list_senses_for_other_fields(self, senses: Sequence[Sense], name: str, at: int) -> list[Sense]:

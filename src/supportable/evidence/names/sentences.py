@@ -21,9 +21,9 @@ _LICENCE = re.compile(r"(?i) (?:edition|licen[sc])")
 _NO_NOUN = re.compile(r"$|[,;.?!)]| (?:and|on|with|for|only|but)\b")
 """What follows a word that describes no noun: the end, punctuation, or a word such as `and`."""
 _DETERMINER = re.compile(r"(?i)\b(?:an?|the|our|my|their|some|of|for|internal|public|company|customer) $")
-_OF_THE_SYSTEM = re.compile(r"(?i)\b(?:os|operating system|hosts?)\b[^,;.?]*$")
-"""The current clause has named the system: `the hosts run `."""
-_OF_THE_APPLICATION = re.compile(r"\b(?:database|instance|replica)s? (?:[a-z]+ ){1,4}$")
+_AFTER_OS_WORD = re.compile(r"(?i)\b(?:os|operating system|hosts?)\b[^,;.?]*$")
+"""The current clause has named the operating system: `the hosts run `."""
+_AFTER_APPLICATION_WORD = re.compile(r"\b(?:database|instance|replica)s? (?:[a-z]+ ){1,4}$")
 """The last few words have named the application: `the instances are on `."""
 _ANOTHER_CLAUSE = re.compile(r"[.?!] |[,;].*(?:[,;]|\bwe\b)")
 """A sentence has ended, or a comma is followed by another or by `we`."""
@@ -42,12 +42,12 @@ def is_edition_of_application(
     piece: Piece, subject: str, before: str, mentions: Sequence[NameMention], questions: Sequence[Question]
 ) -> bool:
     """Return whether an edition is the application's, whatever its `subject`. `before` is the text up to it."""
-    if subject == "nodes.os" and _is_apart_from_system(piece, before, mentions, questions):
+    if subject == "nodes.os" and _is_apart_from_os(piece, before, mentions, questions):
         return True
-    return bool(_OF_THE_APPLICATION.search(before) and find_last_value(mentions, "workload.release"))
+    return bool(_AFTER_APPLICATION_WORD.search(before) and find_last_value(mentions, "workload.release"))
 
 
-def _is_apart_from_system(piece: Piece, before: str, mentions: Sequence[NameMention], questions: Sequence[Question]) -> bool:
+def _is_apart_from_os(piece: Piece, before: str, mentions: Sequence[NameMention], questions: Sequence[Question]) -> bool:
     """Return whether an edition after the name of an operating system is the application's."""
     if not find_last_value(mentions, "workload.release") and not find_last_value(mentions, "workload.product"):
         return False
@@ -59,10 +59,10 @@ def _is_apart_from_system(piece: Piece, before: str, mentions: Sequence[NameMent
             ends.append(mention.end)
     # Only the words since the operating system, or since an ambiguous name, tell whose edition it is.
     between = before[max(ends, default=0) :]
-    if _OF_THE_SYSTEM.search(between):
+    if _AFTER_OS_WORD.search(between):
         return False
     if find_last_value(mentions, "nodes.os.edition"):
-        # The system has its edition already.
+        # The operating system has its edition already.
         return not find_last_value(mentions, EDITION)
     return not find_last_value(mentions, EDITION) and _ANOTHER_CLAUSE.search(between) is not None
 

@@ -1,6 +1,6 @@
 """Spells out an operating system as inventories write it: `Ubuntu 22`, `RHEL7/64`, or a name followed by its kernel.
 
-`Ubuntu 22` becomes `Ubuntu 22.04`, with a note of that assumption. The caller passes in `read`, with which each guess is tested.
+`Ubuntu 22` becomes `Ubuntu 22.04`, with a note of that assumption. The caller passes in `read_facts`, with which each guess is tested.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ _ARCHITECTURE_IN_KERNEL = re.compile(r"(?:x86_64|amd64|aarch64|arm64|ppc64le|ppc
 _YEAR = re.compile(r"(?<![\d.])(?P<year>\d\d)(?P<month>\d\d)?(?:\.[xX]\b)?(?![\d.]|[- ]?(?i:node|knoten|servers))")
 """The number in `Ubuntu 22`, `Ubuntu 2204` or `Ubuntu 22.x`, but not in `22 nodes`."""
 
-_Read = Callable[[str], Mapping[str, object]]
+_FactReader = Callable[[str], Mapping[str, object]]
 """Returns the facts that an ordinary name states, or none unless all of it is recognised."""
 
 
@@ -38,16 +38,16 @@ class FullName(NamedTuple):
     minor: int | None = None
 
 
-def spell_out(text: str, read: _Read) -> FullName | None:
+def spell_out(text: str, read_facts: _FactReader) -> FullName | None:
     """Return the ordinary name for such a text, if that accounts for all of it."""
     text = _BITS.sub(r" (\1-bit)", text)
     kernel = _KERNEL.search(text)
-    return _split_kernel(kernel, read) if kernel else _complete_year(text, read)
+    return _split_kernel(kernel, read_facts) if kernel else _complete_year(text, read_facts)
 
 
-def _complete_year(text: str, read: _Read) -> FullName | None:
+def _complete_year(text: str, read_facts: _FactReader) -> FullName | None:
     """Take a year for the one long-term release of that year that the packs know, if releases are numbered by year and month."""
-    if SYSTEM in read(text):
+    if SYSTEM in read_facts(text):
         return FullName(text)  # It needs no completing.
     number = _YEAR.search(text)
     if number is None:
@@ -55,7 +55,7 @@ def _complete_year(text: str, read: _Read) -> FullName | None:
     names = {}
     for full_number, release in _list_releases_of(number["year"]):
         name = text[: number.start()] + full_number + text[number.end() :]
-        if full_number.endswith(number["month"] or "") and read(name).get(SYSTEM) == release:
+        if full_number.endswith(number["month"] or "") and read_facts(name).get(SYSTEM) == release:
             names[release] = name
     # `Ubuntu 22` is 22.04, and not the short-term 22.10.
     if not number["month"]:
@@ -75,18 +75,18 @@ def _list_releases_of(year: str) -> list[tuple[str, str]]:
     return [(number, release) for number, release in numbered if re.fullmatch(rf"{year}\.\d\d", number)]
 
 
-def _split_kernel(kernel: re.Match[str], read: _Read) -> FullName | None:
+def _split_kernel(kernel: re.Match[str], read_facts: _FactReader) -> FullName | None:
     """Read the words around a kernel. Its tag, such as `el8_9`, supplies what they omit of the release.
 
     `RHEL 4.18.0-513.5.1.el8_9.x86_64` becomes `RHEL 8 x86_64`, with the minor release 9.
     """
     before = kernel.string[: kernel.start()].rstrip(" (,")
     after = " ".join([*_ARCHITECTURE_IN_KERNEL.findall(kernel["suffix"]), kernel.string[kernel.end() :].strip(" )")])
-    name = _complete_year(f"{before} {after}".strip(), read)
+    name = _complete_year(f"{before} {after}".strip(), read_facts)
     if tag := _RELEASE_IN_KERNEL.search(kernel["suffix"]):
         assumption = f"the release is that of the `{tag[0]}` kernel"
         name = name or FullName(f"{before} {tag['major']} {after}".strip(), assumption)
-        stated = read(name.text)
+        stated = read_facts(name.text)
         if not str(stated.get(SYSTEM)).endswith(f"-{tag['major']}"):
             return None  # `RHEL 9` with an `el8` kernel
         if tag["minor"] and MINOR not in stated:

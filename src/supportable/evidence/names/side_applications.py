@@ -3,7 +3,7 @@
 One with rules of its own comes first, then one that has only end dates, then one that ends with the operating system. The others run beside
 it and contradict nothing: SQL Server, SharePoint and IIS often share a machine.
 
-An `Observation` is what one source says about a field. An `Interpretation` records written words, and the facts that they gave.
+An `Observation` is what one source says about a field. A `ParsedPhrase` records written words, and the facts that they gave.
 """
 
 from collections.abc import Collection, Sequence
@@ -27,11 +27,11 @@ def describes_application(field: str) -> bool:
 
 def find_side_applications(observations: Collection[Observation]) -> list[Observation]:
     """Return the observations that name an application which only runs beside another."""
-    of_naming_fields = (entry for entry in observations if entry.field in NAMING_FIELDS)
-    named = [entry for entry in of_naming_fields if isinstance(entry.value, str)]
-    if len({find_product(entry.value) for entry in named}) < 2:
+    candidates = (entry for entry in observations if entry.field in NAMING_FIELDS)
+    applications = [entry for entry in candidates if isinstance(entry.value, str)]
+    if len({find_product(entry.value) for entry in applications}) < 2:
         return []
-    ranked = [entry for entry in named if not _is_plain_other(entry)]
+    ranked = [entry for entry in applications if not _is_plain_other(entry)]
     highest = max((rank_application(entry.value) for entry in ranked), default=Rank.NOTHING)
     return [entry for entry in ranked if rank_application(entry.value) < highest]
 
@@ -41,27 +41,27 @@ def _is_plain_other(entry: Observation) -> bool:
     return entry.value == OTHER and not is_system_role(entry.written or "")
 
 
-def set_aside(entries: Sequence[_Entry], side: Collection[Observation]) -> list[_Entry | Program | Interpretation]:
-    """Remove the facts of the `side` applications from the entries, and add a record of each one's name instead.
+def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observation]) -> list[_Entry | Program | Interpretation]:
+    """Remove the facts of the `side_applications` applications from the entries, and add a record of each one's name instead.
 
     Beside SQL Server, the product and the release that `SharePoint 2019` gave become one record of that name.
     """
-    side_origins = {(entry.source, entry.written) for entry in side}
+    side_origins = {(entry.source, entry.written) for entry in side_applications}
     # A role such as IIS has the value `OTHER`. The record of its words stays, because the operating system may not include it.
-    side_facts = {(entry.field, entry.value) for entry in side if entry.value != OTHER}
-    remaining: list[_Entry | Program | Interpretation] = []
+    side_facts = {(entry.field, entry.value) for entry in side_applications if entry.value != OTHER}
+    kept_entries: list[_Entry | Program | Interpretation] = []
     for entry in entries:
         if isinstance(entry, Observation) and describes_application(entry.field) and (entry.source, entry.written) in side_origins:
             continue  # Any fact about the application from the same words, such as its edition.
         if isinstance(entry, Interpretation) and side_facts.intersection(entry.fields):
             continue  # The record of how those words were read.
-        remaining.append(entry)
+        kept_entries.append(entry)
 
     # An application that was observed both as a product and as a release gets only the record of the release.
-    products_with_release = {find_product(entry.value) for entry in side if entry.field != PRODUCT}
-    for application in side:
+    products_with_release = {find_product(entry.value) for entry in side_applications if entry.field != PRODUCT}
+    for application in side_applications:
         is_named_by_release = application.field == PRODUCT and application.value in products_with_release
         if application.value != OTHER and not is_named_by_release:
             name = application.written or name_of(application.field, application.value)
-            remaining.append(name_further(name, application.source))
-    return remaining
+            kept_entries.append(name_further(name, application.source))
+    return kept_entries

@@ -3,7 +3,7 @@
 >>> single_value("ja", FIELDS["cluster.fencing_enabled"], index())
 (True, {})
 
-Words are compared in lower case and without spaces (`together`). `names.words` has the lists of `names/words.yaml`, which map each word to
+Words are compared in lower case and without spaces. `names.words` has the lists of `names/words.yaml`, which map each word to
 its usual form: the list `truth` maps `ja` to `yes`, and the list `absent` has the words for "there is none".
 """
 
@@ -26,55 +26,55 @@ SingleValue = tuple[Value | Absence, Mapping[str, Value | Absence]]
 _UPDATE = re.compile(r"([0-9.]+) ?(?:U|Update) ?([0-9]+)", re.IGNORECASE)
 _FRACTION = re.compile(r"[0-9]{1,9}\.[0-9]+")
 _THOUSANDS_OR_FRACTION = re.compile(r"([1-9][0-9]{0,2})\.([0-9]{3}) ?(?:ms|%)?")
-_WITH_UNIT = {"_ms": "ms", "_percent": "%"}
+_UNIT_BY_SUFFIX = {"_ms": "ms", "_percent": "%"}
 
 
 def single_value(text: str, field: Field, names: Index) -> SingleValue | None:
     """Return the field's value and the facts that it implies, or `None` if the text is not a single value."""
-    written = text.strip()
-    together = joined(written)
+    value_text = text.strip()
+    normalised = joined(value_text)
     if field.kind == "boolean":
-        if named := _look_up_name(together, field, names):
-            return named  # `physical`, for `nodes.virtual`
-        if names.words["absent"].get(together) == "none":
+        if named_value := _look_up_name(normalised, field, names):
+            return named_value  # `physical`, for `nodes.virtual`
+        if names.words["absent"].get(normalised) == "none":
             return False, {}
-        truth = names.words["truth"].get(together)
+        truth = names.words["truth"].get(normalised)
         return None if truth is None else (truth == "yes", {})
-    if field.kind == "name" and IN_PROGRESS in field.values and together in names.words["truth"]:
+    if field.kind == "name" and IN_PROGRESS in field.values and normalised in names.words["truth"]:
         # `rolling_upgrade: yes` says that one is in progress.
-        return (IN_PROGRESS if names.words["truth"][together] == "yes" else ABSENT), {}
+        return (IN_PROGRESS if names.words["truth"][normalised] == "yes" else ABSENT), {}
     if field.kind == "name":
-        named = _look_up_name(together, field, names)
-        if named is None and names.words["absent"].get(together) == "none":
+        named_value = _look_up_name(normalised, field, names)
+        if named_value is None and names.words["absent"].get(normalised) == "none":
             return ABSENT, {}
-        return named
-    if together in names.words["absent"] and field.kind != "text":
+        return named_value
+    if normalised in names.words["absent"] and field.kind != "text":
         # `quorum_devices: none` is 0.
         return (ABSENT if field.none_is is None else field.none_is), {}
 
-    # The other kinds are parsed by the field, once `written` is in the form that it expects.
+    # The other kinds are parsed by the field, once `value_text` is in the form that it expects.
     if field.kind == "integer":
-        unit = next((unit for ending, unit in _WITH_UNIT.items() if field.name.endswith(ending)), "")
-        written = written.removesuffix(unit).rstrip()
+        unit = next((unit for ending, unit in _UNIT_BY_SUFFIX.items() if field.name.endswith(ending)), "")
+        value_text = value_text.removesuffix(unit).rstrip()
         # `1.234 ms` is a fraction as a latency: `ping` prints three decimals, and no cluster has thousands of milliseconds.
         # As a timeout it may be 1234 too, so it gives no value.
         is_latency = field.name.endswith("round_trip_ms")
-        is_fraction = unit and _FRACTION.fullmatch(written)
-        if is_fraction and (is_latency or not explain_ambiguous_number(written)):
-            return field.round_fraction(float(written)), {}
+        is_fraction = unit and _FRACTION.fullmatch(value_text)
+        if is_fraction and (is_latency or not explain_ambiguous_number(value_text)):
+            return field.round_fraction(float(value_text)), {}
         # A count that can be `none` answers a yes/no question too: `quorum device: yes`.
         if field.none_is == 0 and field.name.endswith("_devices"):
-            written = {"yes": "1", "no": "0"}.get(names.words["truth"].get(together, ""), written)
+            value_text = {"yes": "1", "no": "0"}.get(names.words["truth"].get(normalised, ""), value_text)
     if field.kind == "version":
-        update = _UPDATE.fullmatch(written) if field.name == "nodes.hypervisor_version" else None
+        update = _UPDATE.fullmatch(value_text) if field.name == "nodes.hypervisor_version" else None
         if update:
             # `7 U3` is 7.0.3.
             release = update[1] if "." in update[1] else f"{update[1]}.0"
-            written = f"{release}.{update[2]}"
-        if not re.fullmatch(r"[0-9][^\s]*", written):
+            value_text = f"{release}.{update[2]}"
+        if not re.fullmatch(r"[0-9][^\s]*", value_text):
             return None  # `latest`
     try:
-        return field.parse(written), {}
+        return field.parse(value_text), {}
     except ValueError:
         return None
 
@@ -99,21 +99,21 @@ def is_truth_word(text: str) -> bool:
     return joined(text) in words["truth"] or joined(text) in words["absent"]
 
 
-def _look_up_name(together: str, field: Field, names: Index) -> SingleValue | None:
+def _look_up_name(normalised: str, field: Field, names: Index) -> SingleValue | None:
     """Look a text up among the names of a field's values, and then among their identifiers."""
     names_field = names.same.get(field.name, field.name)
-    of_field = [sense for sense in names.values.get(together, ()) if sense[0] in (names_field, field.name)]
-    senses = of_field
+    field_senses = [sense for sense in names.values.get(normalised, ()) if sense[0] in (names_field, field.name)]
+    senses = field_senses
     if field.kind != "boolean":
-        senses = [sense for sense in of_field if sense[1] in (*field.values, "none")]
+        senses = [sense for sense in field_senses if sense[1] in (*field.values, "none")]
     if len({value for _, value in senses}) > 1:
         # Several releases share the name.
         return None
     if senses:
         sense = senses[0]
         return field.parse(sense[1]), {name: table_value(name, text) for name, text in names.also.get(sense, ()) if text[0] != SERIES}
-    value = _by_joined_text(field.values).get(together)
-    return None if value is None or _names_another_release(together, field, value, names) else (value, {})
+    value = _by_joined_text(field.values).get(normalised)
+    return None if value is None or _names_another_release(normalised, field, value, names) else (value, {})
 
 
 @lru_cache(maxsize=1024)
@@ -121,11 +121,11 @@ def _by_joined_text(values: tuple[str, ...]) -> dict[str, str]:
     return {joined(value): value for value in reversed(values)}
 
 
-def _names_another_release(together: str, field: Field, value: str, names: Index) -> bool:
+def _names_another_release(normalised: str, field: Field, value: str, names: Index) -> bool:
     """Return whether what looks like a built-in identifier is the name of a release in a user's pack, which takes precedence."""
-    for cut in range(1, len(together)) if added_vocabularies() else ():
-        for series in names.heads.get(together[:cut], ()):
-            if series[0] == field.name and names.releases[series].get(together[cut:], value) != value:
+    for cut in range(1, len(normalised)) if added_vocabularies() else ():
+        for series in names.heads.get(normalised[:cut], ()):
+            if series[0] == field.name and names.releases[series].get(normalised[cut:], value) != value:
                 return True
     return False
 

@@ -42,9 +42,9 @@ def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
     from supportable.evidence.names.atoms import joined
 
     text = list_text(file)
-    together = joined(text).split("\n")
+    normalised_lines = joined(text).split("\n")
     for group, key, value, number in _parse_lines(text):
-        yield group, key, value, together[number].partition(":")[2]
+        yield group, key, value, normalised_lines[number].partition(":")[2]
 
 
 def _parse_lines(text: str) -> Iterator[tuple[str, str, str, int]]:
@@ -77,10 +77,10 @@ def table() -> Mapping[str, Mapping[str, Name]]:
 
 def _join_names(first: Name, second: Name) -> Name:
     """Return the names of a value that two packs define. It is shown as in the first, and the spellings of both are understood."""
-    joined = first._replace(aliases=tuple(dict.fromkeys((*first.aliases, *second.aliases))))
-    unlisted = [spelling for spelling in dict.fromkeys(second.spellings) if spelling not in joined.spellings]
+    merged = first._replace(aliases=tuple(dict.fromkeys((*first.aliases, *second.aliases))))
+    unlisted = [spelling for spelling in dict.fromkeys(second.spellings) if spelling not in merged.spellings]
     implied = [(field, value) for field, value in second.implies if field not in dict(first.implies)]
-    return joined._replace(
+    return merged._replace(
         formerly=(*first.formerly, *unlisted),
         implies=(*first.implies, *implied),
         numbers=first.numbers or second.numbers,
@@ -110,8 +110,8 @@ def names_of(field: str, value: str) -> Names:
     series = [key for key in all_series if value.startswith(key.removesuffix(SERIES))]
     if series:
         return Names(*by_value[max(series, key=len)].of_release(value))
-    plain = value.replace("-", " ") if field in FIELDS and FIELDS[field].kind == "name" else value
-    return Names(plain, plain)
+    fallback_name = value.replace("-", " ") if field in FIELDS and FIELDS[field].kind == "name" else value
+    return Names(fallback_name, fallback_name)
 
 
 def _is_named_only_by_user(field: str, value: str) -> bool:

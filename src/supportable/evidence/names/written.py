@@ -1,4 +1,4 @@
-"""The one way from a written value to facts, for files, plain values, answers, inventory cells and tools.
+"""Converts a written value to facts. It is the only such reader for files, plain values, answers, inventory cells and tools.
 
 A value sets the field that it was written for, and what that implies. What is left of it is returned as unread, never dropped:
 
@@ -56,7 +56,7 @@ __all__ = ["PRODUCT_FIELDS", "Facts", "UnreadWords", "WrittenValue"]
 
 OTHER = "other"
 """The value for a product that has no identifier of its own."""
-_NAMES_CACHED = 1 << 15
+_CACHE_SIZE = 1 << 15
 """An inventory has the same names in many cells, and several steps read each."""
 BETWEEN_PARTS = re.compile(r"[,;+()]| (?:and|with|on|via|over|plus|und|mit) ")
 _DETACHED_R2 = re.compile(r"\b(20[01][0-9])((?: [A-Za-z]+){1,3}) [Rr]2\b")
@@ -64,7 +64,7 @@ _DETACHED_R2 = re.compile(r"\b(20[01][0-9])((?: [A-Za-z]+){1,3}) [Rr]2\b")
 _OWNER_OF_VERSION = {"workload.version": PRODUCT, "nodes.hypervisor_version": "nodes.hypervisor", "cluster.version": "cluster.service"}
 _AGENT_CLASS = "stonith:"
 """Cluster configurations write this before the name of a fence agent."""
-_WITH_RELEASES = ("nodes.os.release", "workload.product", "workload.release")
+_RELEASE_FIELDS = ("nodes.os.release", "workload.product", "workload.release")
 _DECORATION = re.compile(r"(?<=[0-9])\.[xX]\b| \((?!Beta|Preview|Planned|Unknown)[A-Z][a-z]+(?: [A-Z][a-z]+){0,2}\)$")
 """The `.x` of `9.x`, or a code name at the end, such as ` (Blue Onyx)`."""
 _MAY_NAME_PACKAGE = re.compile(r"[0-9](?:[-A-Za-z]| [(\w])")
@@ -110,7 +110,7 @@ def read_value(text: str, field: str, known: Mapping[str, Value] | None = None) 
     return _read_value(text, field, known) if known else _read_alone(text, field)
 
 
-@partial(per_catalogue, maxsize=_NAMES_CACHED)
+@partial(per_catalogue, maxsize=_CACHE_SIZE)
 def _read_alone(text: str, field: str) -> WrittenValue:
     return _read_value(text, field, known=None)
 
@@ -126,12 +126,12 @@ def _read_value(text: str, field: str, known: Mapping[str, Value] | None) -> Wri
             pass
     if field == NODE_RELEASE and (with_update := _read_with_update(text, known)):
         return with_update
-    by_names = _with_product_of_release(read_for_first_fitting_field(text, field, known or {}))
-    if ended := _read_ended_series(text, field, known or {}, by_names):
+    usual_reading = _with_product_of_release(read_for_first_fitting_field(text, field, known or {}))
+    if ended := _read_ended_series(text, field, known or {}, usual_reading):
         return ended
-    if not by_names.unread:
-        return by_names
-    return _read_unusual_value(text, field, known or {}, by_names)
+    if not usual_reading.unread:
+        return usual_reading
+    return _read_unusual_value(text, field, known or {}, usual_reading)
 
 
 def read_named_version(text: str, field: str) -> WrittenValue | None:
@@ -146,23 +146,23 @@ def read_named_version(text: str, field: str) -> WrittenValue | None:
     return value
 
 
-def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], by_names: WrittenValue) -> WrittenValue:
-    """Try readings 4 to 11 of the module's list. `by_names` is the result of reading 3, which stands if none of them fits."""
+def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], usual_reading: WrittenValue) -> WrittenValue:
+    """Try readings 4 to 11 of the module's list. `usual_reading` is the result of reading 3, which stands if none of them fits."""
     if field == PRODUCT and is_system_role(text):
         return WrittenValue({PRODUCT: OTHER})
-    if by_names.stated == {PRODUCT: OTHER}:
+    if usual_reading.stated == {PRODUCT: OTHER}:
         # The answer must name what was not checked: `nginx 1.22`, and not `1.22`.
-        return by_names._replace(unread=(UnreadWords(text),))
+        return usual_reading._replace(unread=(UnreadWords(text),))
     if field in (PRODUCT, RELEASE) and (packaged := _read_packaged_release(text, field, known)):
         return packaged
     if field == "cluster.service" and (third_party := _read_third_party(text, field)):
         return third_party
-    lacks_system = field == "nodes.os.release" and field not in by_names.facts
-    if lacks_system and (releases := _list_open_range(text, field)):
-        return by_names._replace(unread=(UnreadWords(text, releases),))
-    if field in _WITH_RELEASES and (plain := _read_without_decoration(text, field, known, by_names)):
-        return plain
-    if field == "nodes.os.release" and (spelled_out := _read_short_release(text, field, known, by_names)):
+    lacks_os = field == "nodes.os.release" and field not in usual_reading.facts
+    if lacks_os and (releases := _list_open_range(text, field)):
+        return usual_reading._replace(unread=(UnreadWords(text, releases),))
+    if field in _RELEASE_FIELDS and (undecorated := _read_without_decoration(text, field, known, usual_reading)):
+        return undecorated
+    if field == "nodes.os.release" and (spelled_out := _read_short_release(text, field, known, usual_reading)):
         return spelled_out
     if field in (PRODUCT, RELEASE) and (in_full := _read_short_product(text, field, known)):
         return in_full
@@ -171,7 +171,7 @@ def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], by_na
     parts = [part.strip() for part in BETWEEN_PARTS.split(text) if part.strip()]
     if len(parts) > 1 and FIELDS[field].or_else and field not in PRODUCT_FIELDS:
         return read_values(parts, field)
-    return by_names
+    return usual_reading
 
 
 def is_system_role(text: str) -> bool:
@@ -229,60 +229,60 @@ def _read_third_party(text: str, field: str) -> WrittenValue | None:
     name = name_beside_third_party(text)
     if name is None:
         return None
-    named = read_for_field(name, field, {}) if name else WrittenValue({})
-    if not named.facts:
+    named_value = read_for_field(name, field, {}) if name else WrittenValue({})
+    if not named_value.facts:
         # `Acme (third-party)`, unlike `Pacemaker (third-party)`.
         return WrittenValue({field: "other"})
     # Beside Microsoft's own service, the words are about something else, such as replication.
-    return named if named.stated.get(field, "mscs") != "mscs" else None
+    return named_value if named_value.stated.get(field, "mscs") != "mscs" else None
 
 
-def _read_without_decoration(text: str, field: str, known: Mapping[str, Value], by_names: WrittenValue) -> WrittenValue | None:
+def _read_without_decoration(text: str, field: str, known: Mapping[str, Value], usual_reading: WrittenValue) -> WrittenValue | None:
     """Read a release without its code name, as in `9.4 (Blue Onyx)`, or the `.x` that stands for any minor release."""
     shorter = _DECORATION.sub("", text)
     if shorter == text:
         return None
-    plain = read_for_first_fitting_field(shorter, field, known)
-    has_release = "nodes.os.release" in plain.stated or "workload.release" in plain.stated
-    is_complete = not plain.unread and by_names.stated.keys() <= plain.stated.keys()
-    return plain if has_release and is_complete else None
+    undecorated = read_for_first_fitting_field(shorter, field, known)
+    has_release = "nodes.os.release" in undecorated.stated or "workload.release" in undecorated.stated
+    is_complete = not undecorated.unread and usual_reading.stated.keys() <= undecorated.stated.keys()
+    return undecorated if has_release and is_complete else None
 
 
-def _read_short_release(text: str, field: str, known: Mapping[str, Value], of_text: WrittenValue) -> WrittenValue | None:
-    """Read an operating system as inventories shorten it (`Ubuntu 22`), or one that is followed by its kernel. `of_text` is reading 3."""
+def _read_short_release(text: str, field: str, known: Mapping[str, Value], text_reading: WrittenValue) -> WrittenValue | None:
+    """Read an operating system as inventories shorten it (`Ubuntu 22`), or one followed by its kernel. `text_reading` is reading 3."""
     if not any(map(str.isdigit, text)):
         return None
     from supportable.evidence.names.short_releases import KERNEL, MINOR, spell_out
 
     def read(name: str) -> WrittenValue:
-        by_names = of_text if name == text else read_for_first_fitting_field(name, field, known)
-        plain = _read_without_decoration(name, field, known, by_names) or by_names
-        return WrittenValue({}) if plain.unread or plain.has_typo else plain
+        usual_reading = text_reading if name == text else read_for_first_fitting_field(name, field, known)
+        undecorated = _read_without_decoration(name, field, known, usual_reading) or usual_reading
+        return WrittenValue({}) if undecorated.unread or undecorated.has_typo else undecorated
 
-    full = spell_out(text, lambda name: read(name).stated)
-    if full is None:
+    full_name = spell_out(text, lambda name: read(name).stated)
+    if full_name is None:
         return None
-    value = read(full.text)
-    stated = {**value.stated, KERNEL: full.kernel} if full.kernel else value.stated
-    implied = value.implied if full.minor is None else {**value.implied, MINOR: full.minor}
-    return WrittenValue(stated, implied, assumption=full.assumption)
+    value = read(full_name.text)
+    stated = {**value.stated, KERNEL: full_name.kernel} if full_name.kernel else value.stated
+    implied = value.implied if full_name.minor is None else {**value.implied, MINOR: full_name.minor}
+    return WrittenValue(stated, implied, assumption=full_name.assumption)
 
 
-def _read_ended_series(text: str, field: str, known: Mapping[str, Value], by_names: WrittenValue) -> WrittenValue | None:
+def _read_ended_series(text: str, field: str, known: Mapping[str, Value], usual_reading: WrittenValue) -> WrittenValue | None:
     """Read an application that has a major version and no release, as `Oracle 12c` does."""
-    major = str(by_names.stated.get("workload.version"))
-    has_only_major = major.isdecimal() and RELEASE not in {**by_names.facts, **known}
-    if field not in (PRODUCT, RELEASE) or PRODUCT not in by_names.facts or not has_only_major:
+    major = str(usual_reading.stated.get("workload.version"))
+    has_only_major = major.isdecimal() and RELEASE not in {**usual_reading.facts, **known}
+    if field not in (PRODUCT, RELEASE) or PRODUCT not in usual_reading.facts or not has_only_major:
         return None
     from supportable.evidence.names.ended_series import spell_out_series
 
-    full = spell_out_series(text, str(by_names.facts[PRODUCT]), major)
-    if full is None:
+    full_name = spell_out_series(text, str(usual_reading.facts[PRODUCT]), major)
+    if full_name is None:
         return None
-    value = read_for_first_fitting_field(full.text, field, known)
+    value = read_for_first_fitting_field(full_name.text, field, known)
     if RELEASE not in value.stated:
         return None
-    if not full.is_assumed:
+    if not full_name.is_assumed:
         return value
     assumption = f"`{text}` means {name_of(RELEASE, value.stated[RELEASE])}, the newest release of that name; all of them have ended"
     return value._replace(stated={**value.stated, "workload.version": major}, assumption=assumption)
