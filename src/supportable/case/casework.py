@@ -109,9 +109,13 @@ def open_case(
     }
     if opening.suspects:
         body["suspects"] = suspect_ids(deployment, policy.issuer, opening.suspects)
-    for field in ("owner", "priority", "ticket", "has_unclear_demand"):
-        if value := getattr(opening, field):
-            body[field] = value
+    optional = {
+        "owner": opening.owner,
+        "priority": opening.priority,
+        "ticket": opening.ticket,
+        "has_unclear_demand": opening.has_unclear_demand,
+    }
+    body |= {key: value for key, value in optional.items() if value}
 
     if opening.name and any(row.case == opening.name for row in store.cases()):
         raise CaseError(f"case `{opening.name}` already exists", None, "choose another name, or omit it to have one generated")

@@ -23,7 +23,7 @@ from supportable.case.log.input_checks import require_one_of
 from supportable.case.log.record_details import PRIORITIES
 from supportable.errors import UsageError
 from supportable.policy.engine.clauses import PARTIES
-from supportable.trials.goal import Goal
+from supportable.trials.goal import GOAL_KEYS
 
 RECORDS = {
     "effort": "WHAT --outcome resolved|not-resolved|pending",
@@ -142,7 +142,7 @@ def _goal_of(words: Sequence[str]) -> dict[str, float]:
     goal: dict[str, float] = {}
     for part in words:
         name, _, value = part.partition("=")
-        require_one_of(name, Goal._fields, "part of a goal")
+        require_one_of(name, GOAL_KEYS, "part of a goal")
         try:
             goal[name] = float(value)
         except ValueError:

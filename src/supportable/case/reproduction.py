@@ -89,12 +89,11 @@ def run_lab_for_case(
     case = load_case(store, name, cache)
     goal, case_goal = lab.goal, case.ledger.goal
     if goal != case_goal and case.ledger.state.reproduction != "none":
-        goal_text = ", ".join(f"{part}: {getattr(case_goal, part):g}" for part in Goal._fields)
+        goal_text = ", ".join(f"{key}: {value:g}" for key, value in case_goal.to_json().items())
         message = f"the goal of `{lab.name}` differs from the goal of the trials already recorded in case `{name}`"
         raise CaseError(message, None, f"set `goal: {{{goal_text}}}` in the lab file")
     if goal != case_goal:
-        details = {part: getattr(goal, part) for part in Goal._fields}
-        case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=details), now(), None, beside)
+        case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=goal.to_json()), now(), None, beside)
     environments: dict[str, Environment] = {}
     contents: dict[str, bytes] = {}
     for planned in lab.environments:

@@ -90,7 +90,7 @@ def _build_summary(log: Sequence[Event], ledger: Ledger, step: Step | None, answ
         "answer": status,
         "overall": overall,
         "status": "open" if ledger.state.is_open else f"closed: {ledger.state.end}",
-        **ledger.about._asdict(),
+        **ledger.about.to_json(),
         "component": ledger.component.plain(),
         "next": step.plain() if step is not None else None,
     }

@@ -161,7 +161,7 @@ _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
     ),
     "known_issue": ("known issue", {False: "", True: "yes"}),
 }
-"""For each field of `State` that reports show: its label, and the words for each value. A value without words is not shown."""
+"""For each key of the state that reports show: its label, and the words for each value. A value without words is not shown."""
 
 
 def status_rows(case: CaseFile) -> Iterator[tuple[str, str, int]]:
@@ -181,7 +181,7 @@ def _state_parts(case: CaseFile) -> Iterator[tuple[str, str, str]]:
     """Yield the name, the label and the value in words of each field of the state that has something to show."""
     fill = case.component.fill
     for name, (label, words_by_value) in _STATE_WORDS.items():
-        phrase = fill(words_by_value[getattr(case.ledger.state, name)])
+        phrase = fill(words_by_value[case.ledger.state.by_key()[name]])
         if name == "attribution":
             phrase = _qualify_cause(phrase, case)
         if phrase:
@@ -255,7 +255,7 @@ def _trial_words(body: Mapping[str, Any]) -> str:
         result = f"{subject} did not appear"
     else:
         result = f"{counted(count, 'trial')} without an outcome"
-    environment = Environment(**body["environment"])
+    environment = Environment.from_json(body["environment"])
     place = f"{printable(environment.name)}, {environment.role}, support level: {environment.level_in_words}"
     if body.get("vouched_by"):
         place += f", vouched for by {printable(body['vouched_by'])}"
@@ -319,7 +319,7 @@ def _record_words(body: Mapping[str, Any], component: Component) -> str:
         case "ticket":
             return f"ticket number: {printable(body['ticket'])}{text}"
         case "goal":
-            return "reproduction goal: " + goal_words(Goal(**{name: body[name] for name in Goal._fields if name in body})) + text
+            return "reproduction goal: " + goal_words(Goal.from_json(body)) + text
     return f"note{text}"
 
 
@@ -354,11 +354,10 @@ def goal_words(goal: Goal) -> str:
 
 def known_so_far(case: CaseFile) -> str:
     """Summarise the recorded findings in one line."""
-    initial = State()
+    initial, current = State().by_key(), case.ledger.state.by_key()
     findings = []
     for name, label, phrase in _state_parts(case):
-        has_changed = getattr(case.ledger.state, name) != getattr(initial, name)
-        if has_changed or (name == "attribution" and case.causes):
+        if current[name] != initial[name] or (name == "attribution" and case.causes):
             findings.append(f"{label}: {phrase}")
     return "; ".join(findings)
 

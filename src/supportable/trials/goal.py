@@ -6,14 +6,17 @@ A trial is one attempt to reproduce an issue. `Goal(rate=0.1, alpha=0.05)` means
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from math import log, log1p
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from supportable.errors import UsageError
 from supportable.facts.fact import equal_by_type
 
 TRIALS_MAX = 100_000
 RISK_MIN = 1e-6
+GOAL_KEYS = ("rate", "alpha", "beta", "background")
+"""The key of each field of a goal in logs, lab files and JSON, in the order of the fields."""
 
 
 @equal_by_type
@@ -33,6 +36,14 @@ class Goal(NamedTuple):
     background: float = 0.0
     """Rate at which the symptom occurs for other reasons. With 0, one appearance is conclusive."""
 
+    def to_json(self) -> dict[str, float]:
+        return dict(zip(GOAL_KEYS, self, strict=True))
+
+    @classmethod
+    def from_json(cls, values: Mapping[str, Any]) -> Goal:
+        """Read a goal. A missing key keeps its default, and other keys are ignored."""
+        return cls(*(float(values.get(key, default)) for key, default in cls().to_json().items()))
+
 
 def check_goal(goal: Goal) -> None:
     """Raise `UsageError` if a goal is impossible or needs an impractical number of trials.
@@ -44,9 +55,9 @@ def check_goal(goal: Goal) -> None:
     hint: the rate to detect must be higher than the rate at which the symptom occurs for other reasons
     """
     check_possible(goal)
-    for name in ("alpha", "beta"):
-        if getattr(goal, name) < RISK_MIN:
-            raise UsageError(f"{name} `{getattr(goal, name):g}` is below {RISK_MIN:g}", hint=f"choose a risk such as `--{name} 0.05`")
+    for name, risk in (("alpha", goal.alpha), ("beta", goal.beta)):
+        if risk < RISK_MIN:
+            raise UsageError(f"{name} `{risk:g}` is below {RISK_MIN:g}", hint=f"choose a risk such as `--{name} 0.05`")
     trials = log(1 / goal.alpha) / divergence(goal.background, goal.rate)
     if trials > TRIALS_MAX:
         raise UsageError(
@@ -69,8 +80,7 @@ def check_possible(goal: Goal) -> None:
             f"rate `{goal.rate:g}` is not above background `{goal.background:g}`",
             hint="the rate to detect must be higher than the rate at which the symptom occurs for other reasons",
         )
-    for name in ("alpha", "beta"):
-        risk = getattr(goal, name)
+    for name, risk in (("alpha", goal.alpha), ("beta", goal.beta)):
         if not 0 < risk <= 0.5:
             raise UsageError(f"{name} `{risk:g}` is not between 0 and 0.5", hint=f"use `--{name} 0.05` for one wrong result in twenty")
 

@@ -20,7 +20,7 @@ from supportable.files.decoding import decode
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of, required_scalar
 from supportable.files.yaml_nodes import Scalar, Table
-from supportable.trials.goal import Goal
+from supportable.trials.goal import GOAL_KEYS, Goal
 
 ROLES = ("subject", "reference", "other")
 LIMITS_S = {"set_up_once": 300.0, "set_up": 120.0, "trigger": 60.0, "probe": 60.0, "tear_down": 60.0, "tear_down_once": 120.0}
@@ -30,7 +30,6 @@ TRIALS_AT_MOST = 50
 _REQUIRED_STEPS = ("trigger", "probe")
 _WEEK_S = 604_800
 _TOP = ("lab", "seed", "goal", "trials_at_most", "time_limits_s", "environments")
-_GOAL = ("rate", "alpha", "beta", "background")
 _ENVIRONMENT = ("role", "deployment", "host", "folder", "components", "variables", *LIMITS_S)
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,63}")
 _VARIABLE = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
@@ -113,9 +112,9 @@ def _read_goal(tree: Table, problems: Problems) -> Goal:
     if not isinstance(node, Table):
         problems.add("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
         return Goal(1, 0.5, 0.5)
-    known_keys(node, _GOAL, problems)
+    known_keys(node, GOAL_KEYS, problems)
     values: dict[str, float | None] = {}
-    for key in _GOAL:
+    for key in GOAL_KEYS:
         if key == "background" and node.get(key) is None:
             values[key] = 0.0
             continue
@@ -128,7 +127,7 @@ def _read_goal(tree: Table, problems: Problems) -> Goal:
     if rate is not None and background is not None and background >= rate:
         hint = "it is the rate at which the issue appears by chance"
         problems.add("`background` is not below `rate`", place_of(node, "background"), hint)
-    return Goal(*(values[key] or 0.0 for key in _GOAL))
+    return Goal(*(values[key] or 0.0 for key in GOAL_KEYS))
 
 
 def _is_allowed_in_goal(key: str, number: float) -> bool:

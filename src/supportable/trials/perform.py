@@ -264,7 +264,7 @@ class _Performer:
         place = f"between/{self.journal.lines:05d}-{steps.environment.name}"
         files = self._save_output(steps, place)
         if files:
-            evidence = [file._asdict() for file in files]
+            evidence = [{"file": file.file, "sha256": file.sha256} for file in files]
             self.journal.write("step", environment=steps.environment.name, step=steps.results[-1].step, evidence=evidence)
 
     def _count_failures(self, steps: _Steps, set_up_failure: str, tear_down_failure: str) -> None:

@@ -40,8 +40,8 @@ from supportable.redaction.text import redact_with_accounts
 from supportable.verdict.judge import Verdict, judge
 from supportable.verdict.waivers import status_of
 
-_STORED_WAIVER_FIELDS = ("clause", "issuer", "reference", "granted", "until", "clause_digest", "leaves")
-"""The waiver fields needed to apply it again. The approver and the reason are personal data and are not stored."""
+_STACK_KEYS = ("layer", "product", "vendor", "status", "tone", "found", "condition")
+"""The stored key of each field of `RowText`, in the same order."""
 
 
 class Overall(NamedTuple):
@@ -94,7 +94,7 @@ def vendor_answer(
         stored["duties_assumed"] = assumed
     if overall is not None:
         stored["overall"] = {"status": str(overall.status), "headline": overall.headline, "conditions": list(overall.conditions)}
-        stored["overall"]["stack"] = [row._asdict() for row in describe_stack(overall)]
+        stored["overall"]["stack"] = [dict(zip(_STACK_KEYS, row, strict=True)) for row in describe_stack(overall)]
     relevant = [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]
     if relevant:
         stored["waivers"] = [_waiver_to_json(waiver) for waiver in relevant]
@@ -186,13 +186,35 @@ def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> 
 
 
 def _waiver_to_json(waiver: Waiver) -> dict[str, Any]:
-    return {name: getattr(waiver, name) for name in _STORED_WAIVER_FIELDS} | waiver.ending._asdict()
+    """Return what is needed to apply a waiver again. The approver and the reason are personal data, and are not stored."""
+    return {
+        "clause": waiver.clause,
+        "issuer": waiver.issuer,
+        "reference": waiver.reference,
+        "granted": waiver.granted,
+        "until": waiver.until,
+        "clause_digest": waiver.clause_digest,
+        "leaves": waiver.leaves,
+        "last_day": waiver.ending.last_day,
+        "over_at": waiver.ending.over_at,
+    }
 
 
-def _waiver_from_json(plain: Mapping[str, Any]) -> Waiver:
-    fields = {name: plain[name] for name in _STORED_WAIVER_FIELDS}
-    ending = Ending(plain["last_day"], plain["over_at"])
-    return Waiver(**fields, ending=ending, approver="", reason="", deployments=(), source=Source("the case"))
+def _waiver_from_json(stored: Mapping[str, Any]) -> Waiver:
+    return Waiver(
+        clause=stored["clause"],
+        issuer=stored["issuer"],
+        reference=stored["reference"],
+        granted=stored["granted"],
+        until=stored["until"],
+        clause_digest=stored["clause_digest"],
+        leaves=stored["leaves"],
+        ending=Ending(stored["last_day"], stored["over_at"]),
+        approver="",
+        reason="",
+        deployments=(),
+        source=Source("the case"),
+    )
 
 
 def overall_of(answer: Mapping[str, Any]) -> Overall:
@@ -204,7 +226,7 @@ def overall_of(answer: Mapping[str, Any]) -> Overall:
 def stack_of(answer: Mapping[str, Any] | None) -> list[RowText]:
     """Return the overall answer's row for each product of the system. Packets and cases from earlier versions have none."""
     overall = (answer or {}).get("overall", {})
-    return [RowText(**row) for row in overall.get("stack", ())]
+    return [RowText(*(row.get(key, "") for key in _STACK_KEYS)) for row in overall.get("stack", ())]
 
 
 def vendor_line(answer: Mapping[str, Any], issuer: str) -> str:
@@ -223,4 +245,4 @@ def for_another_party(answer: Mapping[str, Any]) -> dict[str, Any]:
     overall = overall_of(answer)
     headline = answer["headline"] if overall.status == answer["status"] else f"{overall.label}, considering all vendors involved"
     shared = {key: value for key, value in answer.items() if key != "unrecognised"}
-    return {**shared, "overall": overall._replace(headline=headline)._asdict()}
+    return {**shared, "overall": {"status": overall.status, "headline": headline, "conditions": overall.conditions}}

@@ -47,7 +47,8 @@ def vendors_in(deployment: Deployment) -> tuple[str, ...]:
         parties.append("cluster-vendor")
     if "hardware.vendor" in deployment.facts or "hardware.model" in deployment.facts:
         parties.append("hardware-vendor")
-    if any(getattr(item.fact("nodes.virtual"), "value", None) is True for item in deployment.nodes):
+    virtual_facts = (node.fact("nodes.virtual") for node in deployment.nodes)
+    if any(isinstance(fact, Known) and fact.value is True for fact in virtual_facts):
         parties.append("hypervisor-vendor")
     return tuple(party for party in VENDORS if party in parties)
 

@@ -30,6 +30,12 @@ EFFORTS = ("resolved", "not-resolved", "pending")
 """The outcomes of one effort. Once all are `not-resolved`, `State.efforts` is `failed`."""
 ENDS = ("resolved", "referred", "withdrawn", "unresolved")
 
+STATE_KEYS = (
+    "is_open", "end", "related", "attribution", "basis", "efforts", "reproduction",
+    "removal", "vendor", "information", "changed", "done", "known_issue", "without",
+)  # fmt: skip
+"""The key of each field of `State`, in the same order. The ledger and JSON reports refer to a field by its key."""
+
 
 class State(NamedTuple):
     """The state of a case for one third-party component."""
@@ -60,6 +66,9 @@ class State(NamedTuple):
     known_issue: bool = False
     without: str = "none"
     """The trial without the component: none, requested, appears or gone."""
+
+    def by_key(self) -> dict[str, object]:
+        return dict(zip(STATE_KEYS, self, strict=True))
 
     @property
     def is_referred(self) -> bool:
@@ -150,18 +159,12 @@ OPPOSITES = {
 }
 """What the record shows where a condition is false."""
 
-_EFFECTS: dict[str, dict[str, object]] = {
-    "decline-removal": {"removal": "declined"},
-    "remove-cluster-service": {"removal": "done"},
-    "remove-component": {"removal": "done"},
-    "restore-component": {"removal": "none"},
-    "engage-vendor": {"vendor": True},
-    WORK_TOGETHER: {"vendor": True},
-    **{act: {"without": "requested"} for act in REPRODUCTION_REQUESTS},
-    "contact-hardware-vendor": {"vendor": True},
-    "ask-for-information": {"information": True},
+_REMOVAL_STAGE_BY_ACT = {
+    "decline-removal": "declined",
+    "remove-cluster-service": "done",
+    "remove-component": "done",
+    "restore-component": "none",
 }
-"""The fields of `State` that an action sets. `after_act` itself handles referrals and requests for removal."""
 
 
 def describe_conditions(names: Iterable[str], component: Component) -> str:
@@ -178,8 +181,13 @@ def after_act(state: State, party: str, act: str) -> State:
     if act in REMOVAL_REQUESTS:
         # Asking again undoes neither the customer's refusal nor the removal.
         return state if state.removal in ("declined", "done") else state._replace(removal="requested")
-    effects = {"vendor": True} if refers_to_vendor(act) else _EFFECTS.get(act, {})
-    return state._replace(**effects) if effects else state
+    if act in _REMOVAL_STAGE_BY_ACT:
+        return state._replace(removal=_REMOVAL_STAGE_BY_ACT[act])
+    if act in REPRODUCTION_REQUESTS:
+        return state._replace(without="requested")
+    if refers_to_vendor(act) or act in ("engage-vendor", WORK_TOGETHER, "contact-hardware-vendor"):
+        return state._replace(vendor=True)
+    return state._replace(information=True) if act == "ask-for-information" else state
 
 
 def after_change(state: State) -> State:
@@ -298,7 +306,7 @@ def has_complete_procedure(duties: Iterable[Duty]) -> bool:
 
 
 def find_appearance_elsewhere(state: State, duties: Iterable[Duty]) -> str:
-    """Return the field of `State` which shows that the issue also appears without the component: "reproduction", "without" or ""."""
+    """Return the key of the state which shows that the issue also appears without the component: "reproduction", "without" or ""."""
     # Under a procedure for the component, a fully supported lab is one without it.
     # Logs of earlier versions do not say so: they only have the lab's result.
     if state.reproduction == "reproduced" and has_complete_procedure(duties):

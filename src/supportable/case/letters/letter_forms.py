@@ -88,15 +88,18 @@ def _due_as_json(due: Due) -> dict[str, Any]:
 
 
 def _letter_as_json(letter: Letter) -> dict[str, Any]:
+    source = letter.source
     return {
         **_due_as_json(letter.due),
         "finding": letter.due.finding or None,
-        "from": letter.sender._asdict(),
-        "to": letter.recipient._asdict(),
+        "from": {"name": letter.sender.name, "address": letter.sender.address},
+        "to": {"name": letter.recipient.name, "address": letter.recipient.address},
         "subject": letter.subject,
         "body": _body(letter, lambda line, _: line),
         "words": letter.words,
-        "source": letter.source._asdict() if letter.source else None,
+        "source": {"title": source.title, "address": source.address, "quotation": source.quotation, "replaced": source.replaced}
+        if source
+        else None,
     }
 
 

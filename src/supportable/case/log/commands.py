@@ -273,7 +273,7 @@ def _trial_body(log: Sequence[Event], command: Try) -> dict[str, Any]:
         raise UsageError(f"{command.trials} trials cannot be recorded", None, f"specify a count from 1 to {TRIALS_MAX:,}")
     _check_environment_unchanged(log, environment)
     body: dict[str, Any] = {
-        "environment": environment._asdict(),
+        "environment": environment.to_json(),
         "outcome": command.outcome,
         "by": command.by,
         "when": command.when,

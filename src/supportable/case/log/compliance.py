@@ -57,6 +57,17 @@ class PartyDuties(NamedTuple):
     ended: tuple[DutyStatus, ...]
     always: tuple[DutyStatus, ...]
 
+    @property
+    def by_status(self) -> dict[str, tuple[DutyStatus, ...]]:
+        return {
+            "now": self.now,
+            "not_yet": self.not_yet,
+            "unclear": self.unclear,
+            "done": self.done,
+            "ended": self.ended,
+            "always": self.always,
+        }
+
 
 _FINISHED = ("must", "will-try", "should")
 """Modalities whose duties are finished once they are done, unlike permissions and prohibitions."""

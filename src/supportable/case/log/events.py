@@ -63,6 +63,7 @@ REMOVAL = "removed"
 """The kind of an erasure event. `emptied` in its body lists the events that lost their whole body."""
 
 _TYPES = {"case": str, "number": int, "at": str, "kind": str, "body": dict, "previous": str, "digest": str}
+"""The keys of a stored event with their types, in the order of the fields of `Event`."""
 
 
 def canonical(value: object) -> bytes:
@@ -197,12 +198,9 @@ def check_log(
 
 def to_line(event: Event) -> str:
     """Serialise an event as one line of JSON, without a line ending."""
-    fields = event._replace(body=hashed_body(event))._asdict()
-    del fields["text_hashes"]
+    fields = {**_hashed_fields(event), "digest": event.digest}
     if event.salt:
-        fields["texts"] = texts_of(event)
-    else:
-        del fields["salt"]
+        fields |= {"salt": event.salt, "texts": texts_of(event)}
     return canonical(fields).decode()
 
 
@@ -222,7 +220,7 @@ def event_of(written: object) -> Event:
     salt, texts = written.get("salt", ""), written.get("texts", {})
     if type(salt) is not str or type(texts) is not dict:
         raise EventError("`salt` of an event must be a string, and `texts` a mapping")
-    event = with_texts(Event(**{name: written[name] for name in _TYPES}), salt, texts)
+    event = with_texts(Event(*(written[name] for name in _TYPES)), salt, texts)
     if salt and not event.salt:
         raise EventError("the texts of an event do not match the hashes that it lists")
     return event
@@ -237,8 +235,12 @@ def _digest_or_empty(event: Event) -> str:
 
 
 def _digest(event: Event) -> str:
+    return sha256(canonical(_hashed_fields(event))).hexdigest()
+
+
+def _hashed_fields(event: Event) -> dict[str, Any]:
     fields = {"case": event.case, "number": event.number, "at": event.at, "kind": event.kind, "previous": event.previous}
-    return sha256(canonical({**fields, "body": hashed_body(event)})).hexdigest()
+    return {**fields, "body": hashed_body(event)}
 
 
 def _find_format_problems(event: Event) -> Iterator[str]:

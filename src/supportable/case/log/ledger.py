@@ -8,7 +8,7 @@ A trial is one try to reproduce the issue. The `number` of a record is that of i
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from supportable.case.duties.rules import State
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -39,6 +39,27 @@ class Environment(NamedTuple):
     """Its level apart from the end of support, if the system with the issue is past its end too."""
     lacks: Sequence[tuple[str, str, bool]] = ()
     """What the policy asks of a lab and this one does not show: the id of a component, the words, and whether it is only unstated."""
+
+    def to_json(self) -> dict[str, Any]:
+        return {
+            "name": self.name,
+            "role": self.role,
+            "deployment": self.deployment,
+            "digest": self.digest,
+            "level": self.level,
+            "supposed": self.supposed,
+            "missing": self.missing,
+            "vouched": self.vouched,
+            "without": self.without,
+            "apart_from_end": self.apart_from_end,
+            "lacks": self.lacks,
+        }
+
+    @classmethod
+    def from_json(cls, stored: Mapping[str, Any]) -> Environment:
+        """Read what `to_json` wrote. Logs of earlier versions lack the keys of the fields that have a default."""
+        blank = cls(name="", role="", deployment="", digest="", level="")
+        return cls(*(stored.get(key, default) for key, default in blank.to_json().items()))
 
     def list_lacking(self, *, unstated: bool) -> list[str]:
         """Return the requirements for a lab on which its description is silent (`unstated`), or else those that it fails."""
@@ -120,6 +141,9 @@ class CaseDetails(NamedTuple):
     owner: str = ""
     priority: str = "normal"
     ticket: str = ""
+
+    def to_json(self) -> dict[str, str]:
+        return {"owner": self.owner, "priority": self.priority, "ticket": self.ticket}
 
 
 class Ledger(NamedTuple):

@@ -57,7 +57,18 @@ class Step(NamedTuple):
 
     def plain(self) -> dict[str, Any]:
         """Return the step as JSON values."""
-        return {**self._asdict(), "options": [option._asdict() for option in self.options], "letters": list(self.letters)}
+        return {
+            "party": self.party,
+            "words": self.words,
+            "command": self.command,
+            "since": self.since,
+            "until": self.until,
+            "other_command": self.other_command,
+            "is_objection": self.is_objection,
+            "options": [{"words": option.words, "command": option.command} for option in self.options],
+            "letters": list(self.letters),
+            "asks_for_grounds": self.asks_for_grounds,
+        }
 
 
 def next_step(

@@ -22,7 +22,7 @@ from supportable.errors import CaseError, UsageError
 from supportable.facts.component import Component
 from supportable.policy.engine.clauses import PARTIES
 from supportable.redaction.text import redact
-from supportable.trials.goal import Goal, check_goal
+from supportable.trials.goal import GOAL_KEYS, Goal, check_goal
 
 PRIORITIES = ("urgent", "high", "normal", "low")
 REPRODUCTIONS = ("appeared", "not-appeared")
@@ -37,7 +37,7 @@ _DETAILS: dict[str, tuple[str, ...]] = {
     "vendor": ("text",),
     "change": ("text",),
     "deadline": ("party", "act", "until"),
-    "goal": ("rate", "alpha", "beta", "background"),
+    "goal": GOAL_KEYS,
     "note": ("text",),
     "issue": ("text",),
     "owner": ("owner",),
@@ -73,7 +73,7 @@ def read_record_details(log: Sequence[Event], command: Record, component: Compon
         require_date(str(details.get("until", "")))
     elif command.what == "goal":
         _check_no_trials(log)
-        check_goal(Goal(**details))
+        check_goal(Goal.from_json(details))
     elif command.what == "priority":
         require_one_of(str(details.get("priority", "")), PRIORITIES, "priority")
     else:

@@ -15,7 +15,7 @@ from collections.abc import Iterable, Sequence
 from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER, REPRODUCE, WORK_TOGETHER, refers_to_vendor
 from supportable.case.duties.components import components_in, default_component, is_about
 from supportable.case.duties.grounds import after_grounds
-from supportable.case.duties.rules import State, after_act, after_change
+from supportable.case.duties.rules import STATE_KEYS, State, after_act, after_change
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Attempt, CaseDetails, Deadline, Environment, Ledger, Request, VendorReply
 from supportable.case.log.timeline import DatedEvent, effective_events, entries_of
@@ -105,8 +105,8 @@ class LedgerBuilder:
         self.trials_without_component = _TrialSeries()
         self.requests: dict[int, Request] = {}
         self.replied: VendorReply | None = None
-        about = {name: str(opening.body[name]) for name in CaseDetails._fields if opening.body.get(name)}
-        self.about = CaseDetails(**about)
+        owner, priority, ticket = (str(opening.body.get(key) or default) for key, default in CaseDetails().to_json().items())
+        self.about = CaseDetails(owner, priority, ticket)
         self.moved = str(opening.body.get("when", opening.at))
         self.effort_names: dict[int, str] = {}
         self.arrivals: dict[int, int] = {}  # From the event of a request to the event that fulfilled it.
@@ -135,10 +135,16 @@ class LedgerBuilder:
         self._apply(event)
         for party_and_act in sorted(self.state.done - before.done):
             self.first_done.setdefault(party_and_act, event.when)
-        for name, old, new in zip(State._fields, before, self.state, strict=True):
+        for key, old, new in zip(STATE_KEYS, before, self.state, strict=True):
             if old != new:
-                self.shown[name] = event.number
-        is_bookkeeping = event.kind in ("corrected", "removed") or event.body.get("what") in ("note", "issue", *CaseDetails._fields)
+                self.shown[key] = event.number
+        is_bookkeeping = event.kind in ("corrected", "removed") or event.body.get("what") in (
+            "note",
+            "issue",
+            "owner",
+            "priority",
+            "ticket",
+        )
         if not is_bookkeeping:
             self.moved = max(self.moved, event.when)
 
@@ -241,10 +247,14 @@ class LedgerBuilder:
                 self.state = after_change(state)
             case "deadline":
                 self.deadlines.append(Deadline(number=event.number, party=body["party"], act=body["act"], until=body["until"]))
-            case "owner" | "priority" | "ticket":
-                self.about = self.about._replace(**{body["what"]: str(body[body["what"]])})
+            case "owner":
+                self.about = self.about._replace(owner=str(body["owner"]))
+            case "priority":
+                self.about = self.about._replace(priority=str(body["priority"]))
+            case "ticket":
+                self.about = self.about._replace(ticket=str(body["ticket"]))
             case "goal":
-                self.goal = Goal(**{name: float(body[name]) for name in Goal._fields if name in body})
+                self.goal = Goal.from_json(body)
             case _:
                 pass
 
@@ -264,7 +274,7 @@ class LedgerBuilder:
 
     def _try(self, event: DatedEvent) -> None:
         body = event.body
-        environment = self._update_environment(Environment(**body["environment"]))
+        environment = self._update_environment(Environment.from_json(body["environment"]))
         attempt = Attempt(
             number=event.number,
             when=event.when,

@@ -80,9 +80,22 @@ class MailFacts(NamedTuple):
 
     def plain(self) -> dict[str, Any]:
         """Return the facts as JSON values."""
-        components = [component.plain() for component in self.components]
-        demanded = [component.plain() for component in self.demanded]
-        return {**self._asdict(), "components": components, "demanded": demanded}
+        return {
+            "subject": self.subject,
+            "sent": self.sent,
+            "ticket": self.ticket,
+            "issuer": self.issuer,
+            "system": self.system,
+            "components": [component.plain() for component in self.components],
+            "proposed_demand": self.proposed_demand,
+            "is_cut": self.is_cut,
+            "demanded": [component.plain() for component in self.demanded],
+            "has_sender": self.has_sender,
+            "unknown": self.unknown,
+            "only_disabling": self.only_disabling,
+            "only_suggested": self.only_suggested,
+            "leaves_product_open": self.leaves_product_open,
+        }
 
     def rows(self) -> Iterator[tuple[str, str]]:
         """Yield a label and a value for each part, also for one that was not found."""

@@ -63,7 +63,7 @@ from supportable.trials.decision import Decision, Plan
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import Cited, answer, cited, dated
 
-# The fields of `PartyDuties`, each with its heading.
+# The keys of `PartyDuties.by_status`, each with its heading.
 PLACES = (("now", "Now"), ("unclear", "Possibly now"), ("not_yet", "Not yet"), ("done", "Done"), ("ended", "Ended"))
 
 KIND_WORDS = {
@@ -193,7 +193,7 @@ class Report:
 
     def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
         """Render each party's current duties, and the conditions of the others."""
-        shown = [side._asdict() for side in nexts if party in ("", side.party)]
+        shown = [side for side in nexts if party in ("", side.party)]
         silent = parties_without_duties(case, nexts, party)
         return self._case(
             "case/pages/next.html.jinja",

@@ -19,7 +19,7 @@ from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ActionInDoubt, ComplianceProblem, PartyDuties
 from supportable.case.log.events import Event
-from supportable.case.log.ledger import Environment
+from supportable.case.log.ledger import Environment, Request, VendorReply
 from supportable.case.rehearsal.exploration import Transition
 from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
@@ -42,7 +42,7 @@ def case_of(case: CaseFile) -> dict[str, Any]:
     """Return a case as plain values, without its events."""
     state, ledger, step = case.ledger.state, case.ledger, case.next_step()
     components = [{**component.plain(), "attribution": case.about(component).ledger.state.attribution} for component in case.components]
-    replied = ledger.replied._asdict() if ledger.replied is not None else None
+    replied = _reply_to_json(ledger.replied) if ledger.replied is not None else None
     next_step = step.plain() if step is not None else None
     return {
         "id": case.id,
@@ -65,14 +65,38 @@ def case_of(case: CaseFile) -> dict[str, Any]:
         "without_component": state.without,
         "known_issue": state.known_issue,
         "shown_by": dict(sorted(ledger.shown.items())),
-        "deadlines": [deadline._asdict() for deadline in ledger.deadlines],
+        "deadlines": [{"number": due.number, "party": due.party, "act": due.act, "until": due.until} for due in ledger.deadlines],
         "receipt": {"number": case.log[-1].number, "digest": case.log[-1].digest},
         "answer": case.answer,
-        **case.ledger.about._asdict(),
-        "requests": [request._asdict() for request in case.ledger.requests],
+        **ledger.about.to_json(),
+        "requests": [_request_to_json(request) for request in ledger.requests],
         "replied": replied,
         "causes_by_trials": list(case.causes),
         "next_step": next_step,
+    }
+
+
+def _request_to_json(request: Request) -> dict[str, Any]:
+    return {
+        "number": request.number,
+        "party": request.party,
+        "text": request.text,
+        "until": request.until,
+        "when": request.when,
+        "by": request.by,
+        "met": request.met,
+    }
+
+
+def _reply_to_json(reply: VendorReply) -> dict[str, Any]:
+    return {
+        "event": reply.event,
+        "when": reply.when,
+        "party": reply.party,
+        "answer": reply.answer,
+        "number": reply.number,
+        "engineer": reply.engineer,
+        "until": reply.until,
     }
 
 
@@ -83,10 +107,14 @@ def verdict_of(verdict: Verdict) -> dict[str, Any]:
 
 def event_of(event: Event) -> dict[str, Any]:
     """Return an event as plain values."""
-    names = ("case", "number", "at", "kind", "body", "previous", "digest")
     return {
-        **{name: getattr(event, name) for name in names},
+        "case": event.case,
+        "number": event.number,
+        "at": event.at,
+        "kind": event.kind,
         "body": dict(event.body),
+        "previous": event.previous,
+        "digest": event.digest,
         "texts_removed": bool(event.text_hashes) and not event.salt,
     }
 
@@ -128,10 +156,8 @@ def duty_of(duty: DutyStatus) -> dict[str, Any]:
 
 def party_duties_of(side: PartyDuties, convert: Callable[[DutyStatus], dict[str, Any]]) -> dict[str, Any]:
     """Return a party's duties by their status."""
-    plain: dict[str, Any] = {"party": side.party}
-    for status in PartyDuties._fields[1:]:
-        plain[status] = [convert(duty) for duty in getattr(side, status)]
-    return plain
+    by_status = {status: list(map(convert, duties)) for status, duties in side.by_status.items()}
+    return {"party": side.party, **by_status}
 
 
 def doubts_of(actions: Iterable[ActionInDoubt]) -> dict[str, list[dict[str, Any]]]:
@@ -185,10 +211,14 @@ def _worst_outcome_of(worst: WorstOutcome | None) -> dict[str, Any] | None:
 def decision_of(environment: Environment, decision: Decision) -> dict[str, Any]:
     """Return the trial result for one environment."""
     return {
-        "environment": environment._asdict(),
+        "environment": environment.to_json(),
         "outcome": decision.outcome,
-        "count": decision.count._asdict(),
-        "goal": decision.goal._asdict(),
+        "count": {
+            "appeared": decision.count.appeared,
+            "not_appeared": decision.count.not_appeared,
+            "no_outcome": decision.count.no_outcome,
+        },
+        "goal": decision.goal.to_json(),
         "more_at_least": decision.more_at_least,
         "more_expected": {"at_background": decision.more_expected[0], "at_rate": decision.more_expected[1]},
         "rate_between": [decision.lower, decision.upper],
@@ -271,21 +301,35 @@ class Report:
             gaps=gaps,
             worst=_worst_outcome_of(rehearsal.worst),
             worst_if_duties_are_left_undone=_worst_outcome_of(rehearsal.neglectful),
-            relationships=[vendor._asdict() for vendor in related.vendors],
+            relationships=[
+                {"party": vendor.party, "state": vendor.state, "until": vendor.until, "words": vendor.words} for vendor in related.vendors
+            ],
             recommended=recommended,
-            picture=[edge._asdict() for edge in picture(rehearsal.exploration)],
+            picture=[
+                {
+                    "origin": edge.origin,
+                    "target": edge.target,
+                    "party": edge.party,
+                    "words": edge.words,
+                    "clause": edge.clause,
+                    "kind": edge.kind,
+                }
+                for edge in picture(rehearsal.exploration)
+            ],
         )
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
         """Return the trial result for each environment."""
-        return _document(case=case_of(case), goal=case.ledger.goal._asdict(), environments=[decision_of(*result) for result in found])
+        return _document(case=case_of(case), goal=case.ledger.goal.to_json(), environments=[decision_of(*result) for result in found])
 
     def plan(self, plan: Plan) -> str:
         """Return how many trials a goal needs."""
         return _document(
             plan={
-                **plan._asdict(),
-                "goal": plan.goal._asdict(),
+                "goal": plan.goal.to_json(),
+                "fixed_trials": plan.fixed_trials,
+                "critical": plan.critical,
+                "when_none_appear": plan.when_none_appear,
                 "expected": {"at_background": plan.expected[0], "at_rate": plan.expected[1]},
             }
         )
@@ -317,7 +361,7 @@ class Report:
         skipped = [{"as_in_the_subject": sorted(configuration), "reason": reason} for configuration, reason in step.skipped]
         return _document(
             case=case_of(case),
-            differences=[difference._asdict() for difference in found],
+            differences=[{"component": part.component, "subject": part.subject, "reference": part.reference} for part in found],
             causes=step.causes,
             next=sorted(step.next) if step.next is not None else None,
             more_at_least=step.more_at_least,

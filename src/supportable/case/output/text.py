@@ -93,7 +93,7 @@ def _duty_lines(case: CaseFile, duties: PartyDuties, width: int) -> Iterator[str
     """Yield a party's duties by their status, each with its source and with what it still depends on."""
     packs, missing, issuer = case.sources, missing_for(case.verdict), case.opening["issuer"]
     for status, label in _DUTY_STATUS_LABELS.items():
-        for duty in getattr(duties, status):
+        for duty in duties.by_status[status]:
             clause = duty.clause
             yield from wrap_lines(f"{label}: {duty_sentence(clause, issuer, case.component)}", width, 2, 4)
             if status == "now" and duty.done:

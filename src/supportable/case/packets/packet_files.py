@@ -192,7 +192,7 @@ class _Pages(Report):
             efforts=list_efforts(events),
             opinion=opinion,
             documents=list_documents(case, cited_clauses),
-            nexts=[side._asdict() for side in list_duties(packet)],
+            nexts=list_duties(packet),
             places=PLACES,
             missing=missing_for(case.verdict),
             labels=CONDITION_LABELS,

@@ -176,12 +176,11 @@ def _deployment_of(deployment: Deployment) -> dict[str, Any]:
 def _fact_of(read: Read) -> dict[str, Any]:
     fact = read.fact
     sources = [source.as_json() for source in fact.sources]
-    state = "absent"
+    state, value, reason = "absent", None, None
     if isinstance(fact, Known):
-        state = "known"
+        state, value = "known", fact.value
     elif isinstance(fact, Unknown):
-        state = "unknown"
-    value, reason = getattr(fact, "value", None), getattr(fact, "reason", None)
+        state, reason = "unknown", fact.reason
     return {"field": read.field, "item": read.item, "state": state, "value": value, "reason": reason, "sources": sources}
 
 

@@ -273,7 +273,7 @@ def save(made: Packet, output: Path, mapping: Path | None, replace: bool) -> Non
     """Write the packet and the optional pseudonym mapping: both files or neither."""
     files = [(output, archive(made.members))]
     if mapping is not None:
-        names = [name._asdict() for name in made.renamed]
+        names = [{"kind": name.kind, "name": name.name, "pseudonym": name.pseudonym} for name in made.renamed]
         document = {"schema": "supportable/packet-names/1", "case": made.stored_id, "case_in_packet": made.case.id, "names": names}
         files.append((mapping, (json.dumps(document, indent=2, ensure_ascii=False) + "\n").encode()))
     save_files(files, replace)
