@@ -18,8 +18,8 @@ from supportable.policy.engine.clauses import Level, Pack, YieldsTo, select
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
+from supportable.waivers.edits import cost_of
 from supportable.waivers.readings import PARTS, edited, other_readings, reaches
-from supportable.waivers.rewording import cost_of
 
 pytestmark = pytest.mark.quick
 

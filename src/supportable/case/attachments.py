@@ -44,10 +44,10 @@ def _bytes_of(path: Path) -> bytes:
     try:
         if path.stat().st_size > MAX_ATTACHMENT_BYTES:
             hint = f"the limit is {MAX_ATTACHMENT_BYTES // 1_000_000} MB; attach only the relevant part"
-            raise UsageError(f"`{path}` is too large to attach", None, hint)
+            raise UsageError(f"`{path}` is too large to attach", hint=hint)
         return path.read_bytes()
     except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "check the path of the file") from None
+        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint="check the path of the file") from None
 
 
 def warn_of_unredacted(files: Iterable[tuple[str, str]], content_of: Callable[[str], bytes]) -> list[str]:
@@ -65,7 +65,8 @@ def warn_of_stored_secrets(store: CaseStore, name: str) -> Iterator[str]:
         files = event.body.get("files", ())
         yield from warn_of_unredacted(files, store.content)
         secret_fields = {field for field, value in event.body.items() if redact_values(value) != value}
-        places = [f"`{file}`" for file, digest in files if _has_secret(store.content(digest))]
+        contents = ((file, store.content(digest)) for file, digest in files)
+        places = [f"`{file}`" for file, data in contents if is_text(data) and redact_bytes(data)[1] > 0]
         if not secret_fields.isdisjoint(ERASABLE_FIELDS):
             places.insert(0, "its text")
         if places:
@@ -73,10 +74,6 @@ def warn_of_stored_secrets(store: CaseStore, name: str) -> Iterator[str]:
             yield f"event {event.number} has a secret in {' and '.join(places)}; to erase it: {erase}"
         if not secret_fields.issubset(ERASABLE_FIELDS):
             yield f"event {event.number} has a secret that cannot be erased: change the password"
-
-
-def _has_secret(data: bytes) -> bool:
-    return is_text(data) and redact_bytes(data)[1] > 0
 
 
 def files_of(case: CaseFile) -> Mapping[str, str]:

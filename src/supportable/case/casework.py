@@ -17,12 +17,7 @@ from secrets import token_hex
 from typing import Any, NamedTuple
 
 from supportable.case.duties.answers import vendor_answer
-from supportable.case.duties.case_policy import (
-    Policy,
-    select_policy,
-    stored_levels,
-    stored_policy,
-)
+from supportable.case.duties.case_policy import Policy, select_policy, stored_levels, stored_policy
 from supportable.case.duties.new_facts import suspect_ids, with_components
 from supportable.case.erasure import restored, without_texts
 from supportable.case.loading import (
@@ -118,7 +113,7 @@ def open_case(
     body |= {key: value for key, value in optional.items() if value}
 
     if opening.name and any(row.case == opening.name for row in store.cases()):
-        raise CaseError(f"case `{opening.name}` already exists", None, "choose another name, or omit it to have one generated")
+        raise CaseError(f"case `{opening.name}` already exists", hint="choose another name, or omit it to have one generated")
     event = begin(name, at, body, token_hex(16), beside)
     case = build_case((event,), [CheckedEvidence(deployment, verdict, answer)], policy)
     blobs = {sha256(data).hexdigest(): data for data in (canonical(plain_of(deployment)), *copies.values())}
@@ -157,7 +152,7 @@ def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
     if not (reading.read or has_facts or is_from_words):
         given = reading.deployment.name if isinstance(paths, Reading) else paths[0]
         file, reason = reading.unread[0] if reading.unread else (given, "it contains no files")
-        raise CaseError(f"no deployment found: `{file}` was not read: {reason}", None, "specify evidence that `supportable facts` can read")
+        raise CaseError(f"no deployment found: `{file}` was not read: {reason}", hint="specify evidence that `supportable facts` can read")
     return reading
 
 
@@ -287,7 +282,7 @@ def _parse_receipt(text: str) -> tuple[int | None, str | None]:
         return None, None
     match = re.fullmatch(r"([0-9]{1,9}):([0-9a-f]{64})", text.strip())
     if match is None:
-        raise UsageError(f"`{text}` is not a receipt", None, "use NUMBER:DIGEST, as printed by `supportable case show`")
+        raise UsageError(f"`{text}` is not a receipt", hint="use NUMBER:DIGEST, as printed by `supportable case show`")
     return int(match[1]), match[2]
 
 
@@ -307,10 +302,9 @@ def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> file
         lines = StringIO(decode(path.read_bytes()), newline=None)
         return files.import_case(store, lines, Place(str(path)), summarise)
     except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, _EXPORT_HINT) from None
-
-
-_EXPORT_HINT = "specify a file written by `supportable case export`"
+        raise UsageError(
+            f"`{path}` cannot be read: {reason_of(error)}", hint="specify a file written by `supportable case export`"
+        ) from None
 
 
 def store_at(where: str) -> CaseStore:

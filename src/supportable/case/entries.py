@@ -146,5 +146,5 @@ def _goal_of(words: Sequence[str]) -> dict[str, float]:
         try:
             goal[name] = float(value)
         except ValueError:
-            raise UsageError(f"`{value}` is not a number", None, f"use, for example, {name}=0.1") from None
+            raise UsageError(f"`{value}` is not a number", hint=f"use, for example, {name}=0.1") from None
     return goal

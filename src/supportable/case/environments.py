@@ -21,7 +21,6 @@ from supportable.case.duties.case_policy import by_policy, level_word, question_
 from supportable.case.duties.components import has_cluster_service
 from supportable.case.duties.outcomes import LIMITED, NOT_SUPPORTED, SUPPORTED
 from supportable.case.duties.rules import NOT_REPRODUCED
-from supportable.case.loading import policy_of
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import canonical
 from supportable.case.log.ledger import UNDECIDED_LEVEL, Environment
@@ -64,7 +63,7 @@ def judge_environment(
     """
     reading = keep_worst_instance(read_for_case(paths), question_of(case.opening, PolicyQuery(cache=cache)))
     deployment = drop_words_of_absence(reading.deployment, case.components)
-    policy = policy_of(store, case, cache)
+    policy = case.policy
     verdict = by_policy(deployment, policy)
     answer = vendor_answer(verdict, question_of(case.opening), policy.others)
     support = _find_support(verdict, answer)
@@ -78,7 +77,8 @@ def judge_environment(
     missing = support.missing
     if deciding_level in (None, UNDECIDED_LEVEL):
         # If words of its description were not understood, report those instead: the open questions seldom decide anything then.
-        missing = _list_unread_words(deployment) or missing
+        unread = find_clauses((phrase.shown for phrase in deployment.words if not phrase.fields), deployment.unchecked)
+        missing = tuple(f"`{words}` was not understood" for words in (*unread, *deployment.list_remarks())) or missing
     if vouched and deciding_level in ("limited", "unsupported"):
         raise CaseError(
             f"cannot vouch for `{deployment.name}`: {support.why}", hint="vouching can cover unknown facts, but cannot override known ones"
@@ -108,7 +108,9 @@ def _find_support(verdict: Verdict, answer: Mapping[str, Any] | None) -> _Suppor
     if level == "full":
         return _Support(level, why)
     if answer is None:
-        return _Support(level, why, missing=() if level else _list_missing_fields(verdict))
+        requirements = [finding for finding in verdict.findings if finding.clause.kind == "requirement"]
+        missing_fields = dict.fromkeys(read.field for finding in requirements for read in finding.missing)
+        return _Support(level, why, missing=() if level else tuple(missing_fields))
     level = LEVELS.get(answer["status"])
     if level == "full":
         return _Support(level, why, supposed=tuple(answer["assumed"]))
@@ -116,16 +118,6 @@ def _find_support(verdict: Verdict, answer: Mapping[str, Any] | None) -> _Suppor
         return _Support(level, why)
     questions = [question["text"] for question in answer["questions"]]
     return _Support(None, why, missing=(*questions, *answer["not_covered"]))
-
-
-def _list_missing_fields(verdict: Verdict) -> tuple[str, ...]:
-    requirements = [finding for finding in verdict.findings if finding.clause.kind == "requirement"]
-    return tuple(dict.fromkeys(read.field for finding in requirements for read in finding.missing))
-
-
-def _list_unread_words(deployment: Deployment) -> tuple[str, ...]:
-    unread = find_clauses((phrase.shown for phrase in deployment.words if not phrase.fields), deployment.unchecked)
-    return tuple(f"`{words}` was not understood" for words in (*unread, *deployment.list_remarks()))
 
 
 def _list_lacks(case: CaseFile, lab: Deployment) -> Iterator[tuple[str, str, bool]]:

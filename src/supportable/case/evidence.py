@@ -17,7 +17,6 @@ from supportable.case.duties.answers import overall_of, vendor_answer, vendor_li
 from supportable.case.duties.case_policy import by_policy, every_pack, question_of, select_policy
 from supportable.case.duties.components import describe_component, renamed
 from supportable.case.duties.new_facts import replaced
-from supportable.case.loading import policy_of
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails, Judge
 from supportable.case.log.events import canonical
@@ -66,11 +65,11 @@ def judge_again(
     contents: Mapping[str, bytes] | None = None,
 ) -> tuple[CaseFile, EvidenceComparison]:
     """Merge new evidence into a case, check it under the case's policy, and report the changes."""
-    reading = keep_worst_instance(read_for_case(paths), question_of(case.opening, today))
+    policy, question = case.policy, question_of(case.opening, today)
+    reading = keep_worst_instance(read_for_case(paths), question)
     merged = with_reading(case.deployment, reading)
-    policy = policy_of(store, case, today.cache)
     verdict = by_policy(merged, policy)
-    question, waivers = question_of(case.opening, today), waivers_of(case.answer, reading.waivers)
+    waivers = waivers_of(case.answer, reading.waivers)
     answer = vendor_answer(verdict, question, policy.others, every=every_pack(policy, question), waivers=waivers)
     fields = evidence_fields(reading._replace(deployment=merged), verdict, answer)
     fields["third_party"] = [component.plain() for component in renamed(case.components, components_of(merged, policy.issuer))]

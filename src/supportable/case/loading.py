@@ -13,15 +13,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.case.duties.answers import vendor_answer
-from supportable.case.duties.case_policy import (
-    Contents,
-    Policy,
-    by_policy,
-    duties_of,
-    question_of,
-    stored_deployment,
-    stored_policy,
-)
+from supportable.case.duties.case_policy import Contents, Policy, by_policy, duties_of, question_of, stored_deployment, stored_policy
 from supportable.case.duties.components import components_in
 from supportable.case.duties.rules import Duty
 from supportable.case.erasure import restored
@@ -66,11 +58,6 @@ def read_log(store: CaseStore, name: str) -> tuple[Event, ...]:
     return tuple(event._replace(body=redact_values(event.body)) for event in restored(store.events(name)))
 
 
-def policy_of(store: Contents, case: CaseFile, cache: Path | None) -> Policy:
-    """Return the policy of a case, without loading its packs a second time."""
-    return case.policy or stored_policy(store, case.opening, cache)
-
-
 def latest_evidence(log: Sequence[Event]) -> Mapping[str, Any]:
     """Return the body of the latest evidence event that has not been retracted."""
     return _evidence_of(log)[-1]
@@ -86,7 +73,7 @@ def _evidence_of(log: Sequence[Event]) -> list[Mapping[str, Any]]:
 def with_longer_log(store: Contents, case: CaseFile, log: tuple[Event, ...]) -> CaseFile:
     """Update a case for a longer log. The duties are recomputed if the log has new evidence."""
     if any(event.kind == "judged" for event in log):
-        return case_from_log(store, log, policy_of(store, case, None)).about(case.component)._replace(store=case.store)
+        return case_from_log(store, log, case.policy).about(case.component)._replace(store=case.store)
     ledger = ledger_of(log, case.component)
     return case._replace(log=log, ledger=ledger, causes=causes_of(store, ledger))
 
@@ -116,9 +103,7 @@ def build_case(log: tuple[Event, ...], checks: Sequence[CheckedEvidence], policy
     components = {CLUSTER_SERVICE.id: CLUSTER_SERVICE} | {component.id: component for component in components_in(entries_of(log))}
     by_component = tuple(_find_duties(log, checks, policy, component) for component in components.values())
     latest, ledger = checks[-1], ledger_of(log)
-    case = CaseFile(
-        log[0].case, log, latest.deployment, latest.verdict, (), ledger, latest.answer, policy=policy, component_duties=by_component
-    )
+    case = CaseFile(log[0].case, log, latest.deployment, latest.verdict, (), ledger, policy, latest.answer, component_duties=by_component)
     return case.about(ledger.component)
 
 

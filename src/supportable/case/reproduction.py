@@ -27,8 +27,6 @@ from supportable.trials.lab_file import Lab, read_lab
 from supportable.trials.perform import Progress, perform
 from supportable.trials.trial import Trial
 
-__all__ = ["Progress"]
-
 Progressing = Callable[[Progress], None]
 
 
@@ -47,16 +45,14 @@ def run_lab(path: Path, folder: Path, on_progress: Progressing, now: Callable[[]
     """
     lab = _check_and_seed(read_lab(path), seed)
     trials = perform(lab, folder, _until_decided(lab.goal), on_progress, now)
-    environments = [
-        _describe_environment(
-            checking.check([environment.deployment], as_of=today, known=today, cache=cache), environment.name, environment.role
-        )
-        for environment in lab.environments
-    ]
+    environments = []
+    for planned in lab.environments:
+        judgement = checking.check([planned.deployment], as_of=today, known=today, cache=cache)
+        environments.append(_describe_environment(judgement, planned.name, planned.role))
     # The end of support is overlooked only if the system with the issue is past it too.
     if not any(environment.apart_from_end for environment in environments if environment.role == "subject"):
         environments = [environment._replace(apart_from_end="") for environment in environments]
-    return _evaluate_trials(lab, tuple(environments), trials, 0)
+    return _evaluate_trials(lab, tuple(environments), trials, recorded=0)
 
 
 def _describe_environment(judgement: Judgement, name: str, role: str) -> Environment:
@@ -91,7 +87,7 @@ def run_lab_for_case(
     if goal != case_goal and case.ledger.state.reproduction != "none":
         goal_text = ", ".join(f"{key}: {value:g}" for key, value in case_goal.to_json().items())
         message = f"the goal of `{lab.name}` differs from the goal of the trials already recorded in case `{name}`"
-        raise CaseError(message, None, f"set `goal: {{{goal_text}}}` in the lab file")
+        raise CaseError(message, hint=f"set `goal: {{{goal_text}}}` in the lab file")
     if goal != case_goal:
         case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=goal.to_json()), now(), None, beside)
     environments: dict[str, Environment] = {}
@@ -103,24 +99,21 @@ def run_lab_for_case(
     trials = perform(lab, folder, _until_decided(goal), on_progress, now)
     recorded = {(attempt.environment, attempt.when, attempt.outcome) for attempt in case.ledger.attempts}
     new_trials = [trial for trial in trials if (trial.environment, trial.at, trial.outcome) not in recorded]
-    commands = [_command_for_trial(trial, environments[trial.environment], by) for trial in new_trials]
+    commands = [
+        Try(
+            environments[trial.environment],
+            trial.outcome,
+            by,
+            trial.at,
+            reason=trial.reason,
+            evidence=trial.evidence,
+            components=trial.components,
+        )
+        for trial in new_trials
+    ]
     if commands:
         case = casework.add_all(store, case, commands, now(), contents, beside)
     return _evaluate_trials(lab, tuple(environments.values()), trials, len(commands)), case
-
-
-def _command_for_trial(trial: Trial, environment: Environment, by: str) -> Try:
-    evidence = tuple((file.file, file.sha256) for file in trial.evidence)
-    return Try(
-        environment=environment,
-        outcome=trial.outcome,
-        by=by,
-        when=trial.at,
-        trials=1,
-        reason=trial.reason,
-        evidence=evidence,
-        components=trial.components,
-    )
 
 
 def _check_and_seed(lab: Lab, seed: int) -> Lab:

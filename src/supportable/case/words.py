@@ -209,22 +209,20 @@ def event_words(event: Event) -> str:
     """Return an event as a sentence."""
     body = event.body
     component = component_of(event.kind, body) or CLUSTER_SERVICE
+    text = f": {printable(str(body['text']))}" if body.get("text") else ""
     match event.kind:
         case "opened":
             return f"opened: {printable(body['title'])}"
         case "acted":
-            text = _text_after_colon(body)
             return f"{party_name(body['party'], '', component)} action: {printable(act_words(body['act'], component))}{text}"
         case "tried":
             return _trial_words(body)
         case "closed":
-            text = _text_after_colon(body)
             return f"closed as {body['end']} by the {party_name(body['by'])}{text}"
         case "asked":
             until = f", by {body['until']}" if body["until"] else ""
             return f"{party_name(body['by'])} asked the {party_name(body['party'])} for {printable(body['text'])}{until}"
         case "arrived":
-            text = _text_after_colon(body)
             return f"received what was requested in event {body['event']}{text}"
         case "answered":
             return f"{party_name(body['party'], '', component)} {_REPLIED[body['answer']]}{_reply_details(body)}"
@@ -238,12 +236,8 @@ def event_words(event: Event) -> str:
         case "removed":
             return f"names and free text removed from {counted(len(body['events']), 'event')}: {printable(body['text'])}"
         case "recorded":
-            return f"{party_name(body['by'])}: {_record_words(body, component)}"
+            return f"{party_name(body['by'])}: {_record_words(body, component, text)}"
     return event.kind
-
-
-def _text_after_colon(body: Mapping[str, Any]) -> str:
-    return f": {printable(body['text'])}" if body["text"] else ""
 
 
 def _trial_words(body: Mapping[str, Any]) -> str:
@@ -263,6 +257,11 @@ def _trial_words(body: Mapping[str, Any]) -> str:
 
 
 _EFFORT_OUTCOMES = {"resolved": "resolved the issue", "not-resolved": "did not resolve the issue", "pending": "is awaiting a result"}
+_RELATED_WORDS = {
+    "yes": "related to the provider's product",
+    "no": "not related to the provider's product",
+    "unknown": "not known to be related",
+}
 _REPLIED = {"accepted": "accepted the case", "information": "requested more information", "rejected": "declined the case"}
 
 
@@ -280,8 +279,7 @@ def _reply_details(body: Mapping[str, Any]) -> str:
     return f": {details}" if details else ""
 
 
-def _record_words(body: Mapping[str, Any], component: Component) -> str:
-    text = f": {printable(str(body['text']))}" if body.get("text") else ""
+def _record_words(body: Mapping[str, Any], component: Component, text: str) -> str:
     match body["what"]:
         case "effort":
             return f"effort `{printable(body['effort'])}` {_EFFORT_OUTCOMES[body['outcome']]}{text}"
@@ -291,12 +289,7 @@ def _record_words(body: Mapping[str, Any], component: Component) -> str:
             grounds = printable(describe_grounds(body["grounds"], component)) if body["grounds"] else "none that the policy names"
             return f"grounds given for event {body['demand']}: {grounds}{text}"
         case "related":
-            related = {
-                "yes": "related to the provider's product",
-                "no": "not related to the provider's product",
-                "unknown": "not known to be related",
-            }
-            return f"the issue is {related[body['related']]}{text}"
+            return f"the issue is {_RELATED_WORDS[body['related']]}{text}"
         case "vendor":
             return f"{printable(component.maker) or 'another vendor'} is involved{text}"
         case "reproduction":
@@ -307,9 +300,8 @@ def _record_words(body: Mapping[str, Any], component: Component) -> str:
         case "change":
             return f"a major component of the cluster was changed or updated{text}"
         case "deadline":
-            return (
-                f"agreed that the {party_name(body['party'])} is to {printable(act_words(body['act'], component))} by {body['until']}{text}"
-            )
+            action = printable(act_words(body["act"], component))
+            return f"agreed that the {party_name(body['party'])} is to {action} by {body['until']}{text}"
         case "issue":
             return f"description of the issue{text}"
         case "owner":

@@ -345,18 +345,21 @@ def _packet(options: argparse.Namespace) -> int:
         require_choice(options.typed_text, ("include", "omit"), "choice")
     output = Path(options.output)
     mapping = Path(options.mapping) if options.mapping else None
-    packets.check_places([output, mapping] if mapping else [output], options.force)
+    check_places([output, mapping] if mapping else [output], options.force)
     with open_store(options) as store:
         case = _about_recipient(load(store, options), options.to)
         recipient = resolve_party(case, options.to)
         require_choice(recipient, packets.RECIPIENTS, "packet recipient")
-        build = partial(packets.packet, store, case, recipient, options.keep_names, cache())
+        build = partial(packets.packet, store, case, recipient, options.keep_names)
         packet = build(omit_typed=options.typed_text == "omit")
         can_ask = options.typed_text is None and sys.stdin.isatty() and sys.stderr.isatty()
         if can_ask and packet.typed_text and not _ask_to_include(packet.typed_text):
             packet = build(omit_typed=True)
     packets.save(packet, output, mapping, options.force)
-    print_report(packets.describe(packet, options.output, options.format))
+    # Imported late, because only a packet needs the page templates.
+    from supportable.case.packets import packet_files
+
+    print_report(packet_files.describe(packet, options.output, options.format))
     for line in missing_issue(case):
         print_note(line)
     return MET

@@ -23,6 +23,7 @@ from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
 from supportable.trials.decision import plan
 from supportable.trials.goal import Goal
+from supportable.trials.perform import Progress
 
 
 def commands() -> Mapping[str, Command]:
@@ -87,7 +88,7 @@ def _run(options: argparse.Namespace) -> int:
     return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in done.environments) else MET
 
 
-def _show_progress(state: reproduction.Progress) -> None:
+def _show_progress(state: Progress) -> None:
     """Show the progress bar. Warnings are printed even without a terminal."""
     if state.sentence:
         print_note(f"{state.environment}: {state.sentence}")

@@ -87,10 +87,7 @@ def level(goal: Goal, number: int) -> Goal:
 
 
 def attribute(
-    differences: Iterable[Difference],
-    trials: Iterable[tuple[Configuration, str]],
-    goal: Goal,
-    impossible: Impossible = (),
+    differences: Iterable[Difference], trials: Iterable[tuple[Configuration, str]], goal: Goal, impossible: Impossible = ()
 ) -> SearchStep:
     """Return the components that cause the issue, or the configuration to try next.
 

@@ -51,12 +51,8 @@ class Journal:
         self.folder = folder
         self.contents = contents
         self._stream = stream
-        self._lines = contents.lines
-
-    @property
-    def lines(self) -> int:
+        self.lines = contents.lines
         """The number of lines so far, which also serves as a number unique within the run."""
-        return self._lines
 
     def write(self, kind: str, **body: object) -> None:
         """Append one line; when this returns, the line survives a crash."""
@@ -72,7 +68,7 @@ class Journal:
                 # On a full disk, a partial line would corrupt the next one.
                 os.ftruncate(handle, end)
                 raise
-        self._lines += 1
+        self.lines += 1
 
     def keep(self, name: str, text: str) -> TrialEvidence:
         """Write one file of evidence; `name` is relative to the output folder."""
@@ -212,13 +208,11 @@ def _kind_of(body: object) -> str:
 
 
 @contextmanager
-def _explain_errors(path: Path, *, reading: bool = False) -> Iterator[None]:
+def _explain_errors(path: Path) -> Iterator[None]:
     """Convert a file system error to `TrialsError`."""
     try:
         yield
     except OSError as error:
-        if reading:
-            raise TrialsError(f"cannot be read: {reason_of(error)}", Place(str(path)), "specify the output folder of a run") from None
         hint = "earlier results are intact; free disk space or fix the permissions, then run the command again to resume"
         raise TrialsError(f"cannot be written: {reason_of(error)}", Place(str(path)), hint) from None
 

@@ -35,7 +35,6 @@ FAILURES_AT_MOST = 3
 IsDecided = Callable[[str, tuple[str, ...]], bool]
 """Takes the name of an environment and the outcomes of its trials so far, and says whether it needs no more."""
 
-_BY = "supportable reproduce run"
 _OUTCOMES_BY_EXIT_CODE: dict[int | None, str] = {0: NOT_APPEARED, 1: APPEARED}
 
 
@@ -64,7 +63,7 @@ def order_of_trials(seed: int, environments: tuple[str, ...], trials_at_most: in
 
 
 def perform(
-    lab: Lab, folder: Path, is_decided: IsDecided, on_progress: Callable[[Progress], None], now: Callable[[], str], by: str = _BY
+    lab: Lab, folder: Path, is_decided: IsDecided, on_progress: Callable[[Progress], None], now: Callable[[], str]
 ) -> tuple[Trial, ...]:
     """Perform the trials of `lab` that are missing in `folder`; return all trials.
 
@@ -75,7 +74,7 @@ def perform(
         performer = _Performer(lab, journal, interrupts, on_progress)
         try:
             performer.clean_up()
-            performer.perform_missing(is_decided, now, by)
+            performer.perform_missing(is_decided, now)
         finally:
             performer.stop_all()
         if interrupts.any:
@@ -124,19 +123,20 @@ class _Performer:
         for name in list(self.up):
             self._stop(name)
 
-    def perform_missing(self, is_decided: IsDecided, now: Callable[[], str], by: str) -> None:
+    def perform_missing(self, is_decided: IsDecided, now: Callable[[], str]) -> None:
         """Perform every trial that is still missing, in the order of the seed."""
         plan = order_of_trials(self.journal.contents.seed, tuple(self.environments), self.lab.trials_at_most)
         last_numbers = {name: number for number, name in plan}
 
         def needs_trials(name: str) -> bool:
-            return name not in self.skipped and not is_decided(name, self._outcomes(name))
+            outcomes = tuple(trial.outcome for trial in self.finished.values() if trial.environment == name)
+            return name not in self.skipped and not is_decided(name, outcomes)
 
         for number, name in plan:
             if self.interrupts.any:
                 return
             if number not in self.finished and needs_trials(name):
-                self._run_trial(_Steps(self.environments[name], number, []), now(), by)
+                self._run_trial(_Steps(self.environments[name], number, []), now())
             if name in self.up and (number == last_numbers[name] or not needs_trials(name)):
                 self._stop(name)
 
@@ -151,10 +151,7 @@ class _Performer:
         if problem is not None:
             raise problem
 
-    def _outcomes(self, name: str) -> tuple[str, ...]:
-        return tuple(trial.outcome for trial in self.finished.values() if trial.environment == name)
-
-    def _run_trial(self, steps: _Steps, at: str, by: str) -> None:
+    def _run_trial(self, steps: _Steps, at: str) -> None:
         """Run and save one trial, unless a signal interrupts it."""
         environment, number = steps.environment, steps.number
         place = f"trials/{number:04d}-{environment.name}"
@@ -173,7 +170,7 @@ class _Performer:
             environment=environment.name,
             outcome=outcome,
             at=at,
-            by=by,
+            by="supportable reproduce run",
             reason=reason,
             evidence=self._save_output(steps, place),
             components=environment.components,
@@ -283,14 +280,4 @@ class _Performer:
 
     def _report_progress(self, steps: _Steps, step: str, outcome: str = "", sentence: str = "") -> None:
         at_most = len(self.environments) * self.lab.trials_at_most
-        self.on_progress(
-            Progress(
-                environment=steps.environment.name,
-                number=steps.number,
-                step=step,
-                finished=len(self.finished),
-                at_most=at_most,
-                outcome=outcome,
-                sentence=sentence,
-            )
-        )
+        self.on_progress(Progress(steps.environment.name, steps.number, step, len(self.finished), at_most, outcome, sentence))

@@ -36,6 +36,8 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
     """Return the letter. `problems` are what the answer says about the clause; selected documents give none."""
     clause, pack = finding.clause, finding.pack
     tier = pack.tier(clause.caps or "")
+    requested_tier = _enough(pack, level)
+    requested = f'"{requested_tier.label}" ({requested_tier.level.word})'
     as_of, known = question.as_of, question.known
     name = code(printable(deployment.name))
     lines = [
@@ -47,7 +49,7 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
         "",
         f"We request a written exception to one rule of your policy for the deployment {name}, until {placeholder('date')}.",
         f"According to your documents as of {day_in_words(known)}, this rule limits its support on {day_in_words(as_of)} to "
-        f'"{prose(tier.label)}" ({tier.level.word}). We request {prose(_requested_tier(pack, level))}.',
+        f'"{prose(tier.label)}" ({tier.level.word}). We request {prose(requested)}.',
         "",
         "## The rule",
         "",
@@ -110,11 +112,6 @@ def _facts(finding: Finding) -> Iterator[str]:
         more = and_more(sources, _SOURCES_MAX, "source")
         if sources:
             yield f"  - source: {', '.join(map(code, sources[:_SOURCES_MAX]))}{more}"
-
-
-def _requested_tier(pack: Pack, level: Level) -> str:
-    tier = _enough(pack, level)
-    return f'"{tier.label}" ({tier.level.word})'
 
 
 def _enough(pack: Pack, level: Level) -> Tier:

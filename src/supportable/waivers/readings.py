@@ -80,12 +80,7 @@ class VendorBlockers(NamedTuple):
 
 
 def other_readings(
-    deployment: Deployment,
-    packs: Sequence[Compiled],
-    level: Level,
-    waivers: Sequence[WaiverStatus] = (),
-    clause: str | None = None,
-    limit: int = FOUND_MAX,
+    deployment: Deployment, packs: Sequence[Compiled], level: Level, waivers: Sequence[WaiverStatus] = (), clause: str | None = None
 ) -> tuple[VendorBlockers, ...]:
     """Return the applicable vendors that may be below the level, in pack order. With `clause`, find readings for that one only."""
     blockers = []
@@ -94,7 +89,7 @@ def other_readings(
         if not verdict.applies or surely_reaches_level:
             continue
         vendor_packs = [waive(compiled, waivers).pack for compiled in packs if compiled.pack.issuer == verdict.issuer]
-        blockers.append(_VendorSearch(verdict, vendor_packs, level, limit).vendor_blockers(clause))
+        blockers.append(_VendorSearch(verdict, vendor_packs, level).vendor_blockers(clause))
     return tuple(blockers)
 
 
@@ -127,12 +122,11 @@ def _is_level_reached(results: Sequence[tuple[Pack, Outcomes]], level: Level) ->
 class _VendorSearch:
     """Finds and verifies the readings of one vendor's blocking clauses."""
 
-    def __init__(self, verdict: Verdict, packs: Sequence[Pack], level: Level, limit: int) -> None:
+    def __init__(self, verdict: Verdict, packs: Sequence[Pack], level: Level) -> None:
         self.verdict = verdict
         self.deployment = verdict.deployment
         self.packs = packs
         self.level = level
-        self.limit = limit
         self._unedited_outcomes: dict[int, Outcomes] = {}
         # These caps include waivers, so a waived clause does not block.
         self.cap_by_clause: dict[str, Tier] = {}
@@ -149,14 +143,8 @@ class _VendorSearch:
         )
         to_check = tuple(finding for finding in self.verdict.open if self._caps_below_level(finding))
         others = tuple(finding.clause.id for finding in self.failed if only not in (None, finding.clause.id))
-        return VendorBlockers(
-            verdict=self.verdict,
-            level=self.level,
-            blocking=blocking,
-            together=self._choose_smallest_set(blocking, others),
-            to_check=to_check,
-            others=others,
-        )
+        together = self._choose_smallest_set(blocking, others)
+        return VendorBlockers(self.verdict, self.level, blocking, together, to_check, others)
 
     def _caps_below_level(self, finding: Finding) -> bool:
         return self.cap_by_clause[finding.clause.id].level < self.level
@@ -168,9 +156,9 @@ class _VendorSearch:
         clause = selected_clause._replace(applies=_own_scope(selected_clause, {other.id for other in pack.clauses}))
         candidates = []
         if clause.requires is not None:
-            for rewording in rewordings(clause.requires, desired=True, tables=tables, deployment=self.deployment, limit=self.limit):
+            for rewording in rewordings(clause.requires, desired=True, tables=tables, deployment=self.deployment):
                 candidates.append(_make_reading("requires", clause, rewording))
-        for rewording in rewordings(clause.applies, desired=False, tables=tables, deployment=self.deployment, limit=self.limit):
+        for rewording in rewordings(clause.applies, desired=False, tables=tables, deployment=self.deployment):
             candidates.append(_make_reading("applies", clause, rewording))
         candidates += _raise_cap(clause, pack, self.level)
         candidates.sort(key=lambda reading: (len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)))
@@ -180,7 +168,7 @@ class _VendorSearch:
             if reading := self._verify(candidate):
                 distinct.setdefault(_equivalence_key(reading), reading)
         waiver = RuleChange("waived", (Edit("waived", 1),), clause._replace(caps=pack.tiers[0].id))
-        return (*list(distinct.values())[: self.limit], waiver)
+        return (*list(distinct.values())[:FOUND_MAX], waiver)
 
     def _verify(self, reading: RuleChange) -> RuleChange | None:
         """Try a reading with the other blocking clauses waived. Return it with `also` and `missing`, or `None` if it is insufficient."""

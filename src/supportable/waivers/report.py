@@ -154,7 +154,8 @@ def _change_lines(blocker: BlockingRule, width: int) -> Iterator[str]:
     for number, reading in enumerate(blocker.readings, 1):
         yield from wrap_lines(f"{number}. {reading_words(reading, finding.pack)}", width, 4, 7)
         if reading.missing:
-            yield from wrap_lines(f"to confirm this, check {_name_missing_facts(reading.missing)}", width, 7, 9)
+            missing_facts = ", ".join(f"{gap.name}{_of_items(gap.items)}" for gap in gaps(reading.missing))
+            yield from wrap_lines(f"to confirm this, check {missing_facts}", width, 7, 9)
         if reading.also:
             yield from wrap_lines(f"this would also resolve {', '.join(reading.also)}", width, 7, 9)
 
@@ -165,10 +166,6 @@ def _of_items(items: Sequence[str]) -> str:
         return ""
     more = and_more(items, _ITEMS_MAX)
     return f" of {', '.join(items[:_ITEMS_MAX])}{more}"
-
-
-def _name_missing_facts(reads: Sequence[Read]) -> str:
-    return ", ".join(f"{gap.name}{_of_items(gap.items)}" for gap in gaps(reads))
 
 
 def _unchecked_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:

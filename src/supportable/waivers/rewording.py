@@ -19,8 +19,7 @@ from supportable.facts.conditions import All, Always, Any, Condition, Count, Eve
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.engine.evaluate import evaluate
-from supportable.waivers.edits import Cost, Edit, Step
-from supportable.waivers.edits import cost_of as cost_of
+from supportable.waivers.edits import Cost, Edit, Step, cost_of
 from supportable.waivers.table_edits import TableEditor
 from supportable.waivers.value_edits import list_variants, operator_for, value_of
 

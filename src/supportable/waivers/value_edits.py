@@ -8,6 +8,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from datetime import date
 
 from supportable.facts.conditions import All, Always, Any, Condition, Is, Not, Order, Present
 from supportable.facts.deployment import Deployment, Item
@@ -96,18 +97,11 @@ def _are_comparable(field: str, value: Value | Absence, other: Value | Absence) 
 
 def _distance_between(field: str, value: Value, other: Value) -> int:
     if FIELDS[field].kind == "date":
-        return max(1, _days_between(str(value), str(other)))
+        return max(1, abs((date.fromisoformat(str(value)) - date.fromisoformat(str(other))).days))
     if FIELDS[field].kind == "integer":
         return max(1, abs(int(value) - int(other)))
     family = next(family for family in FIELDS[field].families if value in family)
     return max(1, abs(family.index(str(value)) - family.index(str(other))))
-
-
-def _days_between(first: str, other: str) -> int:
-    # Imported late to keep start-up fast; few tests compare dates.
-    from datetime import date
-
-    return abs((date.fromisoformat(first) - date.fromisoformat(other)).days)
 
 
 def similarity(value: Value | Absence | None, values: Sequence[Value | Absence]) -> float:

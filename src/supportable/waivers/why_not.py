@@ -12,7 +12,7 @@ from supportable.checking import check_reading
 from supportable.errors import UsageError, nearest
 from supportable.evidence.names import issuer_name
 from supportable.evidence.read import Reading, read_evidence
-from supportable.policy.engine.clauses import Clause, Level, Pack
+from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
@@ -94,11 +94,9 @@ def _finding(clause: str, verdicts: Sequence[Verdict], packs: Sequence[Compiled]
     known = [clause.id for compiled in packs for clause in compiled.pack.clauses]
     set_aside = dict(entry for compiled in packs for entry in compiled.pack.set_aside)
     if clause in set_aside:
-        raise UsageError(f"`{clause}` is not in effect: {set_aside[clause]}", None, "use `--as-of` and `--known` to choose other dates")
+        raise UsageError(f"`{clause}` is not in effect: {set_aside[clause]}", hint="use `--as-of` and `--known` to choose other dates")
     near = nearest(clause, known)
-    raise UsageError(
-        f"unknown rule `{clause}`", None, f"did you mean `{near}`?" if near else "to list all rules: `supportable policy show`"
-    )
+    raise UsageError(f"unknown rule `{clause}`", hint=f"did you mean `{near}`?" if near else "to list all rules: `supportable policy show`")
 
 
 def _check_blocks(finding: Finding, level: Level, name: str, waiver_statuses: Sequence[WaiverStatus]) -> None:
@@ -106,32 +104,21 @@ def _check_blocks(finding: Finding, level: Level, name: str, waiver_statuses: Se
     clause = finding.clause
     see = f"`supportable explain --why-not {level.word} PATH` lists the blocking rules"
     if clause.kind != "requirement":
-        raise UsageError(f"`{clause.id}` is a {clause.kind} and does not affect the support level", None, see)
+        raise UsageError(f"`{clause.id}` is a {clause.kind} and does not affect the support level", hint=see)
     if finding.outcome == "not-applicable":
-        raise UsageError(f"`{clause.id}` does not apply to `{name}`", None, see)
+        raise UsageError(f"`{clause.id}` does not apply to `{name}`", hint=see)
     if finding.outcome == "true":
-        raise UsageError(f"`{clause.id}` is met for `{name}`: no exception is needed", None, see)
+        raise UsageError(f"`{clause.id}` is met for `{name}`: no exception is needed", hint=see)
     if finding.outcome == "unknown":
         fields = ", ".join(dict.fromkeys(f"`{read.field}`" for read in finding.missing)) or "more information"
         raise UsageError(
-            f"`{clause.id}` was not checked for `{name}`: it needs {fields}", None, "provide this information first; the rule may be met"
+            f"`{clause.id}` was not checked for `{name}`: it needs {fields}", hint="provide this information first; the rule may be met"
         )
-    if not _caps_below(clause, finding.pack, level):
-        raise UsageError(
-            f"`{clause.id}` limits the level to {finding.pack.tier(clause.caps or '').level.word}, so it does not block {level.word}",
-            None,
-            see,
-        )
-    for waiver in waiver_statuses:
-        if waiver.counts and waiver.waiver.clause == clause.id and _waived_level(waiver, finding.pack) >= level:
-            raise UsageError(
-                f"`{clause.id}` is already waived for `{name}` until {waiver.waiver.until}: {waiver.waiver.reference}", None, see
-            )
-
-
-def _caps_below(clause: Clause, pack: Pack, level: Level) -> bool:
-    return pack.tier(clause.caps or "").level < level
-
-
-def _waived_level(status: WaiverStatus, pack: Pack) -> Level:
-    return pack.tier(status.waiver.leaves).level if status.waiver.leaves else pack.tiers[0].level
+    cap = finding.pack.tier(clause.caps or "").level
+    if cap >= level:
+        raise UsageError(f"`{clause.id}` limits the level to {cap.word}, so it does not block {level.word}", hint=see)
+    waivers = [status.waiver for status in waiver_statuses if status.counts and status.waiver.clause == clause.id]
+    for waiver in waivers:
+        tier = finding.pack.tier(waiver.leaves) if waiver.leaves else finding.pack.tiers[0]
+        if tier.level >= level:
+            raise UsageError(f"`{clause.id}` is already waived for `{name}` until {waiver.until}: {waiver.reference}", hint=see)

@@ -63,7 +63,9 @@ def as_text(advice: DemandAdvice, width: int, mail: MailFacts | None = None, *, 
         closing = ["", *wrap_lines("Your support agreement takes precedence. All rules and steps: `--full`.", width, 0, 2)]
         lines += [*_fit_items(items, LINES_MAX - len(lines) - len(closing) - 1), *closing]
     if advice.reply:
-        lines += ["", f"{reply_title(advice)}:", "", *_reply_lines(advice.reply, width)]
+        lines += ["", f"{reply_title(advice)}:", ""]
+        for line in advice.reply.splitlines():
+            lines += wrap_lines(line, width, rest=2 if line.startswith("- ") else 0) or [""]
     return "\n".join([*lines, ""])
 
 
@@ -181,8 +183,3 @@ def rule_lines(rule: CitedRule, width: int, *, full: bool) -> Iterator[str]:
         yield from wrap_lines(printable(f"{rule.document} ({rule.revision})"), width, 4, 6)
     if rule.document:
         yield f"    {rule.address} ({rule.source_age})"
-
-
-def _reply_lines(reply: str, width: int) -> Iterator[str]:
-    for line in reply.splitlines():
-        yield from wrap_lines(line, width, 0, 2 if line.startswith("- ") else 0) or [""]

@@ -55,7 +55,9 @@ def meant_in_mail(
     in_system = _keep_third_parties(components_of(reading.deployment), reading, question, packs, issuer)
     names_no_product = not demanded[0].product if demanded else mail.leaves_product_open
     has_one_product = has_system and len(in_system) == 1
-    if names_no_product and has_one_product and not mail.unknown and _can_only_mean(in_system[0], candidates):
+    names_nothing_else = has_one_product and not mail.unknown and all(_stands_for(name, in_system[0]) for name in candidates)
+    # A hypervisor is never taken to be meant.
+    if names_no_product and names_nothing_else and HYPERVISOR not in in_system[0].kinds:
         # "Please remove the software" or "... your antivirus software", and CrowdStrike is the system's only third-party product.
         return in_system[0].id, doubts._replace(product=False)
     if target is None:
@@ -77,11 +79,6 @@ def _find_clear_target(mail: MailFacts, demanded: Sequence[Component]) -> Compon
     if is_removal and HYPERVISOR in demanded[0].kinds:
         return None  # In a demand for removal, a hypervisor's name says where the product runs.
     return demanded[0]
-
-
-def _can_only_mean(only: Component, named: Sequence[Component]) -> bool:
-    """Whether a mail names nothing but a system's only third-party product, or its kind. A hypervisor is never taken to be meant."""
-    return all(_stands_for(name, only) for name in named) and HYPERVISOR not in only.kinds
 
 
 def _stands_for(name: Component, component: Component) -> bool:

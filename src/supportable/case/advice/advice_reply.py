@@ -17,7 +17,7 @@ from supportable.case.advice.advice_words import cited_rule, condition_words, is
 from supportable.case.advice.alternatives import Alternative
 from supportable.case.advice.related import list_related
 from supportable.case.advice.support_process import Situation
-from supportable.case.duties.actions import ACTS, ASSIST, HELP, PROVIDER, REFERRAL, is_harmless, kind_of
+from supportable.case.duties.actions import ASSIST, HELP, PROVIDER, REFERRAL, is_harmless, kind_of, refused_by
 from supportable.case.duties.objections import is_permission
 from supportable.case.duties.ruling import Allowed, Ruling
 from supportable.case.letters.reply_phrases import CONDITION, COOPERATION, ON_WHAT_TERMS, questions_about, what_support_did
@@ -84,7 +84,7 @@ def _write_body(ruling: Ruling, act: str, situation: Situation, component: Compo
         yield _bullets(*questions)
     elif ruling.allowed is Allowed.DEPENDS:
         yield from _ask_about_conditions(ruling, act, quotation, component, questions)
-    elif act in ACTS and ACTS[act].denies == HELP:
+    elif refused_by(act) == HELP:
         yield f"{quotation} We read it as follows: {first_words(rule.text, 40)}"
         yield _ask_to_keep_helping(situation, component)
     else:
@@ -118,7 +118,7 @@ def _ask_to_keep_helping(situation: Situation, component: Component) -> str:
 
 
 def _ask_to_reconsider(ruling: Ruling, act: str, situation: Situation, component: Component) -> Iterator[str]:
-    if act in ACTS and ACTS[act].denies == ASSIST:
+    if refused_by(act) == ASSIST:
         yield component.fill("Please assist us in working with {maker}, or tell us why that does not apply here.")
         return
     if act != CONDITION:

@@ -16,7 +16,18 @@ from typing import NamedTuple
 from supportable.ask.demands.questions import Mood
 from supportable.case.advice.related import list_related, state_before
 from supportable.case.advice.support_process import Situation
-from supportable.case.duties.actions import ACTS, CUSTOMER, HELP, ONGOING, PROVIDER, REMOVAL, act_words, is_harmless, kind_of
+from supportable.case.duties.actions import (
+    ACTS,
+    CUSTOMER,
+    HELP,
+    ONGOING,
+    PROVIDER,
+    REMOVAL,
+    act_words,
+    is_harmless,
+    kind_of,
+    refused_by,
+)
 from supportable.case.duties.objections import is_disclaimer, is_permission
 from supportable.case.duties.rules import DutyStatus, describe_conditions, duty_statuses
 from supportable.case.duties.ruling import Allowed, Ruling
@@ -71,7 +82,6 @@ def cited_rule(duty: DutyStatus, situation: Situation) -> CitedRule:
     undecided = "" if duty.applies is TRUE else f"whether this rule applies depends on {describe_missing(duty, situation)}"
     too_new = "this source is newer than the date asked about" if (document.published or "") > situation.as_of else ""
     second_hand = CONFIDENCE_WORDS[clause.confidence] if duty.is_doubtful else ""
-    first_warning = replaced_note(clause, pack) or undecided or too_new or second_hand
     return CitedRule(
         rule=clause.id,
         text=text,
@@ -80,7 +90,7 @@ def cited_rule(duty: DutyStatus, situation: Situation) -> CitedRule:
         address=address_of(document),
         revision="; ".join(filter(None, (dated(document), CONFIDENCE_WORDS[clause.confidence]))),
         our_reading=clause.our_reading,
-        note=first_warning,
+        note=replaced_note(clause, pack) or undecided or too_new or second_hand,
         source_age=source_age_in_words(document.last_current[:4], document.final),
     )
 
@@ -220,7 +230,7 @@ def _say_unknown(related: Sequence[DutyStatus], act: str, vendor: str, action: s
     # For a refusal, the nearest answer is a right that the vendor reserves, under a name that only its own rules have.
     of_provider = [duty for duty in related if duty.clause.party == PROVIDER]
     reserved_rights = [duty for duty in of_provider if duty.clause.act not in ACTS and duty.is_quoted]
-    if reserved_rights and act in ACTS and ACTS[act].denies:
+    if reserved_rights and refused_by(act):
         return f"Unknown for this issue: {vendor} {reserved_rights[0].clause.says.rstrip('.')}"
     if related and all(duty.replaced for duty in related):
         return f"Unknown: {vendor} has replaced its text on this, and the current one was not available"
@@ -231,10 +241,9 @@ def expectations(situation: Situation, act: str, shown: Sequence[DutyStatus], al
     """Return what the provider still owes, and what the customer may do about the component, apart from the duties already `shown`."""
     not_shown = [duty for duty in duty_statuses(situation.duties, state_before(act)) if duty not in shown]
     duties = [duty for duty in not_shown if _is_assurance(duty, act)]
-    refuses_help = act in ACTS and ACTS[act].denies == HELP
-    if allowed is Allowed.UNKNOWN or refuses_help:
+    if allowed is Allowed.UNKNOWN or refused_by(act) == HELP:
         # Our reading that help is owed would answer what the headline leaves open.
-        duties = [duty for duty in duties if not _is_inferred_help(duty)]
+        duties = [duty for duty in duties if not (duty.clause.act == HELP and duty.clause.our_reading)]
     # Quoted rules first, then support's, then those that are in effect already.
     duties.sort(key=lambda duty: (not duty.is_quoted, duty.clause.party != PROVIDER, duty.truth is not TRUE))
     is_help_stated = any(duty.clause.act == HELP and not duty.clause.our_reading for duty in (*duties, *shown))
@@ -245,10 +254,6 @@ def expectations(situation: Situation, act: str, shown: Sequence[DutyStatus], al
         elif duty.truth is TRUE and not is_help_stated:
             sentences.append(f"As we read its policy, {duty_sentence(duty.clause, situation.issuer, duty.component)}")
     return tuple(dict.fromkeys(sentences))[:EXPECTATIONS_MAX]
-
-
-def _is_inferred_help(duty: DutyStatus) -> bool:
-    return duty.clause.act == HELP and duty.clause.our_reading
 
 
 def _is_assurance(duty: DutyStatus, act: str) -> bool:

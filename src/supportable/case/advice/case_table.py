@@ -16,7 +16,6 @@ from supportable.case.short_texts import one_line
 
 def make_case_table(case: CaseFile, demand: str = "") -> DemandTable:
     """Rule on each kind of demand, or on one, by the policy that the case was opened under."""
-    assert case.policy is not None, "a loaded case has its policy"
     about = case.component if case.has_component else None
     components = case.components if about else ()
     situation = make_situation(case.policy, case.verdict, case.answer, about, components, case.duties)

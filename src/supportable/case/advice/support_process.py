@@ -30,7 +30,7 @@ from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.judge import Finding, Verdict, judge
+from supportable.verdict.judge import Verdict, judge
 
 
 class Obligation(NamedTuple):
@@ -129,23 +129,21 @@ def make_situation(
     sources = {clause.id: compiled.pack for compiled in (*policy.compiled, *policy.others) for clause in compiled.pack.clauses}
     sources |= {finding.clause.id: finding.pack for finding in verdict.findings}
     overall = (answer or {}).get("overall", {})
-    promise = _find_promise(verdict, about) if about else None
-    other_components = tuple(other for other in components if other != about)
-    statements = tuple(finding.clause for finding in verdict.findings if _is_for_table(finding))
-    missing = {finding.clause.id: _name_missing_facts(finding) for finding in verdict.findings if finding.clause.kind == "duty"}
+    true_clauses = [finding.clause for finding in verdict.findings if finding.outcome == "true"]
+    duty_findings = [finding for finding in verdict.findings if finding.clause.kind == "duty"]
     return Situation(
         issuer=policy.issuer,
         component=about,
-        other_components=other_components,
+        other_components=tuple(other for other in components if other != about),
         duties=duties,
         sources=sources,
         headline=overall.get("headline", ""),
         status=overall.get("status", ""),
         as_of=policy.as_of,
-        missing=missing,
+        missing={finding.clause.id: tuple(dict.fromkeys(label(read.field) for read in finding.missing)) for finding in duty_findings},
         ended=_describe_end_of_support(verdict, answer or {}),
-        promise=promise,
-        statements=statements,
+        promise=_find_promise(verdict, about) if about else None,
+        statements=tuple(clause for clause in true_clauses if clause.kind == "statement" and clause.in_short),
     )
 
 
@@ -155,10 +153,6 @@ def _describe_end_of_support(verdict: Verdict, answer: Mapping[str, Any]) -> str
         if problem["clause"] in life_cycle_ids and problem["status"] == NOT_SUPPORTED:
             return as_sentence(problem["text"])
     return ""
-
-
-def _is_for_table(finding: Finding) -> bool:
-    return finding.clause.kind == "statement" and bool(finding.clause.in_short) and finding.outcome == "true"
 
 
 def _find_promise(verdict: Verdict, component: Component) -> Clause | None:
@@ -176,10 +170,6 @@ def _find_promise(verdict: Verdict, component: Component) -> Clause | None:
 def vendors_without_requirements(reading: Reading, packs: Sequence[Compiled]) -> list[str]:
     """Return the vendors whose support may make a demand although they have no verdict on the system."""
     return [verdict.issuer for verdict in judge(reading.deployment, packs) if not verdict.applies and has_rules_on_components(verdict)]
-
-
-def _name_missing_facts(finding: Finding) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(label(read.field) for read in finding.missing))
 
 
 def support_process(

@@ -127,6 +127,16 @@ def refers_to_vendor(act: str) -> bool:
     return act.startswith("refer-to-") and act.endswith("-vendor")
 
 
+def is_burden(act: str) -> bool:
+    """Whether an action is known to burden the customer."""
+    return act in ACTS and ACTS[act].burdens
+
+
+def refused_by(act: str) -> str:
+    """Return the action that this one refuses, as "refuse-help" refuses to help, or "" if it is no refusal."""
+    return ACTS[act].denies if act in ACTS else ""
+
+
 def is_harmless(act: str) -> bool:
     """Whether an action is known to burden nobody. One that only a policy names, and `ACTS` does not, might be a burden."""
     return act in ACTS and not ACTS[act].burdens

@@ -88,8 +88,9 @@ def vendor_answer(
     stored = _to_json(answer)
     if answer.status == NOT_COVERED and _is_supported_without_third_parties(verdict, others, question, waivers):
         stored["without_third_parties"] = str(SUPPORTED)
-    if unrecognised := _list_unrecognised(deployment):
-        stored["unrecognised"] = unrecognised
+    # These phrases gave no fact, were typed for no field, and have no possible meaning.
+    if unrecognised := [phrase for phrase in deployment.words if not (phrase.fields or phrase.field or phrase.text)]:
+        stored["unrecognised"] = [redact_with_accounts(phrase.words) for phrase in unrecognised]
     if assumed := _decide_duties_by_assumptions(deployment, (*verdict.packs, *others), question):
         stored["duties_assumed"] = assumed
     if overall is not None:
@@ -110,12 +111,6 @@ def _is_supported_without_third_parties(
     stripped = reduce(without_component, components, verdict.deployment)
     own_answer = _make_answer(stripped, verdict.packs, question, waivers)
     return _with_gaps_filled(own_answer, stripped, verdict, others, question, waivers).status == SUPPORTED
-
-
-def _list_unrecognised(deployment: Deployment) -> list[str]:
-    """Return the typed phrases that gave no fact, were written for no field and have no possible meaning."""
-    phrases = [phrase for phrase in deployment.words if not (phrase.fields or phrase.field or phrase.text)]
-    return [redact_with_accounts(phrase.words) for phrase in phrases]
 
 
 def result_apart_from_end(verdict: Verdict, question: PolicyQuery) -> PartialResult | None:

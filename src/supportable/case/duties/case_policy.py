@@ -110,9 +110,7 @@ def _list_candidates(verdicts: Sequence[Verdict], issuer: str) -> list[Verdict]:
 
 def _choose_verdict(deployment: Deployment, candidates: Sequence[Verdict], involved: Sequence[str]) -> Verdict:
     """Narrow the candidates to one, preferring the vendors that are `involved` in the system. Raise `UsageError` if several remain."""
-    preferred = [verdict for verdict in candidates if verdict.issuer in involved]
-    if not preferred:
-        preferred = list(candidates)
+    preferred = [verdict for verdict in candidates if verdict.issuer in involved] or candidates
     vendors = case_vendors(deployment, [verdict.issuer for verdict in preferred])
     remaining = [verdict for verdict in preferred if verdict.issuer in vendors]
     if len(remaining) > 1 and not involved:

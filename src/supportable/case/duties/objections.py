@@ -18,7 +18,18 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.case.duties.actions import ACTS, CUSTOMER, HELP, PROVIDER, REPRODUCTION_REQUESTS, UPDATE, act_words, is_harmless
+from supportable.case.duties.actions import (
+    ACTS,
+    CUSTOMER,
+    HELP,
+    PROVIDER,
+    REPRODUCTION_REQUESTS,
+    UPDATE,
+    act_words,
+    is_burden,
+    is_harmless,
+    refused_by,
+)
 from supportable.case.duties.rules import OPPOSITES, STAGES, DutyStatus, State
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of
@@ -56,11 +67,10 @@ class Objection(NamedTuple):
 
 def find_objections(party_duties: Sequence[DutyStatus], state: State, act: str, component: Component) -> tuple[Objection, ...]:
     """Return the objections to an action, by the duties of the party that takes it. This is a step of `ruling_on`."""
-    action = ACTS.get(act)
     objections = _object_by_prohibitions(party_duties, act)
-    if action is not None and action.denies:
+    if refused_by(act):
         objections += _object_by_promises(party_duties, state, act)
-    if action is not None and action.burdens and not objections:
+    if is_burden(act) and not objections:
         objections += _object_to_burden(party_duties, act, component)
     return tuple(objection._replace(component=component) for objection in objections)
 

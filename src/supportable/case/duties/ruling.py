@@ -17,7 +17,17 @@ from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
-from supportable.case.duties.actions import ACTS, HELP, PROVIDER, REFERRAL, REFUSE_TO_ASSIST, REPRODUCTION, WITH_OTHER_VENDOR, kind_of
+from supportable.case.duties.actions import (
+    HELP,
+    PROVIDER,
+    REFERRAL,
+    REFUSE_TO_ASSIST,
+    REPRODUCTION,
+    WITH_OTHER_VENDOR,
+    is_burden,
+    kind_of,
+    refused_by,
+)
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, Objection, find_objections, is_disclaimer, is_implied, is_permission
 from supportable.case.duties.rules import Duty, DutyStatus, State, duty_statuses, find_appearance_elsewhere, has_complete_procedure
 from supportable.facts.component import Component
@@ -169,7 +179,6 @@ def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Compone
     if moot and allowed is Allowed.YES:
         allowed = Allowed.DEPENDS
     permits = () if objections or moot else tuple(permissions.in_effect)
-    is_burden = act in ACTS and ACTS[act].burdens
     has_rule = bool(permissions.in_effect or objections or refusal.is_allowed or refusal.doubt)
     return Ruling(
         act=act,
@@ -179,7 +188,7 @@ def ruling_on(duties: Sequence[Duty], state: State, act: str, component: Compone
         permits=permits,
         moot=moot,
         has_reason=_has_reason(state, permissions.in_effect),
-        has_no_rule=is_burden and not has_rule,
+        has_no_rule=is_burden(act) and not has_rule,
         excuse=excuse,
     )
 
@@ -214,7 +223,7 @@ def _assess_refusal(
     duties: Sequence[Duty], party_duties: Sequence[DutyStatus], state: State, act: str, *, has_objections: bool
 ) -> _Refusal:
     """Compare a refusal with the promises of what it refuses."""
-    refused_act = ACTS[act].denies if act in ACTS else ""
+    refused_act = refused_by(act)
     if not refused_act:
         return _Refusal()
     promises = [duty for duty in party_duties if duty.clause.act == refused_act and duty.clause.modality in BINDING_MODALITIES]

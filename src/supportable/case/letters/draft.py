@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from datetime import datetime
 from typing import NamedTuple
 
-from supportable.case.duties.actions import ACTS, KINDS_OF_DEMAND, PROVIDER, REFERRAL, act_words, kind_of
+from supportable.case.duties.actions import KINDS_OF_DEMAND, PROVIDER, REFERRAL, act_words, kind_of, refused_by
 from supportable.case.letters.letter_due import TITLES, Due
 from supportable.case.letters.letter_parts import Letter, Part, Person, Source, address_of
 from supportable.case.letters.reply_phrases import CONDITION, what_support_did
@@ -171,7 +171,7 @@ class Reply(Draft):
     @property
     def refused(self) -> str:
         """The action that the provider refused, such as helping, or "" if it made a demand."""
-        return ACTS[self.due.act].denies if self.due.act in ACTS else ""
+        return refused_by(self.due.act)
 
     @property
     def noun(self) -> str:

@@ -9,7 +9,7 @@ names, free text and history until it has fewer than `MAX_WORDS` words.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from supportable.answer.output.headline import as_sentence
@@ -42,13 +42,7 @@ _LIMITS = (
 
 def write_letter(case: CaseFile, due: Due, sender: Person = NOBODY, recipient: Person = NOBODY) -> Letter:
     """Return the letter, with as much detail as there is room for."""
-    drafts: dict[str, Callable[[CaseFile, Due, Limits], Draft]] = {
-        OBJECTION: _Objection,
-        QUESTIONS: _Questions,
-        DECLINE: Decline,
-        ENGAGE: Engage,
-        RETURN: Return,
-    }
+    drafts: dict[str, type[Draft]] = {OBJECTION: _Objection, QUESTIONS: _Questions, DECLINE: Decline, ENGAGE: Engage, RETURN: Return}
     draft_class, component_case = drafts.get(due.kind, _Request), case.about(due.component)
     for limits in _LIMITS:
         letter = draft_class(component_case, due, limits).letter(sender, recipient)

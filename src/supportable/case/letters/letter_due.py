@@ -17,7 +17,18 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from supportable.case.duties import components
-from supportable.case.duties.actions import ACTS, HELP, KINDS_OF_DEMAND, PROVIDER, REFERRAL, REMOVAL, REPRODUCTION, UPDATE, kind_of
+from supportable.case.duties.actions import (
+    ACTS,
+    HELP,
+    KINDS_OF_DEMAND,
+    PROVIDER,
+    REFERRAL,
+    REMOVAL,
+    REPRODUCTION,
+    UPDATE,
+    kind_of,
+    refused_by,
+)
 from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_PROVIDED, NOT_SHOWN, is_permission
 from supportable.case.duties.rules import NOT_REPRODUCED, DutyStatus, State, duty_statuses
 from supportable.case.duties.ruling import Excuse, Ruling
@@ -232,7 +243,7 @@ def _is_unanswered(case: CaseFile, ruling: Ruling, later_events: list[DatedEvent
 
 def _is_withdrawn(act: str, later_events: list[DatedEvent]) -> bool:
     """Whether an action is a refusal, and the provider has since reopened the case or done what it refused."""
-    refused_act = ACTS[act].denies if act in ACTS else ""
+    refused_act = refused_by(act)
     if not refused_act:
         return False
     later_acts = {event.body["act"] for event in later_events if event.is_providers_action}

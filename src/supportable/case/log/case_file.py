@@ -18,7 +18,7 @@ from supportable.case.duties.answers import stack_of
 from supportable.case.duties.case_policy import Policy
 from supportable.case.duties.components import component_of, components_in, describe_component, find_component, is_about, suspects_in
 from supportable.case.duties.relationships import is_third_party_cluster
-from supportable.case.duties.rules import Duty
+from supportable.case.duties.rules import Duty, has_complete_procedure
 from supportable.case.duties.ruling import Ruling, ruling_on
 from supportable.case.log.compliance import (
     ActionInDoubt,
@@ -42,7 +42,7 @@ from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import PRODUCT
-from supportable.facts.truth import FALSE, TRUE
+from supportable.facts.truth import FALSE
 from supportable.policy.engine.clauses import Pack
 from supportable.verdict.judge import Verdict
 
@@ -67,14 +67,13 @@ class CaseFile(NamedTuple):
     verdict: Verdict
     duties: tuple[Duty, ...]
     ledger: Ledger
+    policy: Policy
     answer: Mapping[str, Any] | None = None
     earlier: tuple[tuple[str, tuple[Duty, ...]], ...] = ()
     """The duties under previous evidence, each with the time at which it was superseded."""
-    policy: Policy | None = None
     causes: tuple[str, ...] = ()
     """The parts of the deployment that trials have shown to cause the issue."""
     component_duties: tuple[ComponentDuties, ...] = ()
-    """The duties for each component."""
     store: str = ""
     """The store that printed commands must name, or "" for the default one."""
 
@@ -122,8 +121,7 @@ class CaseFile(NamedTuple):
     def sources(self) -> dict[str, Pack]:
         """The pack (a vendor's set of rules) of each rule that a report may cite, by the rule's id."""
         packs: dict[str, Pack] = {}
-        other_vendors = self.policy.others if self.policy is not None else ()
-        for other in other_vendors:
+        for other in self.policy.others:
             packs |= {clause.id: other.pack for clause in other.pack.clauses if clause.kind == "duty"}
         return packs | {finding.clause.id: finding.pack for finding in self.verdict.findings}
 
@@ -137,7 +135,7 @@ class CaseFile(NamedTuple):
     def correction_note(self) -> str:
         """A sentence which says that the case is not judged by its stored rules, or ""."""
         documents = {duty.clause.citation.document for duty in self.duties if duty.applies is not FALSE}
-        corrected = ", ".join(sorted(documents & self.policy.corrected)) if self.policy else ""
+        corrected = ", ".join(sorted(documents & self.policy.corrected))
         return corrected and f"Our rules for {corrected} were corrected after this case was opened; it is judged by the corrected ones."
 
     @property
@@ -152,7 +150,7 @@ class CaseFile(NamedTuple):
             if matched is None:
                 listed = "; ".join(describe_component(component) for component in self.components)
                 hint = f"its components: {listed}. To add one: `{self.command('component', 'NAME')}`"
-                raise UsageError(f"case `{self.id}` has no component `{component}`", None, hint)
+                raise UsageError(f"case `{self.id}` has no component `{component}`", hint=hint)
             component = matched
         selected = next((entry for entry in self.component_duties if entry.component.has_id(component.id)), None)
         if selected is None:
@@ -172,9 +170,7 @@ class CaseFile(NamedTuple):
 
     def next_acts(self, *, only_of_the_case: bool = False) -> tuple[PartyDuties, ...]:
         """Return each party's duties. `only_of_the_case` leaves out those about running a system, which a policy may state too."""
-        duties = list(self.duties)
-        if only_of_the_case:
-            duties = [duty for duty in duties if concerns_a_case(duty.clause)]
+        duties = [duty for duty in self.duties if not only_of_the_case or concerns_a_case(duty.clause)]
         return next_acts(self.ledger.state, duties)
 
     def ruling_on(self, act: str) -> Ruling:
@@ -230,7 +226,7 @@ class CaseFile(NamedTuple):
         """
         vendor = issuer_name(self.opening["issuer"])
         products = dict.fromkeys(row.product for row in stack_of(self.answer) if row.vendor == vendor)
-        has_procedure = any(duty.complete and duty.applies is TRUE for duty in self.duties)
+        has_procedure = has_complete_procedure(self.duties)
         if products and not has_procedure:
             return f"a product of {vendor} ({', '.join(products)})"
         product = self.verdict.deployment.values.get(PRODUCT)

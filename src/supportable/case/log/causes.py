@@ -67,11 +67,8 @@ def _find_only_environment(ledger: Ledger, role: str, case: str) -> str:
     names = [name for name, environment in ledger.environments.items() if environment.role == role]
     if len(names) != 1:
         many = f"{len(names)} environments are" if names else "no environment is"
-        raise CaseError(
-            f"{many} the {role} in the trials of case `{case}`",
-            None,
-            "finding the cause needs one subject and one reference: record trials of both, and use the role `other` for mixed ones",
-        )
+        hint = "finding the cause needs one subject and one reference: record trials of both, and use the role `other` for mixed ones"
+        raise CaseError(f"{many} the {role} in the trials of case `{case}`", hint=hint)
     return names[0]
 
 

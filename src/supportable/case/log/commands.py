@@ -73,7 +73,7 @@ ERASABLE_FIELDS = (
 def begin(case: str, at: str, opening: Mapping[str, Any], salt: str = "", beside: EntryDetails = EntryDetails()) -> Event:  # noqa: B008 - a value
     """Return the first event of a case. Raise `UsageError` if the issue is empty."""
     if not str(opening.get("title", "")).strip():
-        raise UsageError("a case needs a description of the issue", None, 'describe it in one sentence: `--issue "..."`')
+        raise UsageError("a case needs a description of the issue", hint='describe it in one sentence: `--issue "..."`')
     require_one_of(str(opening.get("related", "unknown")), RELATED, "answer to whether the issue is related to the provider's product")
     return append((), case, at, "opened", redact_values({**opening, **_entry_details(beside)}), salt, ERASABLE_FIELDS)
 
@@ -125,7 +125,8 @@ def handle(
 def _check_open_or_closed(log: Sequence[Event], command: Command, store: str) -> None:
     """Refuse to reopen an open case, or to go on working on a closed one."""
     case, closing = log[0].case, closed_by(log)
-    if closing is not None and not _is_allowed_when_closed(command):
+    is_note = isinstance(command, Record) and command.what in ("note", "issue")
+    if closing is not None and not is_note and not isinstance(command, Correct | Reopen | Erase):
         reopen = case_command("reopen", case, "--why", "...", store=store)
         raise CaseError(
             f"case `{case}` was closed on {str(closing.body['when'])[:10]}",
@@ -150,20 +151,12 @@ def _last_close_or_reopen(log: Sequence[Event]) -> Event | None:
     return None
 
 
-def _is_allowed_when_closed(command: Command) -> bool:
-    return isinstance(command, Correct | Reopen | Erase) or (isinstance(command, Record) and command.what in ("note", "issue"))
-
-
 def _make_body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command, component: Component) -> tuple[str, dict[str, Any]]:
     """Validate what is particular to a command, and return the kind and body of its event."""
     match command:
         case Record():
-            return "recorded", {
-                "what": command.what,
-                "by": command.by,
-                "when": command.when,
-                **read_record_details(log, command, component),
-            }
+            details = read_record_details(log, command, component)
+            return "recorded", {"what": command.what, "by": command.by, "when": command.when, **details}
         case Perform():
             party = normalise_name(command.party, PARTIES)
             act = act_named(command.act, party, duties, component)
@@ -179,12 +172,8 @@ def _make_body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command,
         case Ask():
             return "asked", _request_body(command)
         case Arrive():
-            return "arrived", {
-                "event": _find_open_request(log, command.event),
-                "by": command.by,
-                "when": command.when,
-                "text": command.text,
-            }
+            request_number = _find_open_request(log, command.event)
+            return "arrived", {"event": request_number, "by": command.by, "when": command.when, "text": command.text}
         case Reply():
             return "answered", _reply_body(command)
         case Correct():
@@ -246,16 +235,16 @@ def _reply_body(command: Reply) -> dict[str, Any]:
 def _check_correction(log: Sequence[Event], number: int) -> None:
     if number == 1:
         raise CaseError(
-            "the opening event cannot be corrected", None, "use `case evidence` to add evidence, or `case record CASE related ...`"
+            "the opening event cannot be corrected", hint="use `case evidence` to add evidence, or `case record CASE related ...`"
         )
     event = next((event for event in log if event.number == number), None)
     if event is None:
         raise UsageError(f"event {number} does not exist", hint=f"the last event is number {log[-1].number}")
     retracted = retracted_events(log)
     if number in retracted:
-        raise CaseError(f"event {number} has already been corrected", None, "to restore it, correct the correction")
+        raise CaseError(f"event {number} has already been corrected", hint="to restore it, correct the correction")
     if event.kind == "removed":
-        raise CaseError("erased text cannot be restored", None, "record it again")
+        raise CaseError("erased text cannot be restored", hint="record it again")
     if event.kind != "judged":
         return
     later_evidence = [later.number for later in log[number:] if later.kind == "judged"]
@@ -270,7 +259,7 @@ def _trial_body(log: Sequence[Event], command: Try) -> dict[str, Any]:
     require_one_of(command.outcome, OUTCOMES, "outcome of a trial")
     require_one_of(environment.role, ROLES, "role of an environment")
     if not 1 <= command.trials <= TRIALS_MAX:
-        raise UsageError(f"{command.trials} trials cannot be recorded", None, f"specify a count from 1 to {TRIALS_MAX:,}")
+        raise UsageError(f"{command.trials} trials cannot be recorded", hint=f"specify a count from 1 to {TRIALS_MAX:,}")
     _check_environment_unchanged(log, environment)
     body: dict[str, Any] = {
         "environment": environment.to_json(),

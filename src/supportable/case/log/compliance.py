@@ -42,6 +42,10 @@ class ActionInDoubt(NamedTuple):
     component: Component
 
 
+_STATUSES = ("now", "not_yet", "unclear", "done", "ended", "always")
+"""The key of each group of duties, in the order of the fields of `PartyDuties`."""
+
+
 class PartyDuties(NamedTuple):
     """A party's duties, grouped by status.
 
@@ -59,14 +63,7 @@ class PartyDuties(NamedTuple):
 
     @property
     def by_status(self) -> dict[str, tuple[DutyStatus, ...]]:
-        return {
-            "now": self.now,
-            "not_yet": self.not_yet,
-            "unclear": self.unclear,
-            "done": self.done,
-            "ended": self.ended,
-            "always": self.always,
-        }
+        return dict(zip(_STATUSES, self[1:], strict=True))
 
 
 _FINISHED = ("must", "will-try", "should")
@@ -80,15 +77,9 @@ def next_acts(state: State, duties: Sequence[Duty]) -> tuple[PartyDuties, ...]:
     for party in PARTIES:
         party_duties = [duty for duty in statuses if duty.clause.party == party]
         if party_duties:
-            by_party.append(_group_by_status(party, party_duties))
+            groups = (tuple(duty for duty in party_duties if _status_group(duty) == status) for status in _STATUSES)
+            by_party.append(PartyDuties(party, *groups))
     return tuple(by_party)
-
-
-def _group_by_status(party: str, duties: Sequence[DutyStatus]) -> PartyDuties:
-    def select(group: str) -> tuple[DutyStatus, ...]:
-        return tuple(duty for duty in duties if _status_group(duty) == group)
-
-    return PartyDuties(party, select("now"), select("not_yet"), select("unclear"), select("done"), select("ended"), select("always"))
 
 
 def _end_if_moot(duty: DutyStatus, duties: Sequence[Duty], state: State) -> DutyStatus:

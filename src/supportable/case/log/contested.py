@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.case.duties.actions import ACTS, CUSTOMER, REMOVAL_REQUESTS, REPRODUCTION_REQUESTS, refers_to_vendor
+from supportable.case.duties.actions import CUSTOMER, REMOVAL_REQUESTS, REPRODUCTION_REQUESTS, is_burden, refers_to_vendor
 from supportable.case.duties.components import is_about
 from supportable.case.duties.grounds import find_grounds
 from supportable.case.duties.rules import Duty
@@ -87,7 +87,7 @@ def _is_open_demand(event: DatedEvent, ledger: Ledger) -> bool:
     if refers_to_vendor(act):
         contacts = {(CUSTOMER, "engage-vendor"), (CUSTOMER, "contact-hardware-vendor")}
         return contacts.isdisjoint(state.done) and ledger.replied is None
-    return act in ACTS and ACTS[act].burdens
+    return is_burden(act)
 
 
 def _with_grounds(demand: ContestedDemand, log: Sequence[Event], duties: Sequence[Duty], component: Component) -> ContestedDemand:

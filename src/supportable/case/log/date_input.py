@@ -89,7 +89,7 @@ def parse_time(text: str, now: datetime) -> str:
         day = date.fromisoformat(parse_date(day_words, now.date(), ahead=False, expected="time")) if day_words.strip() else now.date()
         return _format_as_utc(datetime.combine(day, at), now)
     except (ValueError, OverflowError, OSError):
-        raise UsageError(f"`{text}` is not a time", None, _HINT) from None
+        raise UsageError(f"`{text}` is not a time", hint=_HINT) from None
 
 
 def _to_24_hours(match: re.Match[str]) -> str:

@@ -18,10 +18,10 @@ def require_one_of(text: str, known: Sequence[str], what: str) -> None:
 def require_text(given: Mapping[str, Any], name: str, hint: str) -> None:
     """Raise `UsageError` if the field `name` is missing or blank."""
     if not str(given.get(name, "")).strip():
-        raise UsageError(f"`{name}` is missing", None, hint)
+        raise UsageError(f"`{name}` is missing", hint=hint)
 
 
 def require_date(text: str) -> None:
     """Raise `UsageError` unless the text is a date such as 2026-12-01."""
     if not is_time(f"{text}T00:00:00Z"):
-        raise UsageError(f"`{text}` is not a date", None, "use YYYY-MM-DD, for example 2026-12-01")
+        raise UsageError(f"`{text}` is not a date", hint="use YYYY-MM-DD, for example 2026-12-01")

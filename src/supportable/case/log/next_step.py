@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.case.duties.actions import ACTS, CUSTOMER, HELP, PROVIDER, UPDATE, act_words, word_for
+from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER, UPDATE, act_words, refused_by, word_for
 from supportable.case.duties.grounds import NO_GROUND, describe_grounds
 from supportable.case.duties.outcomes import NOT_SUPPORTED, OPEN
 from supportable.case.duties.rules import Duty, DutyStatus, State, duty_statuses
@@ -94,7 +94,9 @@ def next_step(
     if not ledger.state.is_open:
         return None
     duties = [duty for duty in duties if not duty.replaced]
-    now = _list_duties_of_this_stage(duties, ledger.state)
+    # A duty without conditions holds at every stage of a case, and so proposes no step.
+    staged_duties = [duty for duty in duty_statuses(duties, ledger.state) if duty.clause.when or duty.clause.until]
+    now = [duty for duty in staged_duties if duty.truth is TRUE]
     ruled_out_question = cause_steps.ask_if_ruled_out(ledger, duties)
 
     # The first step that applies wins.
@@ -131,12 +133,6 @@ def next_step(
     step = recall_removals(step, (ledger, *others))
     selection = ("--component", about.id) if others else ()
     return _write_step(step._replace(since=step.since or ledger.moved), case, about, selection, store)
-
-
-def _list_duties_of_this_stage(duties: Sequence[Duty], state: State) -> list[DutyStatus]:
-    """Return the duties in effect, without those that hold at every stage of a case."""
-    staged = [duty for duty in duty_statuses(duties, state) if duty.clause.when or duty.clause.until]
-    return [duty for duty in staged if duty.truth is TRUE]
 
 
 def _write_step(step: Proposal, case: str, about: Component, selection: tuple[str, ...], store: str) -> Step:
@@ -210,7 +206,7 @@ def _object_to(contested: Sequence[ContestedDemand], component: Component) -> Pr
         return None
     action = act_words(demand.act, component)
     # A refusal denies another action, such as the help. Other demands deny nothing.
-    refused_act = ACTS[demand.act].denies if demand.act in ACTS else ""
+    refused_act = refused_by(demand.act)
     if refused_act and not demand.is_forbidden:
         return None  # the other steps settle whether help is owed, or lead to the referral
     grounds = [ProposedOption(describe_grounds(names, component), ("record", "grounds", *names)) for names in demand.grounds]

@@ -122,7 +122,6 @@ class LedgerBuilder:
         return self.state if is_only_reported else self.state._replace(reproduction=by_trials)
 
     def is_about(self, event: DatedEvent) -> bool:
-        """Whether an event counts for this component."""
         return is_about(event.kind, event.body, self.component)
 
     def take(self, event: DatedEvent) -> None:
@@ -255,8 +254,6 @@ class LedgerBuilder:
                 self.about = self.about._replace(ticket=str(body["ticket"]))
             case "goal":
                 self.goal = Goal.from_json(body)
-            case _:
-                pass
 
     def _take_grounds(self, grounds: Sequence[str]) -> None:
         """Apply the reasons that support gave for a demand, such as `efforts-failed`. A recorded trial outweighs `not-reproduced`."""

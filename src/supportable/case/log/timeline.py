@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.case.duties.actions import ACTS, PROVIDER
+from supportable.case.duties.actions import PROVIDER, is_burden
 from supportable.case.log.events import Event
 
 
@@ -25,8 +25,7 @@ class DatedEvent(NamedTuple):
     @property
     def is_demand(self) -> bool:
         """Whether the provider puts a burden on the customer: it demands something, refers the customer elsewhere, or refuses help."""
-        act = self.body.get("act", "")
-        return self.is_providers_action and act in ACTS and ACTS[act].burdens
+        return self.is_providers_action and is_burden(self.body["act"])
 
     @property
     def is_providers_action(self) -> bool:

@@ -152,13 +152,9 @@ def _visible_texts(message: Message) -> Iterator[str]:
             yield from _visible_texts(part)
     elif kind in ("text/plain", "text/html") and message.get_content_disposition() != "attachment":
         payload = message.get_payload(decode=True)
-        text = decode_as_labelled(payload, _charset(message))[:TEXT_MAX] if isinstance(payload, bytes) else ""
+        charset = re.search(r"(?i)charset=\"?([\w-]{1,40})", _header(message, "content-type"))
+        text = decode_as_labelled(payload, charset[1] if charset else "")[:TEXT_MAX] if isinstance(payload, bytes) else ""
         yield text_of_html(text) if kind == "text/html" else text
-
-
-def _charset(message: Message) -> str:
-    match = re.search(r"(?i)charset=\"?([\w-]{1,40})", _header(message, "content-type"))
-    return match[1] if match else ""
 
 
 def _header(message: Message, name: str) -> str:

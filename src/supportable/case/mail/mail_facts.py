@@ -123,8 +123,9 @@ def facts_of(mail: Mail, confirmed: str = "") -> MailFacts:
         return facts_of(mail.forwarded, confirmed)
     text = _ADDRESS.sub(" ", redact_typed(mail.text[:READ_MAX]))
     newest_message = _EARLIER_MESSAGE.split(text, maxsplit=1)[0]
+    newest_sentences = _as_sentences(newest_message)
     text_and_subject = " ".join(f"{without_lab_platform(_as_sentences(text))} {redact_typed(mail.subject)}".split())
-    demand_text = _extract_demands(_as_sentences(newest_message), confirmed)
+    demand_text = _extract_demands(newest_sentences, confirmed)
     ticket = _TICKET.search(f"{mail.subject}\n{text}")
     components = components_named(text_and_subject)
 
@@ -133,12 +134,12 @@ def facts_of(mail: Mail, confirmed: str = "") -> MailFacts:
     if not (demanded or has_only_old_demand):
         demanded = owners_of_drivers(newest_message)
     if not any(component.product for component in demanded):
-        demanded = _find_product_pointed_to(components, _as_sentences(newest_message), confirmed) or demanded
+        demanded = _find_product_pointed_to(components, newest_sentences, confirmed) or demanded
 
     unknown_products = [name for before, name in unknown_names(demand_text, text_of(demand_text)) if takes_product(before)]
     known_products = {component.product for component in components}
     unknown_products = [name for name in dict.fromkeys(unknown_products) if name not in known_products]
-    proposed_demand = demand_made(_as_sentences(newest_message)) or _earlier_demand(text, newest_message)
+    proposed_demand = demand_made(newest_sentences) or _earlier_demand(text, newest_sentences)
     sent = mail.sent.strftime("%Y-%m-%dT%H:%M:%SZ") if mail.sent and mail.sent.year >= 1970 else ""
     return MailFacts(
         subject=first_words(redact(mail.subject), 30),
@@ -161,7 +162,7 @@ def facts_of(mail: Mail, confirmed: str = "") -> MailFacts:
 def _earlier_demand(text: str, newest: str) -> Demand | None:
     """Return the demand of a thread, unless its newest message speaks of that demand without making it."""
     demand = demand_made(_as_sentences(text))
-    mentioned = demand_in(_as_sentences(newest))
+    mentioned = demand_in(newest)
     is_waived = mentioned is demand or {mentioned, demand} == {Demand.REMOVE, Demand.REMOVE_BEFORE_HELP}
     return None if is_waived else demand
 

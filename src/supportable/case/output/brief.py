@@ -12,16 +12,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from supportable.case.duties.actions import ACTS, HELP, PROVIDER
+from supportable.case.duties.actions import ACTS, HELP, PROVIDER, is_burden
 from supportable.case.duties.answers import overall_of, vendor_line
 from supportable.case.duties.components import describe_component
 from supportable.case.duties.outcomes import NOT_SUPPORTED, OPEN
-from supportable.case.evidence import Change, EvidenceComparison
+from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.cause_steps import allows_own_trials
 from supportable.case.log.compliance import PartyDuties
-from supportable.case.log.next_step import Step
 from supportable.case.log.proposals import TRIAL
+from supportable.case.log.record_details import PRIORITIES
+from supportable.case.stores.store import CaseRow
 from supportable.case.words import TimeFormatter, caveat, duty_sentence, duty_words, known_so_far, provider_name, replaced_note, the_party
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, component_from
@@ -30,7 +31,6 @@ from supportable.pages.words import counted, printable, wrap_lines
 from supportable.verdict.words import answer, cited
 
 _DEMANDS_ABOUT_A_COMPONENT = ("remove", "remove-before-help", "reproduce", "refuse")
-_URGENCY = ("urgent", "high", "normal", "low")
 
 
 def heading(case: CaseFile, width: int) -> Iterator[str]:
@@ -111,7 +111,9 @@ def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
     """Yield the next step and the command that records it."""
     step = case.next_step()
     if step is not None:
-        yield from wrap_lines(_describe_step(step, case), width, indent, indent + 2)
+        party = the_party(step.party, case.opening["issuer"], case.component)
+        until = f", by {step.until}" if step.until else ""
+        yield from wrap_lines(printable(f"next step for {party}: {step.words}{until}"), width, indent, indent + 2)
         command_indent = indent + 2
         for option in step.options:
             if option.words:
@@ -123,17 +125,12 @@ def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
 def demand_lines(case: CaseFile, width: int) -> Iterator[str]:
     """Yield how a customer records what support said, until the case has such an entry."""
     providers_acts = [act for party, act in case.ledger.state.done if party == PROVIDER]
-    has_demand = any(act in ACTS and ACTS[act].burdens for act in providers_acts)
+    has_demand = any(map(is_burden, providers_acts))
     if has_demand or case.has_unclear_demand or not case.ledger.state.is_open:
         return
     act, *others = _DEMANDS_ABOUT_A_COMPONENT if case.has_component else ("refuse", "update")
     yield from wrap_lines(f"to record what support told you (or {', '.join(others)}, ...):", width, 0, 2)
     yield command_line(case.component_command("act", case.opening["issuer"], act), 2)
-
-
-def _describe_step(step: Step, case: CaseFile) -> str:
-    until = f", by {step.until}" if step.until else ""
-    return printable(f"next step for {the_party(step.party, case.opening['issuer'], case.component)}: {step.words}{until}")
 
 
 def now_lines(case: CaseFile, nexts: Sequence[PartyDuties], party: str, width: int) -> Iterator[str]:
@@ -185,16 +182,12 @@ def changed(found: EvidenceComparison, issuer: str, width: int) -> Iterator[str]
     for remark in found.remarks:
         yield from wrap_lines(printable(remark), width, 2, 4)
     for change in found.changes:
-        yield from wrap_lines(_describe_change(change, issuer), width, 2, 4)
+        party, when = provider_name(change.party, issuer, change.component), "now" if change.now else "no longer"
+        yield from wrap_lines(f"{party}, {when}: {duty_words(change.clause, change.component)}", width, 2, 4)
     if not found.changes:
         yield "  no change to what either party must or may do"
     if found.today:
         yield from wrap_lines(printable(f"under today's policy: {found.today}"), width, 2, 4)
-
-
-def _describe_change(change: Change, issuer: str) -> str:
-    when = "now" if change.now else "no longer"
-    return f"{provider_name(change.party, issuer, change.component)}, {when}: {duty_words(change.clause, change.component)}"
 
 
 def is_late(summary: Mapping[str, Any], today: str) -> bool:
@@ -212,14 +205,14 @@ def matches_filters(summary: Mapping[str, Any], today: str, *, owner: str | None
     return not late or is_late(summary, today)
 
 
-def by_urgency(rows: Iterable[Any], today: str) -> list[Any]:
+def by_urgency(rows: Iterable[CaseRow], today: str) -> list[CaseRow]:
     """Sort cases by urgency: open first, then overdue, then by priority and due date."""
 
-    def urgency(row: Any) -> tuple[Any, ...]:
+    def urgency(row: CaseRow) -> tuple[Any, ...]:
         summary, step = row.summary, row.summary.get("next") or {}
         priority = summary.get("priority") or "normal"
         is_open = summary.get("status") == "open"
-        return not is_open, not is_late(summary, today), _URGENCY.index(priority), step.get("until") or "9999", row.case
+        return not is_open, not is_late(summary, today), PRIORITIES.index(priority), step.get("until") or "9999", row.case
 
     return sorted(rows, key=urgency)
 

@@ -20,7 +20,7 @@ from supportable.case.evidence import EvidenceComparison
 from supportable.case.letters.letter_parts import address_of
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ComplianceProblem, PartyDuties
-from supportable.case.log.events import REMOVED_TEXT, Event
+from supportable.case.log.events import REMOVED_TEXT
 from supportable.case.log.ledger import Environment
 from supportable.case.log.timeline import retracted_events
 from supportable.case.output.brief import status_in_words
@@ -99,7 +99,7 @@ def grouped(found: Sequence[ComplianceProblem]) -> list[tuple[str, list[tuple[st
 
 
 class Report:
-    """The HTML reports. `local` formats a time in the reader's time zone, and `width` is ignored."""
+    """The HTML reports, which `CaseReport` describes. `local` formats a time in the reader's time zone, and `width` is ignored."""
 
     def __init__(self, width: int, local: TimeFormatter) -> None:
         del width
@@ -160,7 +160,6 @@ class Report:
         return self._page(template, case.sources, case.component, eyebrow=eyebrow, title=title, case=case, **values)
 
     def listing(self, rows: Iterable[CaseRow], where: str, today: str = "", store: str = "") -> str:
-        """Return all cases, a row each."""
         return self._page(
             "case/pages/listing.html.jinja",
             {},
@@ -173,7 +172,6 @@ class Report:
         )
 
     def show(self, case: CaseFile) -> str:
-        """Render the status and history of a case."""
         return self._case(
             "case/pages/show.html.jinja",
             "Support case",
@@ -184,15 +182,12 @@ class Report:
         )
 
     def opened(self, case: CaseFile) -> str:
-        """Return a new case as `next_acts` does."""
         return self.next_acts(case, case.next_acts())
 
     def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
-        """Return a case after new evidence, with the answer it had before."""
         return self._case("case/pages/compared.html.jinja", "New evidence", case, found=found)
 
     def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
-        """Render each party's current duties, and the conditions of the others."""
         shown = [side for side in nexts if party in ("", side.party)]
         silent = parties_without_duties(case, nexts, party)
         return self._case(
@@ -209,7 +204,6 @@ class Report:
         )
 
     def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
-        """Render the compliance problems as of `today`, by party and kind."""
         parties = {problem.objection.party for problem in found}
         parties_without_problems = [party for party in ("support-provider", "customer") if party not in parties]
         return self._case(
@@ -226,8 +220,6 @@ class Report:
         )
 
     def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
-        """Render the latest entry and any compliance problems that it causes."""
-        events: dict[int, Event] = {event.number: event for event in case.log}
         return self._case(
             "case/pages/conduct.html.jinja",
             "Recorded",
@@ -236,11 +228,10 @@ class Report:
             groups=grouped(held),
             in_doubt=[action for action in case.in_doubt() if action.number == case.log[-1].number],
             kind_words=KIND_WORDS,
-            events=events,
+            events={event.number: event for event in case.log},
         )
 
     def rehearsal(self, rehearsed: RehearsalReport) -> str:
-        """Render the possible outcomes of a case, with a diagram of its stages."""
         shown = diagram(rehearsed.rehearsal, stage=rehearsed.stage)
         return self._page(
             "case/pages/rehearsal.html.jinja",
@@ -258,11 +249,9 @@ class Report:
         )
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
-        """Render the trial result for each environment."""
         return self._case("case/pages/reproduction.html.jinja", "Trial results", case, found=found, interval=interval)
 
     def plan(self, plan: Plan) -> str:
-        """Return how many trials a goal needs."""
         return self._page("case/pages/plan.html.jinja", {}, title="Reproduction plan", plan=plan)
 
 

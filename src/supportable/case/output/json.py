@@ -25,7 +25,6 @@ from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.rehearsal.stage_edges import picture
 from supportable.case.stores.store import CaseRow
-from supportable.case.words import TimeFormatter
 from supportable.policy.engine.clauses import Clause
 from supportable.trials.attribution import Difference, SearchStep
 from supportable.trials.decision import Decision, Plan
@@ -228,13 +227,9 @@ def decision_of(environment: Environment, decision: Decision) -> dict[str, Any]:
 
 
 class Report:
-    """The JSON reports. The width and time zone are ignored."""
-
-    def __init__(self, width: int, local: TimeFormatter) -> None:
-        pass
+    """The JSON reports. `CaseReport` describes the methods."""
 
     def listing(self, rows: Iterable[CaseRow], _where: str, _today: str = "", _store: str = "") -> str:
-        """Return all cases with their stored summaries."""
         cases = [
             {"id": row.case, "first_at": row.first_at, "last_at": row.last_at, "events": row.number, "summary": dict(row.summary)}
             for row in rows
@@ -242,15 +237,12 @@ class Report:
         return _document(cases=cases)
 
     def show(self, case: CaseFile) -> str:
-        """Return a case with all its events."""
         return _document(case=case_of(case), events=[event_of(event) for event in case.log])
 
     def opened(self, case: CaseFile) -> str:
-        """Return a new case as `next_acts` does."""
         return self.next_acts(case, case.next_acts())
 
     def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
-        """Return what new evidence changed."""
         changes = [
             {"party": change.party, "now": change.now, "act": change.clause.act, **(clause_of(change.clause) or {})}
             for change in found.changes
@@ -260,16 +252,13 @@ class Report:
         )
 
     def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
-        """Return the status of every duty of every party."""
         parties = [party_duties_of(side, duty_of) for side in nexts if party in ("", side.party)]
         return _document(case=case_of(case), next=parties if case.ledger.state.is_open else [])
 
     def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
-        """Return the compliance problems."""
         return _document(case=case_of(case), until=today, objections=list(map(objection_of, found)), **doubts_of(case.in_doubt()))
 
     def rehearsal(self, rehearsed: RehearsalReport) -> str:
-        """Return the possible outcomes of a case."""
         rehearsal, related = rehearsed.rehearsal, relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
         other_components = [component.plain() for component in rehearsed.other_components]
         requests = [
@@ -319,11 +308,9 @@ class Report:
         )
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
-        """Return the trial result for each environment."""
         return _document(case=case_of(case), goal=case.ledger.goal.to_json(), environments=[decision_of(*result) for result in found])
 
     def plan(self, plan: Plan) -> str:
-        """Return how many trials a goal needs."""
         return _document(
             plan={
                 "goal": plan.goal.to_json(),
@@ -335,13 +322,11 @@ class Report:
         )
 
     def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
-        """Return the latest entry and any compliance problems that it causes."""
         event = case.log[-1]
         doubts = doubts_of(action for action in case.in_doubt() if action.number == event.number)
         return _document(case=case_of(case), event=event_of(event), objections=list(map(objection_of, held)), **doubts)
 
     def verified(self, found: Verified, by_receipt: bool) -> str:
-        """Return the result of verifying a case."""
         problems = [problem.message for problem in found.problems]
         receipt = {"number": found.number, "digest": found.digest}
         removed = [{"at": event.at, "events": event.body["events"], "why": event.body["text"]} for event in found.removed]
@@ -350,13 +335,11 @@ class Report:
         )
 
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
-        """Return the results of a lab run."""
         return _document(
             lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*result) for result in found]
         )
 
     def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
-        """Return which component makes the issue appear, or what to try next."""
         tried = [{"as_in_the_subject": sorted(configuration), "outcome": decision.outcome} for configuration, decision in step.tried]
         skipped = [{"as_in_the_subject": sorted(configuration), "reason": reason} for configuration, reason in step.skipped]
         return _document(

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.rehearsal.stages import CASE, ENDS, SEARCH, TONES, Diagram, diagram, members
-from supportable.case.words import TimeFormatter, party_name
+from supportable.case.words import party_name
 
 _COLOURS = {
     "full": "fill:#edf5f0,stroke:#1a6638,color:#1a6638",
@@ -41,13 +41,9 @@ def identifier(name: str) -> str:
 
 
 class Report:
-    """The Mermaid report, for rehearsals only. The width and time zone are ignored."""
-
-    def __init__(self, width: int, local: TimeFormatter) -> None:
-        del width, local
+    """The Mermaid report, for rehearsals only."""
 
     def rehearsal(self, rehearsed: RehearsalReport) -> str:
-        """Return the possible outcomes of a case as a state diagram."""
         return "\n".join(_lines(diagram(rehearsed.rehearsal), plain(rehearsed.deployment.name), rehearsed.verdict.issuer)) + "\n"
 
 

@@ -69,7 +69,7 @@ def reporter(form: str, width: int, local: Callable[[str], str]) -> CaseReport:
     if form == "json":
         from supportable.case.output import json
 
-        return json.Report(width, local)
+        return json.Report()
     # These two have only the reports of the commands that offer them.
     if form == "html":
         from supportable.case.output import html
@@ -78,5 +78,5 @@ def reporter(form: str, width: int, local: Callable[[str], str]) -> CaseReport:
     if form == "mermaid":
         from supportable.case.output import mermaid
 
-        return cast("CaseReport", mermaid.Report(width, local))
+        return cast("CaseReport", mermaid.Report())
     raise unknown_word(form, ("text", "json", "html", "mermaid"), "format")

@@ -10,13 +10,12 @@ The two numbers of `wrap_lines` are the indents of the first line and of the oth
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.output.stack_text import stack_paragraph
 from supportable.case.casework import Verified
 from supportable.case.duties.actions import KINDS_OF_DEMAND, act_words
 from supportable.case.duties.answers import stack_of
-from supportable.case.duties.rules import DutyStatus
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.letters.customer_occasions import ENGAGE
 from supportable.case.letters.letter_due import OBJECTION, QUESTIONS, letters_due
@@ -101,7 +100,8 @@ def _duty_lines(case: CaseFile, duties: PartyDuties, width: int) -> Iterator[str
             elif status == "ended":
                 yield from wrap_lines(f"because: {ended_by(duty)}", width, 4, 6)
             elif status != "now":
-                yield from _unmet_lines(duty, missing, width)
+                for kind, reason in unmet_conditions(duty, missing):
+                    yield from wrap_lines(f"{CONDITION_LABELS[kind]}: {reason}", width, 4, 6)
             yield from quotation_lines(clause, packs, width, 4, duty_sentence(clause, issuer, case.component))
             yield from wrap_lines(caveat(clause, packs.get(clause.id)), width, 4, 6)
     for duty in duties.done:
@@ -178,20 +178,14 @@ def _history_lines(case: CaseFile, local: TimeFormatter, width: int) -> Iterator
             yield from wrap_lines(f"file: {printable(name)}", width, 6, 8)
 
 
-def _unmet_lines(duty: DutyStatus, missing: Mapping[str, tuple[str, ...]], width: int) -> Iterator[str]:
-    for kind, words in unmet_conditions(duty, missing):
-        yield from wrap_lines(f"{CONDITION_LABELS[kind]}: {words}", width, 4, 6)
-
-
 class Report:
-    """The text reports about cases, for a terminal of `width` columns; `local` writes a time in the reader's time zone."""
+    """The text reports, which `CaseReport` describes, for `width` columns. `local` writes a time in the reader's time zone."""
 
     def __init__(self, width: int, local: TimeFormatter) -> None:
         self.width = width
         self.local = local
 
     def listing(self, rows: Iterable[CaseRow], where: str, today: str = "", store: str = "") -> str:
-        """Return all cases, a paragraph each."""
         lines = [line for row in rows for line in brief.row_lines(row.case, row.summary, today, self.local, self.width)]
         if not lines:
             lines += wrap_lines(f"no matching cases in {where}", self.width, 0, 2)
@@ -199,18 +193,15 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def opened(self, case: CaseFile) -> str:
-        """Return the answer of a new case, what is known, and the next question."""
         lines = [*brief.heading(case, self.width), *brief.demand_lines(case, self.width), *brief.step_lines(case, self.width)]
         return "\n".join(lines) + "\n"
 
     def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
-        """Return what new evidence changed, and what is next."""
         lines = wrap_lines(f"{case.id}: event {case.log[-1].number}: checked again with the new evidence", self.width, 0, 2)
         lines += [*brief.changed(found, case.opening["issuer"], self.width), *brief.step_lines(case, self.width, 2)]
         return "\n".join(lines) + "\n"
 
     def show(self, case: CaseFile) -> str:
-        """Render the status and history of a case."""
         local, width = self.local, self.width
         lines = [*full_heading(case, local, width), *stack_paragraph(stack_of(case.answer), width)]
         lines += ["", "Status", *_status_lines(case, width), *_ticket_lines(case, width), "", "History"]
@@ -221,7 +212,6 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", full: bool = True) -> str:
-        """Render each party's current duties. With `full`, also the future and ended ones with their conditions."""
         local, width = self.local, self.width
         if not full and case.ledger.state.is_open:
             lines = [*brief.heading(case, width), *brief.now_lines(case, nexts, party, width)]
@@ -245,7 +235,6 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
-        """Render the compliance problems as of `today`."""
         local, width = self.local, self.width
         issuer = case.opening["issuer"]
         lines = [*full_heading(case, local, width), ""]
@@ -282,7 +271,6 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
-        """Render the latest entry and any compliance problems that it causes."""
         width = self.width
         event = case.log[-1]
         lines = wrap_lines(f"{case.id}: recorded as event {event.number}: {event_words(event)}", width, 0, 2)
@@ -299,19 +287,15 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def rehearsal(self, rehearsed: RehearsalReport) -> str:
-        """Render the possible outcomes of a case."""
         return text_rehearsal.render_rehearsal(rehearsed, self.width)
 
     def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]], statistics: bool = True) -> str:
-        """Render the trial result for each environment."""
         return text_trials.render_results(case, found, statistics, self.local, self.width)
 
     def plan(self, plan: Plan) -> str:
-        """Return how many trials a goal needs."""
         return text_trials.render_plan(plan, self.width)
 
     def verified(self, found: Verified, by_receipt: bool) -> str:
-        """Render the result of verifying a case."""
         width = self.width
         lines: list[str] = []
         for problem in found.problems:
@@ -329,9 +313,7 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
-        """Render the results of a lab run."""
         return text_trials.render_run(lab, found, folder, case, recorded, self.width)
 
     def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
-        """Return which component makes the issue appear, or what to try next."""
         return text_trials.render_attribution(case, found, step, self.local, self.width)

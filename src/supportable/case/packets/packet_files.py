@@ -11,7 +11,7 @@ The output is identical on every machine: times are UTC and floats have six sign
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from hashlib import sha256
 from typing import Any
 
@@ -140,16 +140,8 @@ def cut(text: str, most: int) -> str:
     >>> cut("abcdef", 5), cut("abcde", 5)
     ('ab...', 'abcde')
     """
-    if _count_utf16_units(text) <= most:
-        return text
-    shortened = text[: most - 3]
-    while _count_utf16_units(shortened) > most - 3:
-        shortened = shortened[:-1]
-    return shortened + "..."
-
-
-def _count_utf16_units(text: str) -> int:
-    return len(text) + sum(character > "\uffff" for character in text)
+    units = text.encode("utf-16-le")
+    return text if len(units) <= 2 * most else units[: 2 * (most - 3)].decode("utf-16-le", "ignore") + "..."
 
 
 class _Pages(Report):
@@ -217,9 +209,9 @@ def _cited_duties(packet: Packet) -> Iterator[DutyStatus]:
         yield from (*side.now, *side.not_yet, *side.unclear, *side.done, *side.ended, *side.always)
 
 
-def describe(packet: Packet, output: str, names: Mapping[str, int], form: str) -> str:
+def describe(packet: Packet, output: str, form: str) -> str:
     """Summarise for the sender, as text or JSON, what a packet omits and replaces."""
-    left_out = sum(packet.left_out.values())
+    left_out, names = sum(packet.left_out.values()), count_pseudonyms(packet.renamed)
     if form == "json":
         parts = {"events": packet.events_left_out, "facts": left_out, "fields": dict(packet.left_out)}
         summary = {"packet": output, "recipient": packet.recipient, "left_out": parts, "names_replaced": dict(sorted(names.items()))}

@@ -13,7 +13,7 @@ from typing import Any
 
 from supportable.case.log.compliance import PartyDuties, next_acts
 from supportable.case.log.events import Event
-from supportable.case.log.ledger import Attempt
+from supportable.case.log.ledger import Attempt, Environment
 from supportable.case.log.state import reproduction_of
 from supportable.case.output.json import case_of, clause_of, decision_of, duty_status_of, party_duties_of, verdict_of
 from supportable.case.packets.packet_parts import Packet, Referral
@@ -22,7 +22,7 @@ from supportable.case.words import event_words
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known, Unknown
 from supportable.policy.engine.evaluate import Read
-from supportable.verdict.judge import Verdict
+from supportable.trials.decision import Decision
 
 SCHEMA = "supportable/packet/1"
 
@@ -31,6 +31,9 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     """Return a packet as plain values, schema `supportable/packet/1`."""
     case = packet.case
     opening = case.opening
+    findings = [
+        {"kind": finding.clause.kind, "outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in case.verdict.findings
+    ]
     trials = [_round_floats(_trial_of(environment, decision, packet)) for environment, decision in reproduction_of(case.ledger)]
     return {
         "schema": SCHEMA,
@@ -45,7 +48,7 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
             "state": case_of(case)["state"],
             "receipt": receipt_of(packet),
         },
-        "verdict": {**verdict_of(case.verdict), "findings": _findings_of(case.verdict)},
+        "verdict": {**verdict_of(case.verdict), "findings": findings},
         "referral": {
             "recorded": list(map(_referral_of, packet.referrals)),
             "possible": list(map(duty_status_of, packet.possible)),
@@ -90,10 +93,6 @@ def list_duties(packet: Packet) -> list[PartyDuties]:
     return [side for side in next_acts(case.ledger.state, case.duties) if side.party in packet.sides]
 
 
-def _findings_of(verdict: Verdict) -> list[dict[str, Any]]:
-    return [{"kind": finding.clause.kind, "outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in verdict.findings]
-
-
 _INTERNAL_ENVIRONMENT_FIELDS = ("digest", "supposed", "missing", "vouched", "without", "apart_from_end", "lacks")
 """Fields of an environment that are not sent."""
 _INTERNAL_FIELDS = (
@@ -122,7 +121,7 @@ def _body_of(event: Event) -> dict[str, Any]:
     return body
 
 
-def _trial_of(environment: Any, decision: Any, packet: Packet) -> dict[str, Any]:
+def _trial_of(environment: Environment, decision: Decision, packet: Packet) -> dict[str, Any]:
     trial = decision_of(environment, decision)
     trial["environment"] = {name: value for name, value in trial["environment"].items() if name not in _INTERNAL_ENVIRONMENT_FIELDS}
     attempts = [attempt for attempt in packet.case.ledger.attempts if attempt.environment == environment.name]

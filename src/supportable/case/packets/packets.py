@@ -14,15 +14,14 @@ A component is a third party's product in the case. The `sides` are the provider
 from __future__ import annotations
 
 import json
-from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from supportable.case.duties.actions import ACTS
-from supportable.case.duties.case_policy import Policy, by_policy, duties_of, stored_deployment
+from supportable.case.duties.case_policy import by_policy, duties_of, stored_deployment
 from supportable.case.duties.components import components_in, is_about, list_version_fields
 from supportable.case.duties.rules import Duty, DutyStatus, duty_statuses
-from supportable.case.loading import duties_after_removal, policy_of
+from supportable.case.loading import duties_after_removal
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.events import Event
 from supportable.case.log.state import ledger_of
@@ -43,8 +42,9 @@ from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
+from supportable.facts.truth import FALSE, TRUE
 from supportable.files.archive import archive
-from supportable.files.save import check_places, save_files
+from supportable.files.save import save_files
 from supportable.policy.engine.clauses import PARTIES
 from supportable.policy.engine.topics import for_topics, topics_of
 from supportable.verdict.judge import Verdict
@@ -52,21 +52,21 @@ from supportable.verdict.judge import Verdict
 RECIPIENTS = tuple(party for party in PARTIES if party != "support-provider")
 
 
-def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, cache: Path | None, *, omit_typed: bool = False) -> Packet:
+def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, *, omit_typed: bool = False) -> Packet:
     """Build the packet of a case. Raise `CaseError` if redaction would change its verdict, duties or state."""
-    policy = policy_of(store, case, cache)
     if case.component.party != recipient:
         case = next((case.about(component) for component in case.components if component.party == recipient), case)
-    rules = _collect_rules(case, policy)
-    environments = {environment.name: stored_deployment(store, environment.digest) for environment in case.ledger.environments.values()}
+    rules = _collect_rules(case)
+    environments = {name: stored_deployment(store, environment.digest) for name, environment in case.ledger.environments.items()}
     redaction = Redaction(_find_names(store, case, recipient, rules), rules, keep_names=keep_names, omit_typed=omit_typed)
 
     included_fields = _choose_fields(case, rules, recipient)
     sides = frozenset(("support-provider", "customer", recipient))
-    redacted = _redact_keeping_verdict(case, redaction, included_fields, sides, policy)
+    redacted = _redact_keeping_verdict(case, redaction, included_fields, sides)
     log = _redact_log(case, redaction)
-    component = _find_component(log, case.component)
-    redacted_case = _replay_redacted(case, log, component, redacted, redaction, policy)
+    # The component under the name that the redacted log has for it.
+    component = next((other for other in components_in(entries_of(log)) if other.id == case.component.id), case.component)
+    redacted_case = _replay_redacted(case, log, component, redacted, redaction)
     events_for_recipient = _choose_events(log, component, recipient, sides)
 
     typed_names = tuple(name for _, name in guess_names(case.log) if redaction.text(name) != name)
@@ -84,7 +84,7 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
         left_out=redacted.left_out,
         events_left_out=len(log) - len(events_for_recipient),
         referrals=tuple(_list_referrals(redacted_case, recipient)),
-        possible=_list_possible_referrals(redacted_case.duties, redacted_case, recipient),
+        possible=_list_possible_referrals(redacted_case, recipient),
         environments=redacted_environments,
     )
     # Imported late, because only building a packet needs the page templates.
@@ -93,9 +93,9 @@ def packet(store: CaseStore, case: CaseFile, recipient: str, keep_names: bool, c
     return bare_packet._replace(members=tuple(packet_files.members(bare_packet, events_for_recipient)))
 
 
-def preview_typed_text(store: CaseStore, case: CaseFile, cache: Path | None) -> tuple[str, ...]:
+def preview_typed_text(store: CaseStore, case: CaseFile) -> tuple[str, ...]:
     """Return the redacted free text that a packet can have, whoever its recipient is."""
-    rules = _collect_rules(case, policy_of(store, case, cache))
+    rules = _collect_rules(case)
     redaction = Redaction(_find_names(store, case, case.component.party, rules), rules)
     events = _choose_events(_redact_log(case, redaction), case.component, "customer", frozenset(PARTIES))
     return _list_typed_text(events, redaction)
@@ -116,12 +116,14 @@ def _list_typed_text(events: Sequence[Event], redaction: Redaction) -> tuple[str
 _HINT = "this is a bug in supportable; `--keep-names` may work around it"
 
 
-def _collect_rules(case: CaseFile, policy: Policy) -> Rules:
+def _collect_rules(case: CaseFile) -> Rules:
     """Return the clauses whose facts a packet retains: those of the case's vendor, and the duties of the component's vendor."""
     vendor_rules = [
-        (clause, compiled.pack.matrices) for compiled in for_topics(policy.compiled, case.deployment) for clause in compiled.pack.clauses
+        (clause, compiled.pack.matrices)
+        for compiled in for_topics(case.policy.compiled, case.deployment)
+        for clause in compiled.pack.clauses
     ]
-    makers = [compiled.pack for compiled in policy.others if compiled.pack.issuer == case.component.issuer]
+    makers = [compiled.pack for compiled in case.policy.others if compiled.pack.issuer == case.component.issuer]
     makers_rules = [(clause, pack.matrices) for pack in makers for clause in pack.clauses]
     makers_duties = [(clause, matrices) for clause, matrices in makers_rules if clause.party == case.component.party]
     return [*vendor_rules, *makers_duties]
@@ -153,20 +155,13 @@ def _redact_log(case: CaseFile, redaction: Redaction) -> tuple[Event, ...]:
     return tuple(redact_event(_drop_other_components(event, case.component), redaction, acts) for event in case.log)
 
 
-def _find_component(log: Sequence[Event], original: Component) -> Component:
-    """Return a component as the redacted log names it."""
-    return next((named for named in components_in(entries_of(log)) if named.id == original.id), original)
-
-
-def _replay_redacted(
-    case: CaseFile, log: tuple[Event, ...], component: Component, redacted: Redacted, redaction: Redaction, policy: Policy
-) -> CaseFile:
+def _replay_redacted(case: CaseFile, log: tuple[Event, ...], component: Component, redacted: Redacted, redaction: Redaction) -> CaseFile:
     """Rebuild a case from its redacted log and deployment. Raise `CaseError` if its state or duties then differ."""
-    verdict = by_policy(redacted.deployment, policy)
-    duties = duties_of(verdict, redacted.deployment, policy, case.answer, component, case.opening["as_of"])
+    verdict = by_policy(redacted.deployment, case.policy)
+    duties = duties_of(verdict, redacted.deployment, case.policy, case.answer, component, case.opening["as_of"])
     if case.earlier and case.ledger.state.removal == "done":
         duties = duties_after_removal(case.duties, duties)
-    redacted_case = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), policy=policy)
+    redacted_case = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), case.policy)
     if redacted_case.ledger.state != case.ledger.state or _without_sentences(redacted_case.duties) != _without_sentences(case.duties):
         raise CaseError("redaction would change the state of the case; nothing was written", hint=_HINT)
     return redacted_case
@@ -205,15 +200,13 @@ def _without_sentences(duties: Sequence[Duty]) -> list[Duty]:
     return [duty._replace(clause=duty.clause._replace(says=""), component=CLUSTER_SERVICE) for duty in duties]
 
 
-def _redact_keeping_verdict(
-    case: CaseFile, redaction: Redaction, included: frozenset[str], sides: frozenset[str], policy: Policy
-) -> Redacted:
+def _redact_keeping_verdict(case: CaseFile, redaction: Redaction, included: frozenset[str], sides: frozenset[str]) -> Redacted:
     """Redact the deployment, omitting other parties' contracts if no clause depends on them. Raise if the verdict changes."""
     # `None` keeps the contracts with all parties.
     for parties in (sides, None):
         # The verdict's deployment lacks expired contracts. Redaction may drop a contract's date, and it would then look active.
         redacted = redact_deployment(case.verdict.deployment, redaction, included, parties)
-        if same_findings(case.verdict, by_policy(redacted.deployment, policy)):
+        if same_findings(case.verdict, by_policy(redacted.deployment, case.policy)):
             return redacted
     raise CaseError("redaction would change the verdict; nothing was written", hint=_HINT)
 
@@ -222,12 +215,10 @@ def _concerns_sides(kind: str, body: Mapping[str, object], sides: frozenset[str]
     """Whether an event concerns these parties. Efforts and trials concern everyone."""
     if kind in ("corrected", "removed") or body.get("what") in ("owner", "priority", "ticket"):
         return False
-    if kind in ("acted", "answered", "asked"):
+    if kind in ("acted", "answered", "asked") or body.get("what") == "deadline":
         return body["party"] in sides
     if kind == "arrived":
         return body["by"] in sides
-    if kind == "recorded" and body["what"] == "deadline":
-        return body["party"] in sides
     return not (kind == "recorded" and body["what"] in ("note", "vendor") and body["by"] not in sides)
 
 
@@ -256,16 +247,16 @@ def _list_referrals(case: CaseFile, recipient: str) -> list[Referral]:
 
 def _choose_reasons(duties: Sequence[DutyStatus]) -> list[DutyStatus]:
     """Return the duties that were in effect for a referral, or else the nearest ones of a procedure that its pack marks as complete."""
-    in_effect = [duty for duty in duties if duty.truth.name == "TRUE"]
+    in_effect = [duty for duty in duties if duty.truth is TRUE]
     # Only a complete procedure is the reason for a referral even where its conditions are not known to be met.
     procedure = [duty for duty in duties if duty.complete]
-    not_ruled_out = [duty for duty in procedure if duty.truth.name != "FALSE"]
+    not_ruled_out = [duty for duty in procedure if duty.truth is not FALSE]
     return in_effect or not_ruled_out or procedure
 
 
-def _list_possible_referrals(duties: Sequence[Duty], case: CaseFile, recipient: str) -> tuple[DutyStatus, ...]:
+def _list_possible_referrals(case: CaseFile, recipient: str) -> tuple[DutyStatus, ...]:
     """Return the duties, in the vendor's own words, under which the case could be referred to the recipient."""
-    on_referral = [duty for duty in duty_statuses(duties, case.ledger.state) if refers(duty.clause.act, recipient)]
+    on_referral = [duty for duty in duty_statuses(case.duties, case.ledger.state) if refers(duty.clause.act, recipient)]
     return tuple(duty for duty in on_referral if "not" not in duty.clause.modality and duty.is_quoted)
 
 
@@ -277,13 +268,3 @@ def save(made: Packet, output: Path, mapping: Path | None, replace: bool) -> Non
         document = {"schema": "supportable/packet-names/1", "case": made.stored_id, "case_in_packet": made.case.id, "names": names}
         files.append((mapping, (json.dumps(document, indent=2, ensure_ascii=False) + "\n").encode()))
     save_files(files, replace)
-
-
-def describe(made: Packet, output: str, form: str) -> str:
-    """Summarise for the sender what a packet omits and replaces."""
-    from supportable.case.packets import packet_files
-
-    return packet_files.describe(made, output, Counter(kind for kind, _ in {(name.kind, name.pseudonym) for name in made.renamed}), form)
-
-
-__all__ = ["RECIPIENTS", "check_places"]

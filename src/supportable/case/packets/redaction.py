@@ -222,16 +222,15 @@ class Redaction:
 
     def _without_names(self, text: str) -> str:
         text = hide_phone_numbers(text)
-        return text if self._pattern is None or self._keeps_names else self._pattern.sub(self._pseudonym, text)
+        if self._pattern is None or self._keeps_names:
+            return text
+        return self._pattern.sub(lambda match: self._pseudonyms[(match.lastindex or 1) - 1], text)
 
     def _mask_names(self, word: str) -> str:
         """Put `node` in place of each address and name, and of what is already hidden."""
         word = self._replace(word, lambda _: SECRET, str)
         word = _HIDDEN_PART.sub("node", word)
         return word if self._pattern is None else self._pattern.sub("node", word)
-
-    def _pseudonym(self, found: re.Match[str]) -> str:
-        return self._pseudonyms[(found.lastindex or 1) - 1]
 
     def value(self, field: str, value: Value) -> Value:
         """Redact a field value one-to-one. A value that a clause mentions is not changed."""
@@ -282,9 +281,10 @@ def redact_deployment(
     """
     left_out: Counter[str] = Counter(fact.field for fact in deployment.unattributed)
     left_out.update(name for name in deployment.facts if name not in included)
+    listings_with_included_field = {FIELDS[field].listing for field in included if field in FIELDS}
     listings = {}
     for name, listing in deployment.listings.items():
-        if name not in included and not _has_included_field(name, included):
+        if name not in included and name not in listings_with_included_field:
             left_out.update([name] * len(listing.items))
             left_out.update(field for item in listing.items for field in item.facts)
             continue
@@ -305,11 +305,6 @@ def redact_deployment(
     features = [name_feature(field, value) for values in redacted.node_views() for field, value in values.items()]
     redacted = redacted.with_accepted(name for name in deployment.accepted if is_among(name, features))
     return Redacted(redacted, dict(sorted(left_out.items())))
-
-
-def _has_included_field(listing: str, included: frozenset[str]) -> bool:
-    """Whether a field of the items of a listing, such as `nodes`, is included."""
-    return any(FIELDS[field].listing == listing for field in included if field in FIELDS)
 
 
 def _redact_doubt(record: Unsettled, redaction: Redaction, included: frozenset[str]) -> Unsettled:

@@ -70,6 +70,10 @@ def summarise(packet: Packet, events: Sequence[Event]) -> Summary:
     component_events = [event for event in events if is_about(event.kind, event.body, case.component)]
     attribution, basis = _find_basis(component_events, case.component)
     efforts = list_efforts(events)
+    shown_efforts = [
+        effort._replace(name=first_words(effort.name, WORDS_MAX), text=first_words(effort.text, WORDS_MAX))
+        for effort in efforts[-ITEMS_MAX:]
+    ]
     rules = tuple(dict.fromkeys(_select_rules(packet)))[:ITEMS_MAX]
     system = tuple((label, text) for label, text in _describe_system(case) if text)
     files = [name for event in events for name, _ in event.body.get("files", ())]
@@ -78,7 +82,7 @@ def summarise(packet: Packet, events: Sequence[Event]) -> Summary:
         attribution=attribution,
         basis=first_words(basis, BASIS_WORDS_MAX),
         ticket=_find_ticket(packet, component_events),
-        efforts=tuple(map(_shorten, efforts[-ITEMS_MAX:])),
+        efforts=tuple(shown_efforts),
         earlier_efforts=len(efforts[:-ITEMS_MAX]),
         files=tuple(dict.fromkeys(files)),
         environments={name: _describe_lab(lab.deployment) for name, lab in packet.environments.items()},
@@ -126,10 +130,6 @@ def list_documents(case: CaseFile, rules: Iterable[Clause]) -> tuple[Document, .
     packs = case.sources
     cited = (packs[rule.id].document(rule.citation.document) for rule in rules if rule.id in packs)
     return tuple({document.id: document for document in cited}.values())
-
-
-def _shorten(effort: Effort) -> Effort:
-    return effort._replace(name=first_words(effort.name, WORDS_MAX), text=first_words(effort.text, WORDS_MAX))
 
 
 def _describe_system(case: CaseFile) -> Iterator[tuple[str, str]]:

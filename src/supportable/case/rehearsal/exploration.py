@@ -144,7 +144,9 @@ def _list_findings(state: State, component: Component) -> Iterator[Transition]:
         for outcome in ("reproduced", "not-reproduced"):
             words = f"the issue is {outcome.replace('-', ' ')} in a fully supported environment"
             yield Transition(Move(kind="trial", party=_ANYONE, what=outcome, words=words), state._replace(reproduction=outcome))
-    for attribution in _list_next_attributions(state):
+    # Findings only become firmer here. Allowing retractions would add paths but no new outcomes.
+    next_attributions = {"unknown": ("suspected", "shown", "unrelated"), "suspected": ("shown", "unrelated")}
+    for attribution in next_attributions.get(state.attribution, ()):
         basis = attribution in ("suspected", "shown")
         move = Move(kind="attribution", party=PROVIDER, what=attribution, words=component.fill(_ATTRIBUTION_WORDS[attribution]))
         yield Transition(move, state._replace(attribution=attribution, basis=basis))
@@ -171,11 +173,6 @@ _ATTRIBUTION_WORDS = {
 }
 
 
-def _list_next_attributions(state: State) -> tuple[str, ...]:
-    # Findings only become firmer here. Allowing retractions would add paths but no new outcomes.
-    return {"unknown": ("suspected", "shown", "unrelated"), "suspected": ("shown", "unrelated")}.get(state.attribution, ())
-
-
 def _list_closings(state: State) -> Iterator[Transition]:
     if state.efforts == "resolved" or state.removal == "done":
         words = "the case is closed as resolved"
@@ -183,10 +180,8 @@ def _list_closings(state: State) -> Iterator[Transition]:
     if any(act.startswith("refer-to-") for _, act in state.done):
         words = "the case is closed as referred"
         yield Transition(Move(kind="close", party=PROVIDER, what="referred", words=words), state._replace(is_open=False, end="referred"))
-    yield Transition(
-        Move(kind="close", party=CUSTOMER, what="withdrawn", words="the customer withdraws the case"),
-        state._replace(is_open=False, end="withdrawn"),
-    )
+    words = "the customer withdraws the case"
+    yield Transition(Move(kind="close", party=CUSTOMER, what="withdrawn", words=words), state._replace(is_open=False, end="withdrawn"))
 
 
 def ends_in_order(component: Component) -> tuple[str, ...]:

@@ -12,11 +12,7 @@ from typing import NamedTuple
 
 from supportable.case.duties.actions import HELP, refers_to_vendor
 from supportable.case.duties.rules import Duty, State, duty_statuses
-from supportable.case.rehearsal.exploration import (
-    DOABLE_MODALITIES,
-    Exploration,
-    Transition,
-)
+from supportable.case.rehearsal.exploration import DOABLE_MODALITIES, Exploration, Transition
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import BINDING_MODALITIES, Clause
 

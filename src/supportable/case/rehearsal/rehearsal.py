@@ -14,14 +14,7 @@ from typing import NamedTuple
 
 from supportable.case.duties.actions import ACTS, CUSTOMER
 from supportable.case.duties.rules import Duty, State, duty_statuses, is_our_reading
-from supportable.case.rehearsal.exploration import (
-    Exploration,
-    Transition,
-    end_of,
-    end_rank,
-    ends_in_order,
-    explore,
-)
+from supportable.case.rehearsal.exploration import Exploration, Transition, end_of, end_rank, ends_in_order, explore
 from supportable.case.rehearsal.gaps import Gap, support_gaps
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import BINDING_MODALITIES, Clause
@@ -69,7 +62,8 @@ def rehearse(duties: Sequence[Duty], provider: str = "the support provider") -> 
         if not state.is_open:
             nearest_ends.setdefault(end_of(state, exploration.component), state)
     ends = tuple((end, exploration.course(nearest_ends[end])) for end in ends_in_order(exploration.component) if end in nearest_ends)
-    requests = tuple(_find_request(exploration, duties, act) for act in _REQUESTS if _has_rule_on(duties, act))
+    acts_with_rule = {duty.clause.act for duty in duties if duty.applies is not FALSE and not duty.replaced}
+    requests = tuple(_find_request(exploration, duties, act) for act in _REQUESTS if act in acts_with_rule)
     gaps = support_gaps(exploration, duties)
     worst, neglectful = _find_worst_outcomes(exploration, duties, provider)
     return Rehearsal(exploration, requests, ends, gaps, worst, neglectful)
@@ -110,11 +104,6 @@ def left_undone(state: State, duties: Sequence[Duty]) -> tuple[Clause, ...]:
     statuses = duty_statuses(in_a_case, state._replace(is_open=True))
     in_effect = [duty for duty in statuses if duty.truth is TRUE]
     return tuple(duty.clause for duty in in_effect if not duty.done)
-
-
-def _has_rule_on(duties: Sequence[Duty], act: str) -> bool:
-    on_act = [duty for duty in duties if duty.clause.act == act]
-    return any(duty.applies is not FALSE and not duty.replaced for duty in on_act)
 
 
 def _find_request(exploration: Exploration, duties: Sequence[Duty], act: str) -> PossibleRequest:

@@ -48,10 +48,7 @@ class RehearsalReport(NamedTuple):
 
 
 def rehearse_evidence(
-    paths: Sequence[Path | str] | Reading,
-    question: PolicyQuery,
-    issuer: str = "",
-    component: str = "",
+    paths: Sequence[Path | str] | Reading, question: PolicyQuery, issuer: str = "", component: str = ""
 ) -> RehearsalReport:
     """Check evidence and explore every path that one vendor's policy allows for one third-party component."""
     reading = keep_worst_instance(paths if isinstance(paths, Reading) else read_evidence(paths), question)
@@ -90,7 +87,6 @@ def rehearse_evidence(
 def rehearse_case(case: CaseFile) -> RehearsalReport:
     """Explore every path for the deployment of a case, from the beginning."""
     opening = case.opening
-    others = judge_deployment(case.verdict.deployment, case.policy.others) if case.policy is not None else ()
     return RehearsalReport(
         deployment=case.deployment,
         verdict=case.verdict,
@@ -98,7 +94,7 @@ def rehearse_case(case: CaseFile) -> RehearsalReport:
         rehearsal=rehearse(case.duties, issuer_name(opening["issuer"])),
         as_of=opening["as_of"],
         known=opening["known"],
-        others=others,
+        others=judge_deployment(case.verdict.deployment, case.policy.others),
         answer=case.answer,
         other_components=tuple(component for component in case.components if component.id != case.component.id),
         stage=stage_of(case.ledger.state),

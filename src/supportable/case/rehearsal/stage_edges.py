@@ -13,12 +13,7 @@ from typing import NamedTuple
 
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, refers_to_vendor
 from supportable.case.duties.rules import State
-from supportable.case.rehearsal.exploration import (
-    END_ORDER,
-    Exploration,
-    Transition,
-    end_rank,
-)
+from supportable.case.rehearsal.exploration import END_ORDER, Exploration, Transition, end_rank
 
 STAGES = (
     "open", "unrelated", "suspected", "believed", "not reproduced", "reproduced",
@@ -92,14 +87,12 @@ def within_stages(exploration: Exploration) -> tuple[Edge, ...]:
 
 
 def _list_edges(exploration: Exploration) -> tuple[Edge, ...]:
-    edges: dict[Edge, None] = {}
+    edges = []
     for state, steps in exploration.steps.items():
         for move, after in steps:
-            clause = move.clause.id if move.clause else ""
-            edges.setdefault(
-                Edge(origin=stage_of(state), target=stage_of(after), party=move.party, words=move.words, clause=clause, kind=move.kind)
-            )
-    return tuple(edges)
+            clause_id = move.clause.id if move.clause else ""
+            edges.append(Edge(stage_of(state), stage_of(after), move.party, move.words, clause_id, move.kind))
+    return tuple(dict.fromkeys(edges))
 
 
 def stages_along(exploration: Exploration, course: Sequence[Transition]) -> tuple[str, ...]:

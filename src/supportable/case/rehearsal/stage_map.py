@@ -259,9 +259,9 @@ def _write_path(corners: list[Point]) -> str:
     return "".join([*parts, f"L{corners[-1][0]:.0f} {corners[-1][1]:.0f}"])
 
 
-def _step_towards(corner: Point, other: Point, radius: float = 9) -> Point:
-    """Return where the rounding of a corner meets the line to `other`: `radius` pixels along it, and at most half way."""
+def _step_towards(corner: Point, other: Point) -> Point:
+    """Return where the rounding of a corner meets the line to `other`: 9 pixels along it, and at most half way."""
     across, down = other[0] - corner[0], other[1] - corner[1]
     length = (across**2 + down**2) ** 0.5 or 1.0
-    share = min(radius, length / 2) / length
+    share = min(9, length / 2) / length
     return corner[0] + across * share, corner[1] + down * share

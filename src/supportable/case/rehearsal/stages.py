@@ -88,13 +88,13 @@ class Diagram(NamedTuple):
         return (_LABELS | _TITLES)[name].format(noun=self.component.noun, where=where)
 
 
-def diagram(rehearsal: Rehearsal, mark: str = "request-removal", *, stage: str = "") -> Diagram:
-    """Build the diagram. It highlights `stage` if given, or else the shortest path to the action `mark`."""
+def diagram(rehearsal: Rehearsal, *, stage: str = "") -> Diagram:
+    """Build the diagram. It highlights `stage` if given, or else the shortest path to a request for removal."""
     exploration = rehearsal.exploration
     edges = picture(exploration)
     reached = {stage_of(exploration.start), *(edge.target for edge in edges)}
     stages = tuple(name for name in STAGES if name in reached)
-    marked = (stage,) if stage else _find_stages_to(mark, rehearsal)
+    marked = (stage,) if stage else _find_stages_to("request-removal", rehearsal)
     entries = _make_legend(edges, stages)
     return Diagram(
         stages=stages,

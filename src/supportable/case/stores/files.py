@@ -16,7 +16,7 @@ from hashlib import sha256
 from typing import Any, NamedTuple
 
 from supportable.case.log.events import REMOVAL, Event, canonical, check_log, event_of, parse, to_line
-from supportable.case.stores.store import CaseStore, Removal, files_only_of
+from supportable.case.stores.store import NOTHING, CaseStore, Removal, files_only_of
 from supportable.errors import CaseFileError, ErrorDetail, EventError, Place, UnknownCase
 
 FORMAT, VERSION = "supportable case", 2
@@ -85,12 +85,10 @@ def import_case(
         raise CaseFileError(parsed.problems)
     events = tuple(parsed.events)
     case = events[0].case
-    stored = _stored_events(store, case)
-    if stored is None:
-        summary = summarise(events, parsed.contents) if summarise else None
-        store.append(events, summary, parsed.contents)
-        return Imported(case, len(events), was_there=False)
-
+    try:
+        stored = store.events(case)
+    except UnknownCase:
+        stored = ()
     common = _count_common_events(stored, events)
     if common < len(stored):
         overlap = f"both begin with the same {common} events" if common else "no event is the same"
@@ -100,7 +98,8 @@ def import_case(
     if len(stored) == len(events):
         return Imported(case, len(events), was_there=True)
     summary = summarise(events, parsed.contents) if summarise else None
-    store.append(events[len(stored) :], summary, parsed.contents, _find_removal(stored, events))
+    removal = _find_removal(stored, events) if stored else NOTHING
+    store.append(events[len(stored) :], summary, parsed.contents, removal)
     return Imported(case, len(events), was_there=False, before=len(stored))
 
 
@@ -126,13 +125,6 @@ def _find_removal(stored: Sequence[Event], events: Sequence[Event]) -> Removal:
         if in_store.body and not in_file.body:
             bodies.append(in_store.number)
     return Removal(texts=tuple(texts), bodies=tuple(bodies), contents=files_only_of((*stored, *new), texts))
-
-
-def _stored_events(store: CaseStore, case: str) -> tuple[Event, ...] | None:
-    try:
-        return store.events(case)
-    except UnknownCase:
-        return None
 
 
 def _parse_lines(lines: Iterable[str], place: Place) -> _Lines:

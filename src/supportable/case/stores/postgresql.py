@@ -12,10 +12,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from supportable.case.stores.sql import NOTHING_SAVED, SqlStore, Transaction
-from supportable.case.stores.store import (
-    BUSY_S,
-    damaged,
-)
+from supportable.case.stores.store import BUSY_S, damaged
 from supportable.errors import CaseConflict, StoreError
 from supportable.files.installation import install_command
 from supportable.files.postgresql import URL_FORM, configure_session, connect, parameters_of_url, safe_reason, server_shown
@@ -109,8 +106,6 @@ _DAMAGED = ("XX", "42", "22")
 
 
 class _Transaction:
-    """A `Transaction` in PostgreSQL."""
-
     def __init__(self, connection: Connection[Any], where: str) -> None:
         self._connection = connection
         self._version = _schema_version(connection, where)
@@ -161,7 +156,6 @@ class PostgresqlStore(SqlStore):
             raise
 
     def close(self) -> None:
-        """Close the connection."""
         if self._open is not None:
             self._open.close()
             self._give_back()

@@ -8,28 +8,23 @@ The tables:
 
 from __future__ import annotations
 
+import re
+import zlib
 from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractContextManager
-from typing import Any, Protocol
+from hashlib import sha256
+from typing import Any, NamedTuple, Protocol
 
-from supportable.case.log.events import Event
-from supportable.case.stores.store import (
-    NOTHING,
-    SUMMARY_OF_NOTHING,
-    Addition,
-    CaseRow,
-    Removal,
-    addition,
-    check_first,
-    content_from,
-    damaged,
-    event_from_row,
-    row_of_case,
-    unknown_case,
-)
+from supportable.case.log.events import Event, canonical, event_of, has_valid_hashes, hashed_body, parse, texts_of
+from supportable.case.printed_commands import case_command
+from supportable.case.stores.store import NOTHING, CaseRow, Removal, damaged
+from supportable.errors import CaseConflict, EventError, StoreError, UnknownCase, nearest
 
 NOTHING_SAVED = "nothing was saved, and the existing data is intact"
+
+# Exactly 64 hexadecimal digits, anywhere in a text.
+_DIGEST = re.compile(rb"(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])")
 
 _EVENTS = """
 SELECT case_id, number, at, kind, body, previous, digest, salt, texts FROM events LEFT JOIN texts USING (case_id, number)
@@ -37,6 +32,22 @@ WHERE case_id = ? ORDER BY number
 """
 _EVENTS_OF_SCHEMA_1 = "SELECT case_id, number, at, kind, body, previous, digest, NULL, NULL FROM events WHERE case_id = ? ORDER BY number"
 """A store with schema 1 has no table `texts` until it is written to."""
+
+
+class _NewRows(NamedTuple):
+    """What one append adds, in the form that is written."""
+
+    case: str
+    events: tuple[Event, ...]
+    rows: tuple[tuple[str, int, str, str, str, str, str], ...]
+    """Case, number, at, kind, hashed body as canonical JSON, previous, digest."""
+    texts: tuple[tuple[str, int, str, str], ...]
+    """Case, number, salt, and the separately hashed texts as canonical JSON."""
+    summary: str | None
+    contents: tuple[tuple[str, bytes], ...]
+    """Digest and compressed bytes, by digest, so that two writers lock them in one order."""
+    digests: tuple[str, ...]
+    """Every digest that the events mention or that comes with them; each that is stored belongs to the case."""
 
 
 class Transaction(Protocol):
@@ -59,7 +70,7 @@ class Transaction(Protocol):
 
 
 class SqlStore(ABC):
-    """A `CaseStore` in a database. It belongs to the thread that opened it."""
+    """A `CaseStore` in a database; that class describes the public methods. It belongs to the thread that opened it."""
 
     option = ""
     _where: str
@@ -84,46 +95,42 @@ class SqlStore(ABC):
         contents: Mapping[str, bytes] | None = None,
         removal: Removal = NOTHING,
     ) -> None:
-        """Store events of one case atomically; raises `CaseConflict` if another writer appended first."""
-        added = addition(events, summary, contents)
+        added = _make_rows(events, summary, contents)
         with self._writing() as transaction:
             heads = transaction.locked_rows("SELECT number, digest FROM cases WHERE id = ?", added.case)
             head = heads[0] if heads else None
-            check_first(added, head)
+            _check_follows_head(added, head)
             if head is not None:
-                self._check_last(transaction, added.case, *head)
+                number, digest = head
+                if transaction.rows("SELECT digest FROM events WHERE case_id = ? AND number = ?", added.case, number) != [(digest,)]:
+                    raise damaged(self._where, f"event {number} of case `{added.case}` is no longer the one that was acknowledged")
             _write(transaction, added, is_new=head is None)
             _remove(transaction, added.case, removal)
 
     def events(self, case: str) -> tuple[Event, ...]:
-        """Return the log of a case."""
         with self._reading() as transaction:
             transaction = self._require_case(transaction, case)
             rows = transaction.rows(_EVENTS_OF_SCHEMA_1 if transaction.schema_version() == 1 else _EVENTS, case)
-        return tuple(event_from_row(row, self._where) for row in rows)
+        return tuple(_event_from_row(row, self._where) for row in rows)
 
     def head(self, case: str) -> tuple[int, str]:
-        """Return number and digest of the last acknowledged event."""
         with self._reading() as transaction:
             transaction = self._require_case(transaction, case)
             number, digest = transaction.rows("SELECT number, digest FROM cases WHERE id = ?", case)[0]
         return number, digest
 
     def cases(self) -> tuple[CaseRow, ...]:
-        """List all cases by their ids."""
         with self._reading() as transaction:
             rows = transaction.rows("SELECT id, first_at, last_at, number, summary FROM cases") if transaction else ()
         # Sorted here, because the order of text in PostgreSQL depends on the database's locale.
-        return tuple(row_of_case(row, self._where) for row in sorted(rows, key=lambda row: str(row[0])))
+        return tuple(_case_from_row(row, self._where) for row in sorted(rows, key=lambda row: str(row[0])))
 
     def content(self, digest: str) -> bytes:
-        """Return the bytes of that digest."""
         with self._reading() as transaction:
             rows = transaction.rows("SELECT compressed FROM contents WHERE digest = ?", digest) if transaction else ()
-        return content_from(rows[0][0] if rows else None, digest, self._where)
+        return _decompress_content(rows[0][0] if rows else None, digest, self._where)
 
     def contents_of(self, case: str) -> tuple[str, ...]:
-        """List the digests of the contents that the events of a case refer to."""
         with self._reading() as transaction:
             transaction = self._require_case(transaction, case)
             rows = transaction.rows("SELECT digest FROM case_contents WHERE case_id = ? ORDER BY digest", case)
@@ -133,19 +140,21 @@ class SqlStore(ABC):
         """Return the transaction if the store has this case; otherwise raise `UnknownCase`."""
         if transaction is not None and transaction.rows("SELECT 1 FROM cases WHERE id = ?", case):
             return transaction
-        existing = transaction.rows("SELECT id FROM cases") if transaction else ()
-        raise unknown_case(case, sorted(str(name) for (name,) in existing), self._where, self.option)
+        rows = transaction.rows("SELECT id FROM cases") if transaction else ()
+        stored_cases = sorted(str(name) for (name,) in rows)
+        if closest := nearest(case, stored_cases):
+            hint = f"did you mean `{closest}`?"
+        elif stored_cases:
+            hint = f"`{case_command('list', store=self.option)}` lists the existing cases"
+        else:
+            hint = "it has no cases yet"
+        raise UnknownCase(f"{self._where}: unknown case `{case}`", hint=hint)
 
-    def _check_last(self, transaction: Transaction, case: str, number: int, digest: str) -> None:
-        """Refuse to write after an event that is no longer the one acknowledged."""
-        if transaction.rows("SELECT digest FROM events WHERE case_id = ? AND number = ?", case, number) != [(digest,)]:
-            raise damaged(self._where, f"event {number} of case `{case}` is no longer the one that was acknowledged")
 
-
-def _write(transaction: Transaction, added: Addition, *, is_new: bool) -> None:
+def _write(transaction: Transaction, added: _NewRows, *, is_new: bool) -> None:
     case, first, last = added.case, added.events[0], added.events[-1]
     if is_new:
-        summary = added.summary or SUMMARY_OF_NOTHING
+        summary = added.summary or "{}"
         transaction.write("INSERT INTO cases VALUES (?, ?, ?, ?, ?, ?)", [(case, first.at, last.at, last.number, last.digest, summary)])
     else:
         transaction.write(
@@ -159,7 +168,7 @@ def _write(transaction: Transaction, added: Addition, *, is_new: bool) -> None:
     transaction.write(
         "INSERT INTO case_contents SELECT ?, digest FROM contents WHERE digest = ?"
         " AND NOT EXISTS (SELECT 1 FROM case_contents WHERE case_id = ? AND digest = contents.digest)",
-        [(case, digest, case) for digest in added.named],
+        [(case, digest, case) for digest in added.digests],
     )
 
 
@@ -172,3 +181,89 @@ def _remove(transaction: Transaction, case: str, removal: Removal) -> None:
         "DELETE FROM contents WHERE digest = ? AND NOT EXISTS (SELECT 1 FROM case_contents WHERE digest = contents.digest)",
         [(digest,) for digest in removal.contents],
     )
+
+
+def _make_rows(events: Sequence[Event], summary: Mapping[str, Any] | None, contents: Mapping[str, bytes] | None) -> _NewRows:
+    """Convert an append to rows; refuse events that are not a consecutive part of one log."""
+    if not events:
+        raise StoreError("there are no events to append")
+    for before, event in zip((None, *events), events, strict=False):
+        follows = before is None or (event.case, event.number, event.previous) == (before.case, before.number + 1, before.digest)
+        if not has_valid_hashes(event) or not follows:
+            raise StoreError(
+                f"event {event.number} of case `{event.case}` cannot be saved: its hash is wrong, or it does not follow the previous event"
+            )
+    bodies = [canonical(hashed_body(event)) for event in events]
+    sorted_contents = dict(sorted((contents or {}).items()))
+    for digest, data in sorted_contents.items():
+        if sha256(data).hexdigest() != digest:
+            raise StoreError(f"the content `{digest}` cannot be saved: the data has a different digest")
+    texts = [(event, canonical(texts_of(event))) for event in events if event.salt]
+    all_json = [*bodies, *(text for _, text in texts)]
+    mentioned = {digest.decode() for text in all_json for digest in _DIGEST.findall(text)}
+    rows = tuple(
+        (event.case, event.number, event.at, event.kind, body.decode(), event.previous, event.digest)
+        for event, body in zip(events, bodies, strict=True)
+    )
+    text_rows = tuple((event.case, event.number, event.salt, text.decode()) for event, text in texts)
+    summary_json = None if summary is None else canonical(summary).decode()
+    return _NewRows(
+        case=events[0].case,
+        events=tuple(events),
+        rows=rows,
+        texts=text_rows,
+        summary=summary_json,
+        contents=tuple((digest, zlib.compress(data)) for digest, data in sorted_contents.items()),
+        digests=tuple(sorted(mentioned | sorted_contents.keys())),
+    )
+
+
+def _check_follows_head(added: _NewRows, head: tuple[int, str] | None) -> None:
+    """Raise `CaseConflict` unless the first new event follows the current head of the case, which is `None` for a new case."""
+    number, digest = head or (0, "")
+    first = added.events[0]
+    if (first.number, first.previous) == (number + 1, digest):
+        return
+    if first.number > number + 1:
+        raise StoreError(f"event {first.number} of case `{first.case}` cannot be saved: the store ends at event {number}")
+    raise CaseConflict(
+        f"event {first.number} of case `{first.case}` was not saved: another writer changed the case first, which is at event {number} now",
+        hint="review the case, then repeat the entry if it still applies",
+    )
+
+
+def _event_from_row(row: Sequence[Any], where: str) -> Event:
+    """Parse a stored event; `where` names the store in errors."""
+    case, number, at, kind, body, previous, digest, salt, texts = row
+    fields = {"case": case, "number": number, "at": at, "kind": kind, "previous": previous, "digest": digest}
+    try:
+        erasable = {"salt": salt, "texts": parse(texts)} if salt is not None else {}
+        return event_of({**fields, "body": parse(body), **erasable})
+    except (EventError, TypeError) as error:
+        reason = error.message if isinstance(error, EventError) else "its body is not text"
+        raise damaged(where, f"event {number} of case `{case}` cannot be read: {reason}") from None
+
+
+def _case_from_row(row: Sequence[Any], where: str) -> CaseRow:
+    """Parse a row of the list of cases."""
+    case, first_at, last_at, number, summary = row
+    try:
+        fields = parse(summary)
+    except (EventError, TypeError):
+        fields = None
+    if not isinstance(fields, dict):
+        raise damaged(where, f"the summary of case `{case}` cannot be read")
+    return CaseRow(case=case, first_at=first_at, last_at=last_at, number=number, summary=fields)
+
+
+def _decompress_content(compressed: bytes | None, digest: str, where: str) -> bytes:
+    """Decompress a content; raise if it is missing or does not match its digest."""
+    if compressed is None:
+        raise StoreError(f"{where}: no content has the digest `{digest}`")
+    try:
+        data = zlib.decompress(compressed)
+    except (zlib.error, TypeError):
+        data = None
+    if data is None or sha256(data).hexdigest() != digest:
+        raise damaged(where, f"the content `{digest}` was changed: it no longer matches its digest")
+    return data

@@ -18,10 +18,7 @@ from typing import Any
 from urllib.parse import quote
 
 from supportable.case.stores.sql import NOTHING_SAVED, SqlStore, Transaction
-from supportable.case.stores.store import (
-    BUSY_S,
-    damaged,
-)
+from supportable.case.stores.store import BUSY_S, damaged
 from supportable.errors import StoreError, reason_of
 
 VERSION_TABLE = "supportable_store"
@@ -119,8 +116,6 @@ _MESSAGES = {
 
 
 class _Transaction:
-    """A `Transaction` in SQLite."""
-
     def __init__(self, connection: sqlite3.Connection, where: str) -> None:
         self._connection, self._where = connection, where
 
@@ -166,7 +161,6 @@ class SqliteStore(SqlStore):
             pass
 
     def close(self) -> None:
-        """Close the file."""
         if self._open is not None:
             self._open.close()
             self._open = None

@@ -281,7 +281,7 @@ def packet(call: Call) -> Response:
     case = load(call)
     to = call["to"] or case.component.party
     with call.cases() as store:
-        handover = packets.packet(store, case, to, call["keep_names"], call.console.question().cache, omit_typed=call["omit_typed_text"])
+        handover = packets.packet(store, case, to, call["keep_names"], omit_typed=call["omit_typed_text"])
     maker = f" ({handover.case.component.maker})" if handover.case.component.party == to and handover.case.component.maker else ""
     what = f"packet for the {to.replace('-', ' ')}{maker}{', with names' if call['keep_names'] else ''}"
     return _logged_download(call, archive(handover.members), what=what, name=f"{handover.case.id}-packet.zip")

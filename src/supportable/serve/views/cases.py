@@ -222,7 +222,7 @@ def _hand_over_page(call: Call) -> Response:
     case = cases.load(call)
     with call.cases() as store:
         verified = casework.verify_case(store, case.id, "", call.console.question().cache)
-        typed_text = preview_typed_text(store, case, call.console.question().cache)
+        typed_text = preview_typed_text(store, case)
     replies = [words.event_words(case.log[event.number - 1]) for event in case.component_events if event.kind == "answered"]
     recipient, keep_names, omit_typed_text, *_ = cases.PACKET
     return show(
