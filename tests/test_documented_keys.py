@@ -69,7 +69,7 @@ FORMATS = {
         {*parse_cost_model._TOP_KEYS, *parse_cost_model._RULE_KEYS, *parse_cost_model._WORK_KEYS, *CHANGE},
     ),
     "inventory mapping": (["fleets/mappings.md"], {*parse_mapping._TOP, *COLUMN_KEYS}),
-    "lab file": (["cases/reproduction.md"], {*lab_file._TOP, *lab_file._GOAL, *lab_file._ENVIRONMENT}),
+    "lab file": (["cases/reproduction.md"], {*lab_file._TOP_LEVEL_KEYS, *lab_file.GOAL_KEYS, *lab_file._ENVIRONMENT_KEYS}),
     "waivers": (["reference/waivers.md"], set(waiver_file._KEYS)),
 }
 

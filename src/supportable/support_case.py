@@ -128,10 +128,10 @@ class Case:
         with self._load() as (store, case):
             reading = read_described(lab, question_of(case.opening))
             environment, contents = judge_environment(case, store, reading, name, "reference", cache, vouched=bool(vouched_by))
-        tried = Try(
+        trials = Try(
             environment, _as_word("outcome", outcome), _as_word("by", by), _as_time(at), as_integer("count", count), vouched_by=vouched_by
         )
-        return self._add(tried, contents)
+        return self._add(trials, contents)
 
     def reply(self, party: str, answer: str, text: str = "", *, at: Time = None) -> CaseEntry:
         """Record the other vendor's reply: accepted, rejected, or that it needs information."""
@@ -139,7 +139,7 @@ class Case:
 
     def close(self, end: str, text: str = "", *, at: Time = None) -> CaseEntry:
         """Close the case as resolved, referred, withdrawn or unresolved."""
-        return self._add(make_closing(_as_word("end", end), "", _as_time(at), as_optional_text("text", text)))
+        return self._add(make_closing(_as_word("end", end), by="", when=_as_time(at), text=as_optional_text("text", text)))
 
     def advise(self) -> DemandTable:
         """Say what support may and may not do now, with a row for each kind of demand."""
@@ -167,8 +167,8 @@ class Case:
         with self._load() as (_, case):
             choice = choose_letter(case, kind, self._component)
             if choice.due is None:
-                lack = f"the letter `{kind}` is not due" if kind else "no letter is due"
-                raise CaseError(f"{lack} in case `{self.id}`", hint=" ".join(choice.not_yet))
+                problem = f"the letter `{kind}` is not due" if kind else "no letter is due"
+                raise CaseError(f"{problem} in case `{self.id}`", hint=" ".join(choice.not_yet))
             return letter_forms.FORMS[form].write(write_letter(case, choice.due, *people))
 
     def _add(self, command: Command, contents: dict[str, bytes] | None = None) -> CaseEntry:

@@ -3,15 +3,14 @@
 import hashlib
 from pathlib import Path
 
-from supportable.trials.journal import JOURNAL, _explain_errors, _parse_journal
+from supportable.trials.journal import JOURNAL, _parse_journal
 from supportable.trials.trial import Trial
 
 
 def read_trials(folder: Path) -> tuple[Trial, ...]:
     """Return the finished trials of an output folder in the order in which they were performed."""
     path = folder / JOURNAL
-    with _explain_errors(path):
-        data = path.read_bytes()
+    data = path.read_bytes()
     return tuple(trial for _, trial in _parse_journal(data[: data.rfind(b"\n") + 1], path).trials)
 
 

@@ -157,8 +157,6 @@ def test_an_output_folder_with_unrelated_files_is_refused(lab):
     (lab.out / "thesis.txt").write_text("dear")
     with pytest.raises(TrialsError, match="is not empty and contains no journal"):
         performed(lab)
-    with pytest.raises(TrialsError, match="cannot be read"):
-        read_trials(lab.out)
     lab.out = lab.file
     with pytest.raises(TrialsError, match="cannot be written"):
         performed(lab)

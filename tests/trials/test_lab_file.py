@@ -145,7 +145,7 @@ def test_the_documented_example_is_the_one_that_runs():
     page = (ROOT / "docs" / "cases/reproduction.md").read_text()
 
     assert (ROOT / "examples" / "lab-counter" / "lab.yaml").read_text() in page
-    words = [*lab_file._TOP, *lab_file._GOAL, *lab_file._ENVIRONMENT, *lab_file.ROLES]
+    words = [*lab_file._TOP_LEVEL_KEYS, *lab_file.GOAL_KEYS, *lab_file._ENVIRONMENT_KEYS, *lab_file.ROLES]
     assert [word for word in words if not re.search(rf"`{word}\b", page)] == []
     assert [step for step, seconds in LIMITS_S.items() if f"`{step}` {seconds:g}" not in page] == []
     for name in ("lab.yaml", "lab-own-fault.yaml"):

@@ -26,7 +26,7 @@ def read_attachments(paths: Sequence[Path | str]) -> tuple[tuple[tuple[str, str]
     """Read attachments and return their names and digests, and their contents by digest. Passwords in text files are redacted."""
     names_and_digests, contents = [], {}
     for path in map(Path, paths):
-        data = _bytes_of(path)
+        data = _read_within_limit(path)
         if is_text(data):
             data, _ = redact_bytes(data)
         digest = sha256(data).hexdigest()
@@ -37,10 +37,10 @@ def read_attachments(paths: Sequence[Path | str]) -> tuple[tuple[tuple[str, str]
 
 def file_digest(path: Path) -> tuple[str, str]:
     """Return a file's name and the digest of its unredacted bytes."""
-    return path.name, sha256(_bytes_of(path)).hexdigest()
+    return path.name, sha256(_read_within_limit(path)).hexdigest()
 
 
-def _bytes_of(path: Path) -> bytes:
+def _read_within_limit(path: Path) -> bytes:
     try:
         if path.stat().st_size > MAX_ATTACHMENT_BYTES:
             hint = f"the limit is {MAX_ATTACHMENT_BYTES // 1_000_000} MB; attach only the relevant part"

@@ -2,7 +2,7 @@
 
 `open_case` checks a system and writes the first event of a log. A case for the system `mail` is named `mail-1`, the next `mail-2`.
 It also stores the system's facts (the deployment) and copies of the vendor's rules (packs), so that the case keeps its policy for good.
-`add` then records what happens, one event for each command. In all functions, `at` is the time of writing, `beside` has the entry's
+`add_entry` then records what happens, one event for each command. In all functions, `at` is the time of writing, `entry_details` has the
 author and attachments, and `contents` has the bytes that it refers to, by their SHA-256 digest.
 """
 
@@ -85,7 +85,7 @@ NO_ENTRY_DETAILS = EntryDetails()
 
 
 def open_case(
-    store: CaseStore, opening: Opening, at: str, beside: EntryDetails = NO_ENTRY_DETAILS, contents: Mapping[str, bytes] | None = None
+    store: CaseStore, opening: Opening, at: str, entry_details: EntryDetails = NO_ENTRY_DETAILS, contents: Mapping[str, bytes] | None = None
 ) -> CaseFile:
     """Check the evidence and open a case that stores the deployment, the policy and the verdict."""
     reading = with_components(keep_worst_instance(read_for_case(opening.paths), opening.question), opening.suspects)
@@ -114,7 +114,7 @@ def open_case(
 
     if opening.name and any(row.case == opening.name for row in store.cases()):
         raise CaseError(f"case `{opening.name}` already exists", hint="choose another name, or omit it to have one generated")
-    event = begin(name, at, body, token_hex(16), beside)
+    event = begin(name, at, body, token_hex(16), entry_details)
     case = build_case((event,), [CheckedEvidence(deployment, verdict, answer)], policy)
     blobs = {sha256(data).hexdigest(): data for data in (canonical(plain_of(deployment)), *copies.values())}
     store.append((event,), summary(case), {**blobs, **(contents or {})})
@@ -150,8 +150,8 @@ def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
     # A file that was read in part is listed as unread, and still gives facts.
     has_facts = bool(reading.deployment.values or reading.deployment.nodes)
     if not (reading.read or has_facts or is_from_words):
-        given = reading.deployment.name if isinstance(paths, Reading) else paths[0]
-        file, reason = reading.unread[0] if reading.unread else (given, "it contains no files")
+        source_name = reading.deployment.name if isinstance(paths, Reading) else paths[0]
+        file, reason = reading.unread[0] if reading.unread else (source_name, "it contains no files")
         raise CaseError(f"no deployment found: `{file}` was not read: {reason}", hint="specify evidence that `supportable facts` can read")
     return reading
 
@@ -178,11 +178,11 @@ def _folder_of(pack_id: str, folders: Mapping[str, Path]) -> Path:
 def _next_name(store: CaseStore, deployment: str) -> str:
     stem = id_from_name(deployment) or "case"
     matches = (re.fullmatch(rf"{re.escape(stem)}-(\d+)", row.case) for row in store.cases())
-    taken = [int(match[1]) for match in matches if match]
-    return f"{stem}-{max(taken, default=0) + 1}"
+    used_numbers = [int(match[1]) for match in matches if match]
+    return f"{stem}-{max(used_numbers, default=0) + 1}"
 
 
-_TRIES = 20
+_WRITE_ATTEMPTS = 20
 """The number of attempts to write a `Record` when other writers conflict with it."""
 
 
@@ -192,17 +192,17 @@ def add(
     command: Command,
     at: str,
     contents: Mapping[str, bytes] | None = None,
-    beside: EntryDetails = NO_ENTRY_DETAILS,
+    entry_details: EntryDetails = NO_ENTRY_DETAILS,
 ) -> CaseFile:
     """Record a command and return the updated case.
 
     After a write conflict a `Record` is retried. Other commands are not, because they may no longer be appropriate.
     """
-    for attempt in range(_TRIES):
+    for attempt in range(_WRITE_ATTEMPTS):
         try:
-            return add_all(store, case, (command,), at, contents, beside)
+            return add_all(store, case, (command,), at, contents, entry_details)
         except CaseConflict:
-            if not isinstance(command, Record) or attempt == _TRIES - 1:
+            if not isinstance(command, Record) or attempt == _WRITE_ATTEMPTS - 1:
                 raise
             case = with_longer_log(store, case, read_log(store, case.id))
     raise AssertionError("the last try raises")
@@ -214,13 +214,13 @@ def add_all(
     commands: Iterable[Command],
     at: str,
     contents: Mapping[str, bytes] | None = None,
-    beside: EntryDetails = NO_ENTRY_DETAILS,
+    entry_details: EntryDetails = NO_ENTRY_DETAILS,
 ) -> CaseFile:
     """Record several commands atomically and return the updated case. Attachments belong to the last command."""
     log, all_commands = case.log, list(commands)
     for number, command in enumerate(all_commands, 1):
         case = view_for_command(case, command)
-        details = beside if number == len(all_commands) else EntryDetails(beside.person)
+        details = entry_details if number == len(all_commands) else EntryDetails(entry_details.person)
         event = handle(log, case.duties, with_party_ids(case, command), at, token_hex(16), details, case.component, case.store)
         check_component_is_named(case, event)
         log = (*log, event)
@@ -230,10 +230,10 @@ def add_all(
 
 
 def forget(
-    store: CaseStore, case: CaseFile, command: Erase, at: str, removal: Removal, beside: EntryDetails = NO_ENTRY_DETAILS
+    store: CaseStore, case: CaseFile, command: Erase, at: str, removal: Removal, entry_details: EntryDetails = NO_ENTRY_DETAILS
 ) -> CaseFile:
     """Erase text from a case and record the erasure in the same transaction."""
-    log = (*without_texts(case.log, removal), handle(case.log, case.duties, command, at, token_hex(16), beside))
+    log = (*without_texts(case.log, removal), handle(case.log, case.duties, command, at, token_hex(16), entry_details))
     updated = case._replace(log=log, ledger=ledger_of(log, case.component))
     store.append(log[-1:], summary(updated), None, removal)
     return updated

@@ -46,7 +46,7 @@ RECORDS = {
 
 
 class TypedRecord(NamedTuple):
-    """A record as a user gives it. `what` is a key of `RECORDS`.
+    """A record as a user gives it. `what` is a key of `USAGE_BY_RECORD_KIND`.
 
     `outcome` belongs to an effort (a troubleshooting step). `basis` and `evidence` (names and digests of files) belong to an attribution:
     a finding on whether a third-party component is the cause.
@@ -69,10 +69,10 @@ def word(typed: str) -> str:
     return "-".join(typed.lower().split())
 
 
-def person(given: str | None) -> str:
+def person(typed: str | None) -> str:
     """Return the author of an entry."""
-    if given is not None:
-        return given
+    if typed is not None:
+        return typed
     return next((os.environ[name] for name in ("SUPPORTABLE_PERSON", "USER", "LOGNAME", "USERNAME") if os.environ.get(name)), "")
 
 
@@ -81,9 +81,9 @@ def now() -> str:
     return datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
-def moment(given: str | None, now: str) -> str:
+def moment(typed: str | None, now: str) -> str:
     """Convert a typed time to the log's UTC format, defaulting to `now`."""
-    return now if given is None else parse_time(given, datetime.now().astimezone())
+    return now if typed is None else parse_time(typed, datetime.now().astimezone())
 
 
 def make_closing(end: str, by: str, when: str, text: str) -> Close:
@@ -96,7 +96,7 @@ def make_closing(end: str, by: str, when: str, text: str) -> Close:
 def make_record(typed: TypedRecord, by: str, when: str, *, read_due: Callable[[str], str]) -> Record | Ask:
     """Return the entry for a record. `read_due` turns the date of a deadline into YYYY-MM-DD."""
     if typed.what != "deadline":
-        return Record(typed.what, by, when, {"text": typed.text, **_details(typed)})
+        return Record(typed.what, by, when, {"text": typed.text, **_read_details(typed)})
     if len(typed.words) != 3:
         raise UsageError("a deadline needs a party, an action and a date", hint="for example: deadline customer engage-vendor 2026-12-01")
     party, act, due = typed.words
@@ -111,7 +111,7 @@ def _with_text(words: str, text: str) -> str:
     return f"{words}: {text}" if text else words
 
 
-def _details(typed: TypedRecord) -> dict[str, Any]:
+def _read_details(typed: TypedRecord) -> dict[str, Any]:
     words = " ".join(typed.words)
     if typed.what in ("attribution", "reproduction", "known-issue", "related", "priority", "goal"):
         words = word(words)
@@ -131,13 +131,13 @@ def _details(typed: TypedRecord) -> dict[str, Any]:
             require_one_of(words, RELATED, "answer")
             return {"related": words}
         case "goal":
-            return EVERY_TIME if words == "every-time" else _goal_of(typed.words)
+            return EVERY_TIME if words == "every-time" else _parse_goal(typed.words)
         case "grounds" | "owner" | "priority" | "ticket":
             return {typed.what: words}
     return {"text": _with_text(words, typed.text)}
 
 
-def _goal_of(words: Sequence[str]) -> dict[str, float]:
+def _parse_goal(words: Sequence[str]) -> dict[str, float]:
     """Parse words such as `rate=0.1`."""
     goal: dict[str, float] = {}
     for part in words:

@@ -67,11 +67,11 @@ def judge_environment(
     verdict = by_policy(deployment, policy)
     answer = vendor_answer(verdict, question_of(case.opening), policy.others)
     support = _find_support(verdict, answer)
-    if case.has_ended and (apart := result_apart_from_end(verdict, question_of(case.opening))):
-        level = LEVELS.get(apart.status, UNDECIDED_LEVEL)
-        assumptions = [assumption.text for assumption in apart.assumed] if level == "full" else []
-        questions = tuple(question.text for question in apart.questions)
-        why = apart.objection.problem.text if apart.objection else support.why
+    if case.has_ended and (partial_result := result_apart_from_end(verdict, question_of(case.opening))):
+        level = LEVELS.get(partial_result.status, UNDECIDED_LEVEL)
+        assumptions = [assumption.text for assumption in partial_result.assumed] if level == "full" else []
+        questions = tuple(question.text for question in partial_result.questions)
+        why = partial_result.objection.problem.text if partial_result.objection else support.why
         support = _Support(support.level, why, supposed=tuple(dict.fromkeys(assumptions)), missing=questions, apart_from_end=level)
     deciding_level = support.apart_from_end or support.level
     missing = support.missing
@@ -95,8 +95,8 @@ def judge_environment(
         missing=missing,
         apart_from_end=support.apart_from_end,
         vouched=vouched,
-        without=_list_absent(case, components_of(deployment, policy.issuer)),
-        lacks=tuple(_list_lacks(case, deployment)),
+        without=_list_absent_components(case, components_of(deployment, policy.issuer)),
+        lacks=tuple(_list_unmet_lab_needs(case, deployment)),
     )
     return environment, {digest: snapshot}
 
@@ -120,7 +120,7 @@ def _find_support(verdict: Verdict, answer: Mapping[str, Any] | None) -> _Suppor
     return _Support(None, why, missing=(*questions, *answer["not_covered"]))
 
 
-def _list_lacks(case: CaseFile, lab: Deployment) -> Iterator[tuple[str, str, bool]]:
+def _list_unmet_lab_needs(case: CaseFile, lab: Deployment) -> Iterator[tuple[str, str, bool]]:
     """Yield each requirement for a lab that this one does not show: a component's id, the requirement, and whether it is only unstated."""
     # The requirements come from the documents that have a rule for an issue that was not reproduced in a lab.
     duties = [duty for entry in case.component_duties for duty in entry.duties]
@@ -138,7 +138,7 @@ def _list_lacks(case: CaseFile, lab: Deployment) -> Iterator[tuple[str, str, boo
             yield component.id, need.text, truth is UNKNOWN
 
 
-def _list_absent(case: CaseFile, present: Sequence[Component]) -> tuple[str, ...]:
+def _list_absent_components(case: CaseFile, present: Sequence[Component]) -> tuple[str, ...]:
     """Return the ids of the case's third-party components that an environment lacks."""
     present_ids = {component.id for component in present}
     if not has_cluster_service(entries_of(case.log)):
@@ -147,7 +147,7 @@ def _list_absent(case: CaseFile, present: Sequence[Component]) -> tuple[str, ...
 
 
 def _snapshot_of(environment: Deployment, case: CaseFile, store: CaseStore) -> bytes:
-    """Return the bytes that a case stores of an environment. If it has the same facts in an earlier form, that form stays."""
+    """Return the bytes that a case stores of an environment. If the same facts are already stored in an older format, return those."""
     # Up to 0.8.0, only the programs that run were stored. The first forms had no `other_names` either.
     earlier = environment.with_programs(environment.list_running_programs())
     forms = {canonical(plain_of(form)) for form in (environment, earlier, earlier._replace(other_names=()))}

@@ -4,7 +4,7 @@ The note "Eva Berg called" becomes "[removed]", and an event of the kind `REMOVA
 
 - An event with a `salt` has its text hashed separately, and loses only that text.
 - An event from an earlier version has one hash for everything. It is *emptied*: it loses its whole body and retains its digest.
-  The erasure event repeats its non-personal fields under `restated`, and `restored` puts them back on reading.
+  The erasure event repeats its non-personal fields under `restated`, and they are put back when the log is read.
 """
 
 from __future__ import annotations
@@ -21,11 +21,11 @@ from supportable.errors import UsageError
 
 def restored(log: Sequence[Event]) -> tuple[Event, ...]:
     """Refill emptied events with the fields that their erasure event repeats."""
-    restated = _find_restated_bodies(log)
+    restated_bodies = _find_restated_bodies(log)
     events = []
     for event in log:
-        is_emptied = event.number in restated and not event.body
-        events.append(event._replace(body=restated[event.number]) if is_emptied else event)
+        is_emptied = event.number in restated_bodies and not event.body
+        events.append(event._replace(body=restated_bodies[event.number]) if is_emptied else event)
     return tuple(events)
 
 
@@ -34,24 +34,24 @@ def plan_erasure(log: Sequence[Event], numbers: Collection[int]) -> tuple[Remova
     for number in numbers:
         if not 1 <= number <= len(log):
             raise UsageError(f"event {number} does not exist", hint="`supportable case show` lists the event numbers")
-    chosen = [event for event in log if event.kind != REMOVAL]
+    chosen_events = [event for event in log if event.kind != REMOVAL]
     if numbers:
-        chosen = [event for event in chosen if event.number in numbers]
-    losing_text = tuple(event.number for event in chosen if event.salt)
-    to_empty = _find_events_to_empty(chosen, log)
+        chosen_events = [event for event in chosen_events if event.number in numbers]
+    losing_text = tuple(event.number for event in chosen_events if event.salt)
+    to_empty = _find_events_to_empty(chosen_events, log)
     losing_body = tuple(event.number for event in to_empty)
     removal = Removal(texts=losing_text, bodies=losing_body, contents=files_only_of(log, set(losing_text)))
 
     first_efforts = _find_first_efforts(log)
-    restated = {str(event.number): _erased_body(event, first_efforts) for event in to_empty}
-    return removal, {"events": [*losing_text, *losing_body], "emptied": list(losing_body), "restated": restated}
+    restated_bodies = {str(event.number): _erased_body(event, first_efforts) for event in to_empty}
+    return removal, {"events": [*losing_text, *losing_body], "emptied": list(losing_body), "restated": restated_bodies}
 
 
-def _find_events_to_empty(chosen: Sequence[Event], log: Sequence[Event]) -> list[Event]:
+def _find_events_to_empty(chosen_events: Sequence[Event], log: Sequence[Event]) -> list[Event]:
     """Return the chosen events of earlier versions that still have text. It has no hash of its own, so their whole body must go."""
     already_emptied = _find_restated_bodies(log)
     events = []
-    for event in chosen:
+    for event in chosen_events:
         if event.text_hashes or event.number in already_emptied:
             continue
         if any(event.body.get(name) for name in ERASABLE_FIELDS):

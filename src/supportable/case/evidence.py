@@ -1,6 +1,6 @@
 """Adds new evidence about the system to a support case, and reports what that changes.
 
-Say the customer has upgraded the cluster, and sends new files. `judge_again` merges their facts into those that the case has, checks the
+Say the customer has upgraded the cluster, and sends new files. `add_evidence` merges their facts into those that the case has, checks the
 result under the policy that the case stored when it was opened, and records it as an event. It reports the answer before and after, and
 the duties (the policy's rules on what each party must or may do) that started or stopped being in effect.
 """
@@ -61,21 +61,21 @@ def judge_again(
     when: str,
     by: str,
     today: PolicyQuery,
-    beside: EntryDetails = NO_ENTRY_DETAILS,
+    entry_details: EntryDetails = NO_ENTRY_DETAILS,
     contents: Mapping[str, bytes] | None = None,
 ) -> tuple[CaseFile, EvidenceComparison]:
     """Merge new evidence into a case, check it under the case's policy, and report the changes."""
     policy, question = case.policy, question_of(case.opening, today)
     reading = keep_worst_instance(read_for_case(paths), question)
-    merged = with_reading(case.deployment, reading)
-    verdict = by_policy(merged, policy)
+    deployment = with_reading(case.deployment, reading)
+    verdict = by_policy(deployment, policy)
     waivers = waivers_of(case.answer, reading.waivers)
     answer = vendor_answer(verdict, question, policy.others, every=every_pack(policy, question), waivers=waivers)
-    fields = evidence_fields(reading._replace(deployment=merged), verdict, answer)
-    fields["third_party"] = [component.plain() for component in renamed(case.components, components_of(merged, policy.issuer))]
-    snapshot = canonical(plain_of(merged))
-    after = add(store, case, Judge(fields, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, beside)
-    remarks = _list_remarks(case, after, merged, reading)
+    fields = evidence_fields(reading._replace(deployment=deployment), verdict, answer)
+    fields["third_party"] = [component.plain() for component in renamed(case.components, components_of(deployment, policy.issuer))]
+    snapshot = canonical(plain_of(deployment))
+    after = add(store, case, Judge(fields, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, entry_details)
+    remarks = _list_remarks(case, after, deployment, reading)
     if answer is not None and (vendor_remark := vendor_line(answer, policy.issuer)):
         remarks = (vendor_remark, *remarks)
     changes = tuple(_find_changes(case, after))
@@ -88,9 +88,9 @@ def judge_again(
     )
 
 
-def _list_remarks(before: CaseFile, after: CaseFile, merged: Deployment, reading: Reading) -> tuple[str, ...]:
+def _list_remarks(before: CaseFile, after: CaseFile, deployment: Deployment, reading: Reading) -> tuple[str, ...]:
     """Name the facts that were replaced, the files that were not read, and the third-party components that are new."""
-    remarks = list(replaced(before.deployment, merged))
+    remarks = list(replaced(before.deployment, deployment))
     remarks += [f"not read: {file}: {reason}" for file, reason in reading.unread]
     old_ids = {component.id for component in before.components}
     remarks += [f"third party: {describe_component(component)}" for component in after.components if component.id not in old_ids]

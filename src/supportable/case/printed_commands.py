@@ -11,7 +11,7 @@ from supportable.files.installation import shell_word
 from supportable.files.postgresql import without_password
 
 # Words that need no quotes: `mail-1`, `rate=0.1`, `--store`, `/srv/cases.sqlite`.
-_PLAIN = re.compile(r"\w[\w./:=@-]*|[-/][\w./-]+")
+_NEEDS_NO_QUOTES = re.compile(r"\w[\w./:=@-]*|[-/][\w./-]+")
 _SPECIAL_IN_DOUBLE_QUOTES = re.compile(r'["$`!\\]')
 
 
@@ -33,7 +33,7 @@ def with_store(command: str, store: str) -> str:
 
 def _quote(word: str) -> str:
     """Prefer double quotes: every shell has them, and the user's text may have an apostrophe."""
-    if _PLAIN.fullmatch(word):
+    if _NEEDS_NO_QUOTES.fullmatch(word):
         return word
     if _SPECIAL_IN_DOUBLE_QUOTES.search(word):
         return shell_word(word)

@@ -44,11 +44,11 @@ def run_lab(path: Path, folder: Path, on_progress: Progressing, now: Callable[[]
     `seed` determines the order if neither the lab file nor an earlier run provides one.
     """
     lab = _check_and_seed(read_lab(path), seed)
-    trials = perform(lab, folder, _until_decided(lab.goal), on_progress, now)
+    trials = perform(lab, folder, _make_stop_condition(lab.goal), on_progress, now)
     environments = []
-    for planned in lab.environments:
-        judgement = checking.check([planned.deployment], as_of=today, known=today, cache=cache)
-        environments.append(_describe_environment(judgement, planned.name, planned.role))
+    for lab_environment in lab.environments:
+        judgement = checking.check([lab_environment.deployment], as_of=today, known=today, cache=cache)
+        environments.append(_describe_environment(judgement, lab_environment.name, lab_environment.role))
     # The end of support is overlooked only if the system with the issue is past it too.
     if not any(environment.apart_from_end for environment in environments if environment.role == "subject"):
         environments = [environment._replace(apart_from_end="") for environment in environments]
@@ -78,7 +78,7 @@ def run_lab_for_case(
     now: Callable[[], str],
     seed: int,
     cache: Path | None,
-    beside: EntryDetails = casework.NO_ENTRY_DETAILS,
+    entry_details: EntryDetails = casework.NO_ENTRY_DETAILS,
 ) -> tuple[Run, CaseFile]:
     """Run the trials that are missing from `folder`, and record the new ones in a case."""
     lab = _check_and_seed(read_lab(path), seed)
@@ -89,14 +89,16 @@ def run_lab_for_case(
         message = f"the goal of `{lab.name}` differs from the goal of the trials already recorded in case `{name}`"
         raise CaseError(message, hint=f"set `goal: {{{goal_text}}}` in the lab file")
     if goal != case_goal:
-        case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=goal.to_json()), now(), None, beside)
+        case = casework.add(store, case, Record(what="goal", by=by, when=now(), details=goal.to_json()), now(), None, entry_details)
     environments: dict[str, Environment] = {}
     contents: dict[str, bytes] = {}
-    for planned in lab.environments:
-        environment, snapshot = judge_environment(case, store, [planned.deployment], planned.name, planned.role, cache)
-        environments[planned.name] = environment
+    for lab_environment in lab.environments:
+        environment, snapshot = judge_environment(
+            case, store, [lab_environment.deployment], lab_environment.name, lab_environment.role, cache
+        )
+        environments[lab_environment.name] = environment
         contents |= snapshot
-    trials = perform(lab, folder, _until_decided(goal), on_progress, now)
+    trials = perform(lab, folder, _make_stop_condition(goal), on_progress, now)
     recorded = {(attempt.environment, attempt.when, attempt.outcome) for attempt in case.ledger.attempts}
     new_trials = [trial for trial in trials if (trial.environment, trial.at, trial.outcome) not in recorded]
     commands = [
@@ -112,7 +114,7 @@ def run_lab_for_case(
         for trial in new_trials
     ]
     if commands:
-        case = casework.add_all(store, case, commands, now(), contents, beside)
+        case = casework.add_all(store, case, commands, now(), contents, entry_details)
     return _evaluate_trials(lab, tuple(environments.values()), trials, len(commands)), case
 
 
@@ -121,7 +123,7 @@ def _check_and_seed(lab: Lab, seed: int) -> Lab:
     return lab if lab.seed is not None else lab._replace(seed=seed)
 
 
-def _until_decided(goal: Goal) -> Callable[[str, tuple[str, ...]], bool]:
+def _make_stop_condition(goal: Goal) -> Callable[[str, tuple[str, ...]], bool]:
     return lambda _environment, outcomes: decide(outcomes, goal).outcome != UNDECIDED
 
 

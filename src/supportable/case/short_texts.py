@@ -16,25 +16,25 @@ def one_line(text: str) -> str:
     return printable(" ".join(text.split()))
 
 
-def within(text: str, most: int) -> str:
-    """Truncate text to `most` UTF-16 code units. Java counts length this way, and it never undercounts characters.
+def within(text: str, limit: int) -> str:
+    """Truncate text to `limit` UTF-16 code units. Java counts length this way, and it never undercounts characters.
 
     >>> within("abcdef", 4), within("abcd", 4)
     ('abc…', 'abcd')
     """
     units = text.encode("utf-16-le")
-    return text if len(units) <= 2 * most else units[: 2 * (most - 1)].decode("utf-16-le", "ignore").rstrip() + CUT
+    return text if len(units) <= 2 * limit else units[: 2 * (limit - 1)].decode("utf-16-le", "ignore").rstrip() + CUT
 
 
-def first_words(text: str, most: int) -> str:
+def first_words(text: str, limit: int) -> str:
     """Return the first words of a text on one line. Extremely long words are truncated too.
 
     >>> first_words("one, two, three", 2)
     'one, two…'
     """
     words = one_line(text).split()
-    shortened = " ".join(words) if len(words) <= most else " ".join(words[:most]).rstrip(",;:.") + CUT
-    return within(shortened, 30 + 12 * most)
+    shortened = " ".join(words) if len(words) <= limit else " ".join(words[:limit]).rstrip(",;:.") + CUT
+    return within(shortened, 30 + 12 * limit)
 
 
 def without_remark(text: str) -> str:

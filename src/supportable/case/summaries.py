@@ -1,7 +1,7 @@
 """The summary of a support case: its title, status, next step and a few more fields, which the store keeps beside the log.
 
 `supportable case list` reads only summaries, because loading a case means loading its whole policy. A summary is written with every new
-entry, so one of a case that has rested may come from an earlier version of this program. The functions here bring it up to date.
+entry, so that of an inactive case may come from an earlier version of this program. The functions here bring it up to date.
 """
 
 from __future__ import annotations

@@ -166,26 +166,26 @@ _STATE_WORDS: dict[str, tuple[str, dict[Any, str]]] = {
 
 def status_rows(case: CaseFile) -> Iterator[tuple[str, str, int]]:
     """Yield the label and value of each part of the state, with the event that last set it (0 for none)."""
-    return ((label, phrase, case.ledger.shown.get(name, 0)) for name, label, phrase in _state_parts(case))
+    return ((label, phrase, case.ledger.shown.get(key, 0)) for key, label, phrase in _describe_state(case))
 
 
 def cause_rows(case: CaseFile) -> list[tuple[str, str]]:
     """Return the label and value of the cause, and of what was seen or decided about the component."""
-    shown = {"attribution", "without", "known_issue"}
+    shown_keys = {"attribution", "without", "known_issue"}
     if case.ledger.state.removal in ("declined", "done"):
-        shown.add("removal")
-    return [(label, phrase) for name, label, phrase in _state_parts(case) if name in shown]
+        shown_keys.add("removal")
+    return [(label, phrase) for key, label, phrase in _describe_state(case) if key in shown_keys]
 
 
-def _state_parts(case: CaseFile) -> Iterator[tuple[str, str, str]]:
+def _describe_state(case: CaseFile) -> Iterator[tuple[str, str, str]]:
     """Yield the name, the label and the value in words of each field of the state that has something to show."""
     fill = case.component.fill
-    for name, (label, words_by_value) in _STATE_WORDS.items():
-        phrase = fill(words_by_value[case.ledger.state.by_key()[name]])
-        if name == "attribution":
+    for key, (label, words_by_value) in _STATE_WORDS.items():
+        phrase = fill(words_by_value[case.ledger.state.by_key()[key]])
+        if key == "attribution":
             phrase = _qualify_cause(phrase, case)
         if phrase:
-            yield name, printable(fill(label)), printable(phrase)
+            yield key, printable(fill(label)), printable(phrase)
 
 
 def _qualify_cause(phrase: str, case: CaseFile) -> str:
@@ -201,8 +201,8 @@ def _qualify_cause(phrase: str, case: CaseFile) -> str:
 
 def in_order(log: Sequence[Event]) -> list[Event]:
     """Return events in the order in which things happened."""
-    places = order_of(log)
-    return sorted(log, key=lambda event: places[event.number])
+    sort_keys = order_of(log)
+    return sorted(log, key=lambda event: sort_keys[event.number])
 
 
 def event_words(event: Event) -> str:
@@ -214,9 +214,9 @@ def event_words(event: Event) -> str:
         case "opened":
             return f"opened: {printable(body['title'])}"
         case "acted":
-            return f"{party_name(body['party'], '', component)} action: {printable(act_words(body['act'], component))}{text}"
+            return f"{party_name(body['party'], component=component)} action: {printable(act_words(body['act'], component))}{text}"
         case "tried":
-            return _trial_words(body)
+            return _describe_trials(body)
         case "closed":
             return f"closed as {body['end']} by the {party_name(body['by'])}{text}"
         case "asked":
@@ -225,7 +225,7 @@ def event_words(event: Event) -> str:
         case "arrived":
             return f"received what was requested in event {body['event']}{text}"
         case "answered":
-            return f"{party_name(body['party'], '', component)} {_REPLIED[body['answer']]}{_reply_details(body)}"
+            return f"{party_name(body['party'], component=component)} {_REPLY_WORDS[body['answer']]}{_describe_reply_details(body)}"
         case "corrected":
             return f"event {body['event']} was a mistake: {printable(body['text'])}"
         case "reopened":
@@ -236,11 +236,11 @@ def event_words(event: Event) -> str:
         case "removed":
             return f"names and free text removed from {counted(len(body['events']), 'event')}: {printable(body['text'])}"
         case "recorded":
-            return f"{party_name(body['by'])}: {_record_words(body, component, text)}"
+            return f"{party_name(body['by'])}: {_describe_record(body, component, text)}"
     return event.kind
 
 
-def _trial_words(body: Mapping[str, Any]) -> str:
+def _describe_trials(body: Mapping[str, Any]) -> str:
     count, outcome = body["trials"], body["outcome"].replace("-", " ")
     subject = "the issue" if count == 1 else f"in {count} trials the issue"
     if outcome == "appeared":
@@ -262,10 +262,10 @@ _RELATED_WORDS = {
     "no": "not related to the provider's product",
     "unknown": "not known to be related",
 }
-_REPLIED = {"accepted": "accepted the case", "information": "requested more information", "rejected": "declined the case"}
+_REPLY_WORDS = {"accepted": "accepted the case", "information": "requested more information", "rejected": "declined the case"}
 
 
-def _reply_details(body: Mapping[str, Any]) -> str:
+def _describe_reply_details(body: Mapping[str, Any]) -> str:
     parts = []
     if body["number"]:
         parts.append(f"ticket {printable(body['number'])}")
@@ -279,12 +279,12 @@ def _reply_details(body: Mapping[str, Any]) -> str:
     return f": {details}" if details else ""
 
 
-def _record_words(body: Mapping[str, Any], component: Component, text: str) -> str:
+def _describe_record(body: Mapping[str, Any], component: Component, text: str) -> str:
     match body["what"]:
         case "effort":
             return f"effort `{printable(body['effort'])}` {_EFFORT_OUTCOMES[body['outcome']]}{text}"
         case "attribution":
-            return _attribution_words(body, component) + text
+            return _describe_attribution(body, component) + text
         case "grounds":
             grounds = printable(describe_grounds(body["grounds"], component)) if body["grounds"] else "none that the policy names"
             return f"grounds given for event {body['demand']}: {grounds}{text}"
@@ -315,7 +315,7 @@ def _record_words(body: Mapping[str, Any], component: Component, text: str) -> s
     return f"note{text}"
 
 
-def _attribution_words(body: Mapping[str, Any], component: Component) -> str:
+def _describe_attribution(body: Mapping[str, Any], component: Component) -> str:
     _, words_by_value = _STATE_WORDS["attribution"]
     words = printable(component.fill(words_by_value[body["attribution"]]))
     if body["attribution"] not in ("suspected", "shown"):
@@ -327,9 +327,9 @@ def _attribution_words(body: Mapping[str, Any], component: Component) -> str:
     return words
 
 
-def parties_without_duties(case: CaseFile, nexts: Sequence[PartyDuties], party: str = "") -> tuple[str, ...]:
+def parties_without_duties(case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "") -> tuple[str, ...]:
     """Return the customer and the component's vendor if no known policy gives them a duty. A `party` limits the result to itself."""
-    with_duties = {party_duties.party for party_duties in nexts}
+    with_duties = {party_duties.party for party_duties in duties_by_party}
     candidates = ["customer"]
     if case.has_component:
         candidates.append(case.component.party)
@@ -348,15 +348,15 @@ def known_so_far(case: CaseFile) -> str:
     """Summarise the recorded findings in one line."""
     initial, current = State().by_key(), case.ledger.state.by_key()
     findings = []
-    for name, label, phrase in _state_parts(case):
-        if current[name] != initial[name] or (name == "attribution" and case.causes):
+    for key, label, phrase in _describe_state(case):
+        if current[key] != initial[key] or (key == "attribution" and case.causes):
             findings.append(f"{label}: {phrase}")
     return "; ".join(findings)
 
 
 def provider_name(party: str, issuer: str, component: Component = CLUSTER_SERVICE) -> str:
     """Return the display name of a party, using the vendor's name for the provider too."""
-    return issuer_name(issuer) if party == PROVIDER else party_name(party, "", component)
+    return issuer_name(issuer) if party == PROVIDER else party_name(party, component=component)
 
 
 def missing_for(verdict: Verdict) -> dict[str, tuple[str, ...]]:

@@ -256,7 +256,7 @@ def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile],
             when=moment(options.at, at),
             by=options.by,
             today=PolicyQuery(as_of=today(), known=today(), cache=cache()),
-            beside=EntryDetails(person(options.person), files),
+            entry_details=EntryDetails(person(options.person), files),
             contents=contents,
         )
     print_report(report_in(options).compared(case.about(component_id), comparison))

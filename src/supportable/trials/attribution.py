@@ -95,9 +95,9 @@ def attribute(
     makes the issue appear; its last component is a cause. Finally each cause is removed once on its own. For n components and k causes this
     takes at most about k (log2 n + 2) configurations. Interacting components need no special handling.
 
-    The result is wrong with probability at most alpha + beta (see `level`), provided that trials are independent and each true rate is at
-    least `goal.rate` or at most `goal.background`. Configurations that cannot be built are skipped. A component that can only be removed
-    together with one or two others is tested with them.
+    The result is wrong with probability at most alpha + beta (see `goal_for_configuration`), if trials are independent and each true
+    rate is at least `goal.rate` or at most `goal.background`. Configurations that cannot be built are skipped. A component that
+    can only be removed together with one or two others is tested with them.
 
     >>> stack = differences({"cluster": "vcs", "os": "2003", "storage": "a"}, {"cluster": "mscs", "os": "2008", "storage": "b"})
     >>> step = attribute(stack, [], Goal())
@@ -158,7 +158,7 @@ class _Search:
     """One replay of the search.
 
     Two methods record what they are asked: `test` fills `tried`, and `admit` fills `skipped`. The order of the tests matters, because
-    each new configuration is decided at smaller risks than the one before (see `level`).
+    each new configuration is decided at smaller risks than the one before (see `goal_for_configuration`).
     """
 
     def __init__(self, names: tuple[str, ...], outcomes: Mapping[Configuration, Sequence[str]], goal: Goal, impossible: Impossible) -> None:
@@ -173,7 +173,7 @@ class _Search:
         if contradiction is None:
             minimal = self.find_minimal_set()
             causes = tuple(name for name in self.names if name in minimal)
-        why = contradiction or f"the issue appears with {_listed(causes or ())} as in the subject, and each listed component is needed"
+        why = contradiction or f"the issue appears with {_join_names(causes or ())} as in the subject, and each listed component is needed"
         return SearchStep(
             causes=causes,
             next=None,
@@ -214,7 +214,7 @@ class _Search:
         causes: list[str] = []
         while candidates:
             causes_alone = frozenset(causes)
-            why = f"is {_listed(causes)} from the subject enough to cause the issue?"
+            why = f"is {_join_names(causes)} from the subject enough to cause the issue?"
             if self.admit(causes_alone) and self.test(causes_alone, why):
                 break
             low, high = self.bisect(candidates, causes)
@@ -234,7 +234,7 @@ class _Search:
                 return low, high
             # The cut nearest to the middle, and of two such cuts the lower.
             _, best_cut = min((abs(2 * cut - low - high), cut) for cut in cuts)
-            why = f"one of {_listed(candidates[low:high])} is needed for the issue; this trial narrows it down"
+            why = f"one of {_join_names(candidates[low:high])} is needed for the issue; this trial narrows it down"
             if self.test(frozenset(candidates[:best_cut] + causes), why):
                 high = best_cut
             else:
@@ -245,7 +245,7 @@ class _Search:
         for name in causes:
             for group in self.removable_groups(name, causes):
                 rest = [other for other in causes if other not in group]
-                why = f"is {_listed(sorted(group))} from the subject needed in addition to {_listed(rest)}?"
+                why = f"is {_join_names(sorted(group))} from the subject needed in addition to {_join_names(rest)}?"
                 if rest and self.test(frozenset(rest), why):
                     return rest
         return None
@@ -288,7 +288,7 @@ class _Search:
         return "it is listed as impossible" if configuration in self.impossible else None
 
 
-def _listed(names: Collection[str]) -> str:
+def _join_names(names: Collection[str]) -> str:
     if not names:
         return "nothing"
     quoted = [f"`{name}`" for name in names]

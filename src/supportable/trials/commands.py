@@ -50,16 +50,16 @@ class CommandResult(NamedTuple):
         return f"ended with exit code {self.exit_code}{by_signal}"
 
 
-def run_command(line: str, where: CommandTarget, limit_s: float, is_cancelled: Callable[[], bool]) -> CommandResult:
+def run_command(line: str, target: CommandTarget, limit_s: float, is_cancelled: Callable[[], bool]) -> CommandResult:
     """Run a command until it exits, times out or `is_cancelled`. In the last two cases, kill its process group."""
-    # For a remote command, `_arguments` puts the variables into the command line.
-    environment = dict(os.environ) if where.host else {**os.environ, **dict(where.variables)}
-    stdout, stderr = _Output(), _Output()
-    process = run_process(_arguments(line, where), where.folder, environment, (stdout, stderr), limit_s, is_cancelled)
-    secrets = _secret_values(where)
+    # For a remote command, `_build_arguments` puts the variables into the command line.
+    environment = dict(os.environ) if target.host else {**os.environ, **dict(target.variables)}
+    stdout, stderr = _BoundedOutput(), _BoundedOutput()
+    process = run_process(_build_arguments(line, target), target.folder, environment, (stdout, stderr), limit_s, is_cancelled)
+    secrets = _secret_values(target)
     why = process.why
-    if where.host and process.exit_code == 255:
-        why = f"could not be reached: `ssh {where.host}` ended with exit code 255"
+    if target.host and process.exit_code == 255:
+        why = f"could not be reached: `ssh {target.host}` ended with exit code 255"
     return CommandResult(
         exit_code=None if why else process.exit_code,
         why=why,
@@ -69,19 +69,19 @@ def run_command(line: str, where: CommandTarget, limit_s: float, is_cancelled: C
     )
 
 
-def _secret_values(where: CommandTarget) -> list[str]:
-    return [value for name, value in where.variables if names_secret(name)]
+def _secret_values(target: CommandTarget) -> list[str]:
+    return [value for name, value in target.variables if names_secret(name)]
 
 
-def _arguments(line: str, where: CommandTarget) -> list[str]:
-    if not where.host:
+def _build_arguments(line: str, target: CommandTarget) -> list[str]:
+    if not target.host:
         return guarded(line)
-    head = f"cd {shlex.quote(where.remote_folder)} || exit 125\n" if where.remote_folder else ""
-    head += "".join(f"export {name}={shlex.quote(value)}\n" for name, value in where.variables)
-    return ["ssh", "-o", "BatchMode=yes", "--", where.host, f"/bin/sh -c {shlex.quote(GUARD)} sh {shlex.quote(head + line)}"]
+    head = f"cd {shlex.quote(target.remote_folder)} || exit 125\n" if target.remote_folder else ""
+    head += "".join(f"export {name}={shlex.quote(value)}\n" for name, value in target.variables)
+    return ["ssh", "-o", "BatchMode=yes", "--", target.host, f"/bin/sh -c {shlex.quote(GUARD)} sh {shlex.quote(head + line)}"]
 
 
-class _Output:
+class _BoundedOutput:
     """The beginning and the end of an output of any length, in bounded memory."""
 
     def __init__(self) -> None:
@@ -122,7 +122,7 @@ def _redact(data: bytes, secrets: list[str]) -> str:
     return redact_with_accounts(text)
 
 
-def shown_command(line: str, where: CommandTarget) -> str:
+def shown_command(line: str, target: CommandTarget) -> str:
     """Return the command line for the record: redacted, and prefixed with its host."""
-    shown = _redact(line.encode(), _secret_values(where))
-    return f"ssh {where.host}: {shown}" if where.host else shown
+    shown = _redact(line.encode(), _secret_values(target))
+    return f"ssh {target.host}: {shown}" if target.host else shown

@@ -16,21 +16,21 @@ class Interrupts:
 
     def __init__(self) -> None:
         self.names: list[str] = []
-        self._before: list[tuple[signal.Signals, Any]] = []
+        self._previous_handlers: list[tuple[signal.Signals, Any]] = []
 
     def __enter__(self) -> Interrupts:
         if threading.current_thread() is threading.main_thread():
             for signum in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-                before = signal.getsignal(signum)
+                handler = signal.getsignal(signum)
                 # Signals that are already ignored, as under `nohup` or in a script's background job, stay ignored.
-                if before is not signal.SIG_IGN:
-                    self._before.append((signum, before))
-                    signal.signal(signum, self._count)
+                if handler is not signal.SIG_IGN:
+                    self._previous_handlers.append((signum, handler))
+                    signal.signal(signum, self._on_signal)
         return self
 
     def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
-        for signum, before in self._before:
-            signal.signal(signum, before)
+        for signum, handler in self._previous_handlers:
+            signal.signal(signum, handler)
 
     @property
     def any(self) -> bool:
@@ -41,5 +41,5 @@ class Interrupts:
         """Whether the user wants even a tear-down to stop: there were at least two signals, and more than the earlier count `since`."""
         return len(self.names) >= max(2, since + 1)
 
-    def _count(self, number: int, _frame: FrameType | None) -> None:
+    def _on_signal(self, number: int, _frame: FrameType | None) -> None:
         self.names.append(signal.Signals(number).name)

@@ -32,7 +32,7 @@ _KINDS = ("began", "trial", "interrupted", "up", "down", "step")
 
 
 class JournalContents(NamedTuple):
-    """The contents of a journal. `open_trials` started but did not finish; `up` lists environments that are still running."""
+    """The contents of a journal. `open_trials` started but did not finish."""
 
     lab: str
     sha256: str
@@ -145,16 +145,16 @@ def _check_same_lab(contents: JournalContents, lab: Lab, path: Path) -> None:
 
 def _parse_journal(data: bytes, path: Path) -> JournalContents:
     """Parse the complete lines of a journal."""
-    head: Mapping[str, object] | None = None
+    header: Mapping[str, object] | None = None
     trials: dict[int, Trial] = {}
     open_trials: dict[int, str] = {}
-    up: dict[str, None] = {}
+    running: dict[str, None] = {}
     lines = data.splitlines()
     for number, line in enumerate(lines, 1):
         try:
             body = json.loads(line)
-            if head is None:
-                head = _check_first_line(body)
+            if header is None:
+                header = _check_first_line(body)
                 continue
             match _kind_of(body):
                 case "began":
@@ -168,23 +168,23 @@ def _parse_journal(data: bytes, path: Path) -> JournalContents:
                     trials[trial_number] = Trial.from_body(body)
                     open_trials.pop(trial_number, None)
                 case "up":
-                    up[str(body["environment"])] = None
+                    running[str(body["environment"])] = None
                 case "down":
-                    up.pop(str(body["environment"]), None)
+                    running.pop(str(body["environment"]), None)
         except (ValueError, KeyError, TypeError, RecursionError) as error:
-            what = f"`{error.args[0]}` is missing" if isinstance(error, KeyError) else describe_parse_error(error).splitlines()[0]
+            problem = f"`{error.args[0]}` is missing" if isinstance(error, KeyError) else describe_parse_error(error).splitlines()[0]
             hint = "the file was modified; restore it, or start again in another folder"
-            raise TrialsError(f"invalid journal entry: {what}", Place(str(path), number), hint) from None
-    if head is None:
+            raise TrialsError(f"invalid journal entry: {problem}", Place(str(path), number), hint) from None
+    if header is None:
         raise TrialsError("the journal is empty", Place(str(path)), "start again in another folder")
     return JournalContents(
-        lab=str(head["lab"]),
-        sha256=str(head["sha256"]),
-        seed=int(str(head["seed"])),
-        started=str(head["started"]),
+        lab=str(header["lab"]),
+        sha256=str(header["sha256"]),
+        seed=int(str(header["seed"])),
+        started=str(header["started"]),
         trials=tuple(trials.items()),
         open_trials=tuple(open_trials.items()),
-        up=tuple(up),
+        up=tuple(running),
         lines=len(lines),
     )
 

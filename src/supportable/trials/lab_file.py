@@ -29,10 +29,10 @@ LIMITS_S = {"set_up_once": 300.0, "set_up": 120.0, "trigger": 60.0, "probe": 60.
 TRIALS_AT_MOST = 50
 _REQUIRED_STEPS = ("trigger", "probe")
 _WEEK_S = 604_800
-_TOP = ("lab", "seed", "goal", "trials_at_most", "time_limits_s", "environments")
-_ENVIRONMENT = ("role", "deployment", "host", "folder", "components", "variables", *LIMITS_S)
-_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,63}")
-_VARIABLE = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
+_TOP_LEVEL_KEYS = ("lab", "seed", "goal", "trials_at_most", "time_limits_s", "environments")
+_ENVIRONMENT_KEYS = ("role", "deployment", "host", "folder", "components", "variables", *LIMITS_S)
+_ENVIRONMENT_NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9_.-]{0,63}")
+_VARIABLE_NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 
 
 class Environment(NamedTuple):
@@ -92,7 +92,7 @@ def read_lab(path: Path) -> Lab:
 
 
 def _read_top_level(tree: Table, path: Path, sha256: str, problems: Problems) -> Lab:
-    known_keys(tree, _TOP, problems)
+    known_keys(tree, _TOP_LEVEL_KEYS, problems)
     folder = path.resolve().parent
     return Lab(
         name=_read_text(tree, "lab", problems),
@@ -111,7 +111,7 @@ def _read_goal(tree: Table, problems: Problems) -> Goal:
     node = tree.get("goal")
     if not isinstance(node, Table):
         problems.add("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
-        return Goal(1, 0.5, 0.5)
+        return Goal(rate=1, alpha=0.5, beta=0.5)
     known_keys(node, GOAL_KEYS, problems)
     values: dict[str, float | None] = {}
     for key in GOAL_KEYS:
@@ -164,7 +164,7 @@ def _read_environments(tree: Table, folder: Path, problems: Problems) -> tuple[E
         return ()
     environments = []
     for name, entry in node.pairs:
-        if not _NAME.fullmatch(name.text):
+        if not _ENVIRONMENT_NAME.fullmatch(name.text):
             hint = "use letters, digits, `-`, `_` and `.`, at most 64 characters"
             problems.add(f"`{name.text}` is not a valid environment name", name.place, hint)
         if isinstance(entry, Table):
@@ -189,7 +189,7 @@ def _check_roles(roles: list[str], place: Place, problems: Problems) -> None:
 
 
 def _read_environment(name: Scalar, entry: Table, folder: Path, problems: Problems) -> Environment:
-    known_keys(entry, _ENVIRONMENT, problems)
+    known_keys(entry, _ENVIRONMENT_KEYS, problems)
     role = _read_text(entry, "role", problems)
     if role and role not in ROLES:
         problems.add(f"`{role}` is not a role", place_of(entry, "role"), near(role, ROLES, f"one of {', '.join(ROLES)}"))
@@ -200,7 +200,7 @@ def _read_environment(name: Scalar, entry: Table, folder: Path, problems: Proble
     commands = tuple((step, _read_text(entry, step, problems, optional=step not in _REQUIRED_STEPS)) for step in LIMITS_S)
     variables = _read_pairs(entry, "variables", problems)
     for key, _ in variables:
-        if not _VARIABLE.fullmatch(key):
+        if not _VARIABLE_NAME.fullmatch(key):
             problems.add(f"`{key}` is not a valid variable name", place_of(entry, "variables"), "use letters, digits and `_`")
     return Environment(
         name=name.text,
@@ -215,19 +215,19 @@ def _read_environment(name: Scalar, entry: Table, folder: Path, problems: Proble
 
 
 def _read_deployment(entry: Table, folder: Path, problems: Problems) -> Path:
-    written = _read_text(entry, "deployment", problems)
-    path = folder / written
-    if not written:
+    typed_path = _read_text(entry, "deployment", problems)
+    path = folder / typed_path
+    if not typed_path:
         return path
     hint = "the path is relative to the folder of the lab file"
     try:
         if path.is_file():
             path.open("rb").close()
         elif not path.is_dir():
-            problems.add(f"the deployment `{written}` does not exist", place_of(entry, "deployment"), hint)
+            problems.add(f"the deployment `{typed_path}` does not exist", place_of(entry, "deployment"), hint)
     except (OSError, ValueError) as error:
         why = getattr(error, "strerror", None) or str(error)
-        problems.add(f"the deployment `{written}` cannot be read: {why}", place_of(entry, "deployment"), hint)
+        problems.add(f"the deployment `{typed_path}` cannot be read: {why}", place_of(entry, "deployment"), hint)
     return path
 
 

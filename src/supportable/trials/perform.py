@@ -71,15 +71,15 @@ def perform(
     Raises `TrialsError` when trials cannot be kept, or when this is the folder of another lab.
     """
     with Interrupts() as interrupts, open_journal(lab, folder, now()) as journal:
-        performer = _Performer(lab, journal, interrupts, on_progress)
+        runner = _TrialRunner(lab, journal, interrupts, on_progress)
         try:
-            performer.clean_up()
-            performer.perform_missing(is_decided, now)
+            runner.clean_up()
+            runner.perform_missing(is_decided, now)
         finally:
-            performer.stop_all()
+            runner.stop_all()
         if interrupts.any:
             raise KeyboardInterrupt(interrupts.names[0])
-        return tuple(performer.finished.values())
+        return tuple(runner.finished.values())
 
 
 class _StepResult(NamedTuple):
@@ -96,7 +96,7 @@ class _Steps(NamedTuple):
     results: list[_StepResult]
 
 
-class _Performer:
+class _TrialRunner:
     """Runs and saves trials, and tracks the state of the environments.
 
     The methods that run steps return the failure as a sentence, or "" on success.
@@ -116,7 +116,7 @@ class _Performer:
     def clean_up(self) -> None:
         """Tear down the environments that a killed run left behind."""
         for number, name in self.journal.contents.open_trials:
-            steps = _Steps(self.environments[name], number, [])
+            steps = _Steps(self.environments[name], number, results=[])
             self._run_step(steps, "tear_down")
             self._save_unassigned_output(steps)
             self.journal.write("interrupted", number=number, environment=name)
@@ -136,7 +136,7 @@ class _Performer:
             if self.interrupts.any:
                 return
             if number not in self.finished and needs_trials(name):
-                self._run_trial(_Steps(self.environments[name], number, []), now())
+                self._run_trial(_Steps(self.environments[name], number, results=[]), now())
             if name in self.up and (number == last_numbers[name] or not needs_trials(name)):
                 self._stop(name)
 
@@ -154,8 +154,8 @@ class _Performer:
     def _run_trial(self, steps: _Steps, at: str) -> None:
         """Run and save one trial, unless a signal interrupts it."""
         environment, number = steps.environment, steps.number
-        place = f"trials/{number:04d}-{environment.name}"
-        shutil.rmtree(self.journal.folder / place, ignore_errors=True)
+        subfolder = f"trials/{number:04d}-{environment.name}"
+        shutil.rmtree(self.journal.folder / subfolder, ignore_errors=True)
         self.journal.write("began", number=number, environment=environment.name, at=at)
         try:
             set_up_failure = self._set_up(steps)
@@ -172,7 +172,7 @@ class _Performer:
             at=at,
             by="supportable reproduce run",
             reason=reason,
-            evidence=self._save_output(steps, place),
+            evidence=self._save_output(steps, subfolder),
             components=environment.components,
         )
         self.journal.write("trial", number=number, **trial.to_body())
@@ -213,7 +213,7 @@ class _Performer:
 
     def _stop(self, name: str) -> None:
         """Run `tear_down_once` for an environment and save its output."""
-        steps = _Steps(self.environments[name], 0, [])
+        steps = _Steps(self.environments[name], number=0, results=[])
         failure = self._run_step(steps, "tear_down_once")
         del self.up[name]
         self._save_unassigned_output(steps)
@@ -242,8 +242,8 @@ class _Performer:
         steps.results.append(_StepResult(step, shown_command(line, target), result))
         return "" if result.exit_code == 0 else f"`{step}` {result.sentence}"
 
-    def _save_output(self, steps: _Steps, place: str) -> tuple[TrialEvidence, ...]:
-        """Save the output and exit status of the commands in the subfolder `place`. Empty outputs get no file."""
+    def _save_output(self, steps: _Steps, subfolder: str) -> tuple[TrialEvidence, ...]:
+        """Save the output and exit status of the commands in the subfolder `subfolder`. Empty outputs get no file."""
         if not steps.results:
             return ()
         files: list[TrialEvidence] = []
@@ -251,15 +251,15 @@ class _Performer:
         for step, command, result in steps.results:
             for stream, text in (("stdout", result.stdout), ("stderr", result.stderr)):
                 if text:
-                    files.append(self.journal.keep(f"{place}/{step}.{stream}.txt", text))
+                    files.append(self.journal.keep(f"{subfolder}/{step}.{stream}.txt", text))
             summary.append({"step": step, "command": command, "ended": result.sentence, "seconds": result.seconds})
-        files.append(self.journal.keep(f"{place}/commands.json", json.dumps(summary, indent=2, ensure_ascii=False) + "\n"))
+        files.append(self.journal.keep(f"{subfolder}/commands.json", json.dumps(summary, indent=2, ensure_ascii=False) + "\n"))
         return tuple(files)
 
     def _save_unassigned_output(self, steps: _Steps) -> None:
         """Save output that belongs to no trial, with its own journal line."""
-        place = f"between/{self.journal.lines:05d}-{steps.environment.name}"
-        files = self._save_output(steps, place)
+        subfolder = f"between/{self.journal.lines:05d}-{steps.environment.name}"
+        files = self._save_output(steps, subfolder)
         if files:
             evidence = [{"file": file.file, "sha256": file.sha256} for file in files]
             self.journal.write("step", environment=steps.environment.name, step=steps.results[-1].step, evidence=evidence)

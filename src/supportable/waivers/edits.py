@@ -1,6 +1,6 @@
 """The records of an edit to a rule, such as allowing one more value, and what edits cost.
 
-Fewer edits are cheaper; then milder ones (the order of `KINDS`); then those that move a value or bound less far.
+Fewer edits are cheaper; then milder ones (the order of `EDIT_KINDS`); then those that move a value or bound less far.
 """
 
 from __future__ import annotations

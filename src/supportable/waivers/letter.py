@@ -36,7 +36,7 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
     """Return the letter. `problems` are what the answer says about the clause; selected documents give none."""
     clause, pack = finding.clause, finding.pack
     tier = pack.tier(clause.caps or "")
-    requested_tier = _enough(pack, level)
+    requested_tier = _lowest_sufficient_tier(pack, level)
     requested = f'"{requested_tier.label}" ({requested_tier.level.word})'
     as_of, known = question.as_of, question.known
     name = code(printable(deployment.name))
@@ -53,12 +53,12 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
         "",
         "## The rule",
         "",
-        *_clause(finding),
+        *_clause_lines(finding),
         "",
         "## Our configuration",
         "",
         *_describe_problems(finding, problems),
-        *_facts(finding),
+        *_fact_lines(finding),
         "",
         "## Our request",
         "",
@@ -80,7 +80,7 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
     return "\n".join(lines) + "\n"
 
 
-def _clause(finding: Finding) -> Iterator[str]:
+def _clause_lines(finding: Finding) -> Iterator[str]:
     clause, pack = finding.clause, finding.pack
     document = pack.document(clause.citation.document)
     quote, place = cited(clause, pack)
@@ -101,20 +101,20 @@ def _describe_problems(finding: Finding, problems: Sequence[Problem]) -> Iterato
         yield f"\n- {prose(row)}"
 
 
-def _facts(finding: Finding) -> Iterator[str]:
+def _fact_lines(finding: Finding) -> Iterator[str]:
     if finding.facts:
         yield from ("", "These are the facts that the rule depends on, with their sources:", "")
     for fact in fact_lines(finding.facts):
         items = [place.item for place in fact.places if place.item]
-        of = f" of {', '.join(map(code, items))}" if items else ""
-        yield f"- {code(f'{fact.name} = {fact.value}')}{of}"
+        of_items = f" of {', '.join(map(code, items))}" if items else ""
+        yield f"- {code(f'{fact.name} = {fact.value}')}{of_items}"
         sources = list(dict.fromkeys(source for place in fact.places for source in place.sources))
         more = and_more(sources, _SOURCES_MAX, "source")
         if sources:
             yield f"  - source: {', '.join(map(code, sources[:_SOURCES_MAX]))}{more}"
 
 
-def _enough(pack: Pack, level: Level) -> Tier:
+def _lowest_sufficient_tier(pack: Pack, level: Level) -> Tier:
     """Return the lowest tier that reaches the level, so that no more is requested than necessary."""
     lowest = [tier for tier in pack.tiers if tier.level >= level][-1]
     # Another tier of the best level is no smaller request; it is worded for rules of its own.
@@ -134,7 +134,7 @@ def skeleton(finding: Finding, deployment: Deployment, level: Level) -> Iterator
     yield "    until:           # the last valid date with its UTC offset, for example 2027-12-31+01:00"
     yield f"    clause_digest: {_quoted(clause.digest)}  # identifies the current text of the rule"
     yield f"    deployments: [{_quoted(deployment.name)}]"
-    tier = _enough(pack, level)
+    tier = _lowest_sufficient_tier(pack, level)
     if tier != pack.tiers[0]:
         yield f"    leaves: {_quoted(tier.id)}"
 

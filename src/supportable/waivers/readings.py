@@ -1,11 +1,11 @@
 """Finds the clauses that block a support level, and the changes to each that would resolve it, smallest first.
 
-Such a change is called a reading. If a clause requires service pack 2 and the deployment has 1, the clause could also allow 1, not apply to
+A clause is one rule of a policy. If it requires service pack 2 and the deployment has 1, the clause could also allow 1, not apply to
 this deployment, leave a milder level when it fails (its "cap"), or be waived. A verdict is the minimum of its caps, so every unmet
 requirement with a cap below the level must change.
 
-Each reading is verified with the reference evaluator against all of the vendor's packs, including precedence. One under which no
-requirement applies is discarded, because silence is not support. An unknown requirement gets no readings: its facts come first.
+Each change is verified with the reference evaluator against all of the vendor's packs, including precedence. One under which no
+requirement applies is discarded, because silence is not support. An unknown requirement gets no changes: its facts come first.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ from supportable.waivers.edits import Edit, changed_value, cost_of
 from supportable.waivers.rewording import FOUND_MAX, Rewording, rewordings
 
 PARTS = ("requires", "applies", "caps", "waived")
-"""The parts of a clause, in the order in which readings with equally many edits are listed.
+"""The parts of a clause, in the order in which changes with equally many edits are listed.
 
 Changing the requirement is the smallest concession for a vendor, followed by its scope and its cap.
 """
@@ -34,7 +34,7 @@ Changing the requirement is the smallest concession for a vendor, followed by it
 class RuleChange(NamedTuple):
     """A modified clause with its modified tables and the edits that produce them.
 
-    `part` is one of `PARTS`. `also` lists other blocking clauses that this resolves, and `missing` the facts needed to confirm that the
+    `part` is one of `CLAUSE_PARTS`. `also_resolves` lists other blocking clauses, and `missing` the facts needed to confirm that the
     clause is then met. `clause.applies` is the clause's own condition, without precedence.
     """
 
@@ -52,7 +52,7 @@ class RuleChange(NamedTuple):
 
 
 class BlockingRule(NamedTuple):
-    """An unmet requirement that blocks the level, the tier that it results in, and the readings that would resolve it."""
+    """An unmet requirement that blocks the level, the tier that it results in, and the changes that would resolve it."""
 
     finding: Finding
     tier: Tier
@@ -62,8 +62,8 @@ class BlockingRule(NamedTuple):
 class VendorBlockers(NamedTuple):
     """One vendor that is, or may be, below the requested `level`.
 
-    `together` is a smallest set of readings that resolves all blocking clauses. `to_check` has the unknown requirements that may block
-    the level. `others` lists the blocking clauses for which no readings were requested.
+    `smallest_change_set` resolves all blocking clauses. `to_check` has the unknown requirements that may block
+    the level. `others` lists the blocking clauses for which no changes were requested.
     """
 
     verdict: Verdict
@@ -73,16 +73,16 @@ class VendorBlockers(NamedTuple):
     to_check: tuple[Finding, ...]
     others: tuple[str, ...] = ()
 
-    def number_of(self, reading: RuleChange) -> int:
-        """Return the number under which a report lists a reading among those of its clause."""
-        readings = next(blocker.readings for blocker in self.blocking if blocker.finding.clause.id == reading.clause.id)
-        return readings.index(reading) + 1
+    def number_of(self, change: RuleChange) -> int:
+        """Return the number under which a report lists a change among those of its clause."""
+        changes = next(blocker.readings for blocker in self.blocking if blocker.finding.clause.id == change.clause.id)
+        return changes.index(change) + 1
 
 
 def other_readings(
     deployment: Deployment, packs: Sequence[Compiled], level: Level, waivers: Sequence[WaiverStatus] = (), clause: str | None = None
 ) -> tuple[VendorBlockers, ...]:
-    """Return the applicable vendors that may be below the level, in pack order. With `clause`, find readings for that one only."""
+    """Return the applicable vendors that may be below the level, in pack order. With `clause`, find changes for that one only."""
     blockers = []
     for verdict in judge(deployment, packs, waivers):
         surely_reaches_level = verdict.surely_applies and verdict.worst is not None and verdict.worst >= level
@@ -94,18 +94,18 @@ def other_readings(
 
 
 def list_verdicts_at_level(verdicts: Iterable[Verdict], vendors: Sequence[VendorBlockers]) -> list[Verdict]:
-    """Return the verdicts of the applicable vendors that `other_readings` left out, because they give the level already."""
+    """Return the verdicts of the applicable vendors that `find_blockers` left out, because they give the level already."""
     below = {vendor.verdict.issuer for vendor in vendors}
     applicable = [verdict for verdict in verdicts if verdict.applies]
     return [verdict for verdict in applicable if verdict.issuer not in below]
 
 
-def edited(packs: Iterable[Pack], readings: Iterable[RuleChange]) -> list[Pack]:
-    """Apply readings to packs and recompute precedence."""
-    changed = list(packs)
-    for reading in readings:
-        changed = [_apply_reading(pack, reading) if _has_clause(pack, reading.clause.id) else pack for pack in changed]
-    return changed
+def edited(packs: Iterable[Pack], changes: Iterable[RuleChange]) -> list[Pack]:
+    """Apply changes to packs and recompute precedence."""
+    edited_packs = list(packs)
+    for change in changes:
+        edited_packs = [_apply_change(pack, change) if _has_clause(pack, change.clause.id) else pack for pack in edited_packs]
+    return edited_packs
 
 
 def reaches(packs: Iterable[Pack], deployment: Deployment, level: Level) -> bool:
@@ -120,7 +120,7 @@ def _is_level_reached(results: Sequence[tuple[Pack, Outcomes]], level: Level) ->
 
 
 class _VendorSearch:
-    """Finds and verifies the readings of one vendor's blocking clauses."""
+    """Finds and verifies the changes of one vendor's blocking clauses."""
 
     def __init__(self, verdict: Verdict, packs: Sequence[Pack], level: Level) -> None:
         self.verdict = verdict
@@ -134,60 +134,60 @@ class _VendorSearch:
             self.cap_by_clause |= {clause.id: pack.tier(clause.caps) for clause in pack.clauses if clause.caps is not None}
         self.failed = [finding for finding in verdict.failed if self._caps_below_level(finding)]
 
-    def vendor_blockers(self, only: str | None) -> VendorBlockers:
-        """Return the blocking clauses with their readings; with `only`, the others are merely named."""
+    def vendor_blockers(self, only_clause: str | None) -> VendorBlockers:
+        """Return the blocking clauses with their changes; with `only_clause`, the others are merely named."""
         blocking = tuple(
-            BlockingRule(finding, self.cap_by_clause[finding.clause.id], self._find_readings(finding))
+            BlockingRule(finding, self.cap_by_clause[finding.clause.id], self._find_changes(finding))
             for finding in self.failed
-            if only in (None, finding.clause.id)
+            if only_clause in (None, finding.clause.id)
         )
         to_check = tuple(finding for finding in self.verdict.open if self._caps_below_level(finding))
-        others = tuple(finding.clause.id for finding in self.failed if only not in (None, finding.clause.id))
+        others = tuple(finding.clause.id for finding in self.failed if only_clause not in (None, finding.clause.id))
         together = self._choose_smallest_set(blocking, others)
         return VendorBlockers(self.verdict, self.level, blocking, together, to_check, others)
 
     def _caps_below_level(self, finding: Finding) -> bool:
         return self.cap_by_clause[finding.clause.id].level < self.level
 
-    def _find_readings(self, finding: Finding) -> tuple[RuleChange, ...]:
-        """Return the readings that resolve a finding: by number of edits, then by `PARTS`, then by cost. The waiver is always last."""
+    def _find_changes(self, finding: Finding) -> tuple[RuleChange, ...]:
+        """Return the changes that resolve a finding: by number of edits, then by `CLAUSE_PARTS`, then by cost. The waiver is last."""
         pack, selected_clause = _find_clause(self.packs, finding.clause.id)
         tables = {matrix.id: matrix for matrix in pack.matrices}
         clause = selected_clause._replace(applies=_own_scope(selected_clause, {other.id for other in pack.clauses}))
         candidates = []
         if clause.requires is not None:
             for rewording in rewordings(clause.requires, desired=True, tables=tables, deployment=self.deployment):
-                candidates.append(_make_reading("requires", clause, rewording))
+                candidates.append(_make_change("requires", clause, rewording))
         for rewording in rewordings(clause.applies, desired=False, tables=tables, deployment=self.deployment):
-            candidates.append(_make_reading("applies", clause, rewording))
+            candidates.append(_make_change("applies", clause, rewording))
         candidates += _raise_cap(clause, pack, self.level)
-        candidates.sort(key=lambda reading: (len(reading.edits), PARTS.index(reading.part), cost_of(reading.edits)))
+        candidates.sort(key=lambda change: (len(change.edits), PARTS.index(change.part), cost_of(change.edits)))
 
         distinct: dict[object, RuleChange] = {}
         for candidate in candidates:
-            if reading := self._verify(candidate):
-                distinct.setdefault(_equivalence_key(reading), reading)
-        waiver = RuleChange("waived", (Edit("waived", 1),), clause._replace(caps=pack.tiers[0].id))
+            if change := self._verify(candidate):
+                distinct.setdefault(_equivalence_key(change), change)
+        waiver = RuleChange("waived", (Edit("waived", steps=1),), clause._replace(caps=pack.tiers[0].id))
         return (*list(distinct.values())[:FOUND_MAX], waiver)
 
-    def _verify(self, reading: RuleChange) -> RuleChange | None:
-        """Try a reading with the other blocking clauses waived. Return it with `also` and `missing`, or `None` if it is insufficient."""
-        others = [finding.clause.id for finding in self.failed if finding.clause.id != reading.clause.id]
-        results = self._judge([reading], waived=others)
+    def _verify(self, change: RuleChange) -> RuleChange | None:
+        """Try a change with the other blocking clauses waived. Return it with `also_resolves` and `missing`, or `None` if it fails."""
+        others = [finding.clause.id for finding in self.failed if finding.clause.id != change.clause.id]
+        results = self._judge([change], waived=others)
         if not _is_level_reached(results, self.level):
             return None
         codes = {clause.id: code for pack, outcomes in results for clause, code in zip(pack.clauses, outcomes.outcomes, strict=True)}
         also = tuple(name for name in others if codes[name] in (CODE_TRUE, NOT_APPLICABLE))
-        if codes[reading.clause.id] != CODE_UNKNOWN:
-            return reading._replace(also=also)
-        pack, clause = _find_clause([edited_pack for edited_pack, _ in results], reading.clause.id)
+        if codes[change.clause.id] != CODE_UNKNOWN:
+            return change._replace(also=also)
+        pack, clause = _find_clause([edited_pack for edited_pack, _ in results], change.clause.id)
         applies, requires = evaluate_clause(clause, self.deployment, {matrix.id: matrix for matrix in pack.matrices})
-        return reading._replace(also=also, missing=tuple(dict.fromkeys([*applies.missing, *requires.missing])))
+        return change._replace(also=also, missing=tuple(dict.fromkeys([*applies.missing, *requires.missing])))
 
-    def _judge(self, readings: Sequence[RuleChange], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
-        """Evaluate the packs with readings applied and clauses waived. Results for unmodified packs are cached."""
+    def _judge(self, changes: Sequence[RuleChange], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
+        """Evaluate the packs with changes applied and clauses waived. Results for unmodified packs are cached."""
         results = []
-        for number, pack in enumerate(edited(self.packs, readings)):
+        for number, pack in enumerate(edited(self.packs, changes)):
             if pack is self.packs[number]:
                 if number not in self._unedited_outcomes:
                     self._unedited_outcomes[number], _ = judge_by_reference(pack, self.deployment)
@@ -200,15 +200,15 @@ class _VendorSearch:
         return results
 
     def _choose_smallest_set(self, blocking: Sequence[BlockingRule], others: Sequence[str]) -> tuple[RuleChange, ...]:
-        """Choose for each clause the smallest reading compatible with earlier choices, skipping clauses that those already resolve."""
+        """Choose for each clause the smallest change compatible with earlier choices, skipping clauses that those already resolve."""
         chosen: list[RuleChange] = []
         for number, blocker in enumerate(blocking):
-            if any(blocker.finding.clause.id in reading.also for reading in chosen):
+            if any(blocker.finding.clause.id in change.also for change in chosen):
                 continue
             later = [other.finding.clause.id for other in blocking[number + 1 :]]
-            for reading in blocker.readings:
-                if _is_level_reached(self._judge([*chosen, reading], waived=[*later, *others]), self.level):
-                    chosen.append(reading)
+            for change in blocker.readings:
+                if _is_level_reached(self._judge([*chosen, change], waived=[*later, *others]), self.level):
+                    chosen.append(change)
                     break
         return tuple(chosen)
 
@@ -230,23 +230,23 @@ def _own_scope(clause: Clause, ids: Iterable[str]) -> Condition:
     return clause.applies
 
 
-def _make_reading(part: str, clause: Clause, rewording: Rewording) -> RuleChange:
+def _make_change(part: str, clause: Clause, rewording: Rewording) -> RuleChange:
     condition = rewording.condition
-    changed = clause._replace(requires=condition) if part == "requires" else clause._replace(applies=condition)
-    return RuleChange(part=part, edits=rewording.edits, clause=changed, tables=tuple(rewording.tables.values()))
+    edited_clause = clause._replace(requires=condition) if part == "requires" else clause._replace(applies=condition)
+    return RuleChange(part=part, edits=rewording.edits, clause=edited_clause, tables=tuple(rewording.tables.values()))
 
 
-def _equivalence_key(reading: RuleChange) -> object:
-    """Return a key that identifies equivalent readings, such as the same value allowed by different tests."""
-    values = tuple(changed_value(edit) for edit in reading.edits)
-    edits_table = any(edit.table for edit in reading.edits)
+def _equivalence_key(change: RuleChange) -> object:
+    """Return a key that identifies equivalent changes, such as the same value allowed by different tests."""
+    values = tuple(changed_value(edit) for edit in change.edits)
+    edits_table = any(edit.table for edit in change.edits)
     if edits_table or None in values:
-        return reading.part, reading.edits
-    return reading.part, values
+        return change.part, change.edits
+    return change.part, values
 
 
 def _raise_cap(clause: Clause, pack: Pack, level: Level) -> list[RuleChange]:
-    """Return the reading that raises the cap to the next sufficient tier. The best level is excluded, because that is a waiver."""
+    """Return the change that raises the cap to the next sufficient tier. The best level is excluded, because that is a waiver."""
     assert clause.caps is not None
     rank = pack.tier_rank(clause.caps)
     for steps in range(1, rank):
@@ -256,21 +256,21 @@ def _raise_cap(clause: Clause, pack: Pack, level: Level) -> list[RuleChange]:
     return []
 
 
-def _apply_reading(pack: Pack, reading: RuleChange) -> Pack:
+def _apply_change(pack: Pack, change: RuleChange) -> Pack:
     """Return a pack with the changed clause and tables. Clauses that yield to that clause now yield to its new scope."""
     ids = {clause.id for clause in pack.clauses}
     own_scopes = {clause.id: _own_scope(clause, ids) for clause in pack.clauses}
-    own_scopes[reading.clause.id] = reading.clause.applies
-    new_clauses = [reading.clause if clause.id == reading.clause.id else clause for clause in pack.clauses]
+    own_scopes[change.clause.id] = change.clause.applies
+    new_clauses = [change.clause if clause.id == change.clause.id else clause for clause in pack.clauses]
     clauses = []
     for clause in new_clauses:
         prevailing = [Not(own_scopes[other.clause]) for other in clause.yields_to if other.clause in ids]
         clauses.append(clause._replace(applies=All((own_scopes[clause.id], *prevailing)) if prevailing else own_scopes[clause.id]))
-    tables = {table.id: table for table in reading.tables}
+    tables = {table.id: table for table in change.tables}
     return pack._replace(clauses=tuple(clauses), matrices=tuple(tables.get(matrix.id, matrix) for matrix in pack.matrices))
 
 
 def _waive_clauses(pack: Pack, clauses: Iterable[str]) -> Pack:
-    named = set(clauses)
+    waived_ids = set(clauses)
     best = pack.tiers[0].id
-    return pack._replace(clauses=tuple(clause._replace(caps=best) if clause.id in named else clause for clause in pack.clauses))
+    return pack._replace(clauses=tuple(clause._replace(caps=best) if clause.id in waived_ids else clause for clause in pack.clauses))

@@ -1,7 +1,7 @@
 """Renders the why-not report as text; `report_json.py` has the same as JSON.
 
 The report answers "why is this deployment not fully supported?". For each vendor it lists the rules that block the level, and the numbered
-changes to each rule ("readings") under which it would no longer do so.
+changes to each rule under which it would no longer do so.
 
 The text follows the answer of `check`. If only some documents were selected, there is no answer. The text then follows the strict
 verdicts, which assume nothing, and lists unchecked requirements apart from blocking ones, because they may turn out to be met.
@@ -45,28 +45,28 @@ def render(judgement: Judgement, level: Level, vendors: Sequence[VendorBlockers]
         lines += ["For fixes, questions and assumptions:", f"  supportable check {printable(arguments)}"]
         blocking = list(dict.fromkeys(problem.clause for problem in problems_below(judgement.answer, level)))
     if blocking:
-        which = "" if len(blocking) == 1 else " to the first rule"
-        to = "" if level is Level.FULL else f" --to {level.word}"
-        command = f"supportable waiver request {blocking[0]} {printable(arguments)}{to}"
-        lines += [f"To request an exception{which}:", f"  {command}"]
+        which_rule = "" if len(blocking) == 1 else " to the first rule"
+        level_option = "" if level is Level.FULL else f" --to {level.word}"
+        command = f"supportable waiver request {blocking[0]} {printable(arguments)}{level_option}"
+        lines += [f"To request an exception{which_rule}:", f"  {command}"]
     for file in judgement.unread:
         lines += wrap_lines(f"not read: {printable(file.file)}: {printable(file.reason)}", width, 0, 2)
     return "\n".join(lines).rstrip("\n") + "\n"
 
 
-def problems_below(checked: Answer, level: Level) -> list[Problem]:
+def problems_below(answer: Answer, level: Level) -> list[Problem]:
     """Return the problems that keep an answer below a level, the worst first."""
     if level is Level.FULL:
-        return list(checked.findings)
-    return [problem for problem in checked.findings if problem.status is Status.NOT_SUPPORTED]
+        return list(answer.findings)
+    return [problem for problem in answer.findings if problem.status is Status.NOT_SUPPORTED]
 
 
-def _answer_lines(checked: Answer, level: Level, vendors: Sequence[VendorBlockers], width: int) -> Iterator[str]:
-    yield from wrap_lines(printable(checked.headline), width, 0, 2)
+def _answer_lines(answer: Answer, level: Level, vendors: Sequence[VendorBlockers], width: int) -> Iterator[str]:
+    yield from wrap_lines(printable(answer.headline), width, 0, 2)
     yield ""
-    problems = problems_below(checked, level)
+    problems = problems_below(answer, level)
     if not problems:
-        is_decided = checked.status in (Status.SUPPORTED, Status.LIMITED)
+        is_decided = answer.status in (Status.SUPPORTED, Status.LIMITED)
         yield f"No rule {'blocks' if is_decided else 'is known to block'} {level.word} support."
         yield ""
     by_issuer = {vendor.verdict.issuer: vendor for vendor in vendors}
@@ -82,8 +82,8 @@ def _problem_lines(problems: Sequence[Problem], vendor: VendorBlockers | None, w
     for problem in problems:
         by_clause.setdefault(problem.clause, []).append(problem)
     yield from wrap_lines(f"{issuer_name(problems[0].issuer)}: {_count_blocking(len(by_clause))}", width, 0, 2)
-    for clause, of_clause in by_clause.items():
-        for problem in of_clause:
+    for clause, clause_problems in by_clause.items():
+        for problem in clause_problems:
             unless = f" That blocks nothing if {problem.unless}." if problem.unless else ""
             yield from wrap_lines(printable(problem.text + unless), width, 2, 4)
         if clause in blockers:
@@ -91,7 +91,7 @@ def _problem_lines(problems: Sequence[Problem], vendor: VendorBlockers | None, w
         else:
             # The strict verdict lacks a fact that the answer infers, so no smaller change can be verified.
             yield from wrap_lines(f"{clause} would have to be waived for this deployment", width, 2, 4)
-            yield from wrap_lines(printable(of_clause[0].address or of_clause[0].document), width, 4, 4)
+            yield from wrap_lines(printable(clause_problems[0].address or clause_problems[0].document), width, 4, 4)
     if vendor and blockers.keys() == by_clause.keys():
         yield from _smallest_set_lines(vendor, width)
 
@@ -119,7 +119,7 @@ def _count_blocking(number: int) -> str:
 
 def _smallest_set_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
     if len(vendor.together) > 1 or len(vendor.blocking) > len(vendor.together):
-        names = "; ".join(f"{reading.clause.id} (option {vendor.number_of(reading)})" for reading in vendor.together)
+        names = "; ".join(f"{change.clause.id} (option {vendor.number_of(change)})" for change in vendor.together)
         yield from wrap_lines(f"smallest set of changes: {names}", width, 2, 4)
 
 
@@ -151,13 +151,13 @@ def _change_lines(blocker: BlockingRule, width: int) -> Iterator[str]:
         if len(sources) > _SOURCES_MAX:
             yield f"      and {len(sources) - _SOURCES_MAX} more sources"
     yield from wrap_lines("the rule would no longer block this level", width, 4, 4)
-    for number, reading in enumerate(blocker.readings, 1):
-        yield from wrap_lines(f"{number}. {reading_words(reading, finding.pack)}", width, 4, 7)
-        if reading.missing:
-            missing_facts = ", ".join(f"{gap.name}{_of_items(gap.items)}" for gap in gaps(reading.missing))
+    for number, change in enumerate(blocker.readings, 1):
+        yield from wrap_lines(f"{number}. {reading_words(change, finding.pack)}", width, 4, 7)
+        if change.missing:
+            missing_facts = ", ".join(f"{gap.name}{_of_items(gap.items)}" for gap in gaps(change.missing))
             yield from wrap_lines(f"to confirm this, check {missing_facts}", width, 7, 9)
-        if reading.also:
-            yield from wrap_lines(f"this would also resolve {', '.join(reading.also)}", width, 7, 9)
+        if change.also:
+            yield from wrap_lines(f"this would also resolve {', '.join(change.also)}", width, 7, 9)
 
 
 def _of_items(items: Sequence[str]) -> str:

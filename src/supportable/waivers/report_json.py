@@ -45,7 +45,7 @@ def _vendor_json(vendor: VendorBlockers) -> dict[str, Any]:
     verdict = vendor.verdict
     worst = verdict.worst.word if verdict.worst is not None else None
     best = verdict.best.word if verdict.best is not None else None
-    together = [{"clause": reading.clause.id, "reading": vendor.number_of(reading)} for reading in vendor.together]
+    together = [{"clause": change.clause.id, "reading": vendor.number_of(change)} for change in vendor.together]
     return {
         "issuer": verdict.issuer,
         "answer": answer_for_programs(verdict),
@@ -63,7 +63,7 @@ def _blocker_json(blocker: BlockingRule) -> dict[str, Any]:
         **_clause_json(blocker.finding),
         "leaves": {"tier": blocker.tier.id, "label": printable(blocker.tier.label), "level": blocker.tier.level.word},
         "facts": [_fact_json(read) for read in blocker.finding.facts],
-        "readings": [_reading_json(reading, blocker.finding) for reading in blocker.readings],
+        "readings": [_change_json(change, blocker.finding) for change in blocker.readings],
     }
 
 
@@ -76,18 +76,18 @@ def _clause_json(finding: Finding) -> dict[str, Any]:
     return {"clause": finding.clause.id, "says": printable(finding.clause.says), "quote": quote or None, "place": place}
 
 
-def _reading_json(reading: RuleChange, finding: Finding) -> dict[str, Any]:
-    changes_wording = reading.part in ("requires", "applies")
+def _change_json(change: RuleChange, finding: Finding) -> dict[str, Any]:
+    changes_wording = change.part in ("requires", "applies")
     edits = []
-    for edit in reading.edits:
-        words = edit_words(edit, reading.part, finding.pack) if changes_wording else None
+    for edit in change.edits:
+        words = edit_words(edit, change.part, finding.pack) if changes_wording else None
         edits.append({"kind": edit.kind, "steps": edit.steps, "table": edit.table or None, "row": edit.row or None, "words": words})
     return {
-        "part": reading.part,
-        "words": reading_words(reading, finding.pack),
+        "part": change.part,
+        "words": reading_words(change, finding.pack),
         "edits": edits,
-        "also": list(reading.also),
-        "then_look_at": [_fact_json(read) for read in reading.missing],
+        "also": list(change.also),
+        "then_look_at": [_fact_json(read) for read in change.missing],
     }
 
 

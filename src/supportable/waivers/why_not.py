@@ -68,7 +68,7 @@ def request(clause: str, paths: Sequence[Path | str] | Reading, level: Level, qu
 
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
     judgement = check_reading(reading, question, packs=compiled_packs(question), suggest_rule=False)
-    verdict, finding = _finding(clause, judgement.verdicts, judgement.packs)
+    verdict, finding = _find_clause_finding(clause, judgement.verdicts, judgement.packs)
     name = judgement.deployment.name
     problems = problems_below(judgement.answer, level) if judgement.answer else []
     reported = [problem for problem in problems if problem.clause == clause]
@@ -86,29 +86,31 @@ def request(clause: str, paths: Sequence[Path | str] | Reading, level: Level, qu
     return Letter(text, tuple(dict.fromkeys(others)))
 
 
-def _finding(clause: str, verdicts: Sequence[Verdict], packs: Sequence[Compiled]) -> tuple[Verdict, Finding]:
+def _find_clause_finding(clause: str, verdicts: Sequence[Verdict], packs: Sequence[Compiled]) -> tuple[Verdict, Finding]:
     for verdict in verdicts:
         for finding in verdict.findings:
             if finding.clause.id == clause:
                 return verdict, finding
-    known = [clause.id for compiled in packs for clause in compiled.pack.clauses]
+    clause_ids = [clause.id for compiled in packs for clause in compiled.pack.clauses]
     set_aside = dict(entry for compiled in packs for entry in compiled.pack.set_aside)
     if clause in set_aside:
         raise UsageError(f"`{clause}` is not in effect: {set_aside[clause]}", hint="use `--as-of` and `--known` to choose other dates")
-    near = nearest(clause, known)
-    raise UsageError(f"unknown rule `{clause}`", hint=f"did you mean `{near}`?" if near else "to list all rules: `supportable policy show`")
+    closest = nearest(clause, clause_ids)
+    raise UsageError(
+        f"unknown rule `{clause}`", hint=f"did you mean `{closest}`?" if closest else "to list all rules: `supportable policy show`"
+    )
 
 
 def _check_blocks(finding: Finding, level: Level, name: str, waiver_statuses: Sequence[WaiverStatus]) -> None:
     """Raise `UsageError` for a clause that a waiver would not help with."""
     clause = finding.clause
-    see = f"`supportable explain --why-not {level.word} PATH` lists the blocking rules"
+    list_hint = f"`supportable explain --why-not {level.word} PATH` lists the blocking rules"
     if clause.kind != "requirement":
-        raise UsageError(f"`{clause.id}` is a {clause.kind} and does not affect the support level", hint=see)
+        raise UsageError(f"`{clause.id}` is a {clause.kind} and does not affect the support level", hint=list_hint)
     if finding.outcome == "not-applicable":
-        raise UsageError(f"`{clause.id}` does not apply to `{name}`", hint=see)
+        raise UsageError(f"`{clause.id}` does not apply to `{name}`", hint=list_hint)
     if finding.outcome == "true":
-        raise UsageError(f"`{clause.id}` is met for `{name}`: no exception is needed", hint=see)
+        raise UsageError(f"`{clause.id}` is met for `{name}`: no exception is needed", hint=list_hint)
     if finding.outcome == "unknown":
         fields = ", ".join(dict.fromkeys(f"`{read.field}`" for read in finding.missing)) or "more information"
         raise UsageError(
@@ -116,9 +118,9 @@ def _check_blocks(finding: Finding, level: Level, name: str, waiver_statuses: Se
         )
     cap = finding.pack.tier(clause.caps or "").level
     if cap >= level:
-        raise UsageError(f"`{clause.id}` limits the level to {cap.word}, so it does not block {level.word}", hint=see)
+        raise UsageError(f"`{clause.id}` limits the level to {cap.word}, so it does not block {level.word}", hint=list_hint)
     waivers = [status.waiver for status in waiver_statuses if status.counts and status.waiver.clause == clause.id]
     for waiver in waivers:
         tier = finding.pack.tier(waiver.leaves) if waiver.leaves else finding.pack.tiers[0]
         if tier.level >= level:
-            raise UsageError(f"`{clause.id}` is already waived for `{name}` until {waiver.until}: {waiver.reference}", hint=see)
+            raise UsageError(f"`{clause.id}` is already waived for `{name}` until {waiver.until}: {waiver.reference}", hint=list_hint)

@@ -15,23 +15,23 @@ from supportable.waivers.readings import RuleChange
 _VALUES_MAX = 6
 
 
-def reading_words(reading: RuleChange, pack: Pack) -> str:
-    """Describe a reading as an "if" phrase. `pack` is the pack of its clause."""
-    if reading.waives:
+def reading_words(change: RuleChange, pack: Pack) -> str:
+    """Describe a rule change as an "if" phrase. `pack` is the pack of its clause."""
+    if change.waives:
         return "if the whole rule were waived for this deployment"
-    if reading.part == "caps":
-        now = next(clause for clause in pack.clauses if clause.id == reading.clause.id)
-        tiers = [pack.tier(tier_id or "") for tier_id in (reading.clause.caps, now.caps)]
+    if change.part == "caps":
+        current_clause = next(clause for clause in pack.clauses if clause.id == change.clause.id)
+        tiers = [pack.tier(tier_id or "") for tier_id in (change.clause.caps, current_clause.caps)]
         after, before = (f"`{tier.label}` ({tier.level.word})" for tier in tiers)
         return f"if not meeting it resulted in {after} instead of {before}"
-    edits = [edit_words(edit, reading.part, pack) for edit in reading.edits]
+    edits = [edit_words(edit, change.part, pack) for edit in change.edits]
     return "if " + ", and ".join(edits)
 
 
 def edit_words(edit: Edit, part: str, pack: Pack) -> str:
     """Describe one edit to a clause's requirement or scope."""
     if edit.table:
-        return _table_edit_words(edit, pack)
+        return _describe_table_edit(edit, pack)
     before, after = edit.before, edit.after
     assert before is not None and after is not None
     if edit.kind in ("value", "exception"):
@@ -42,10 +42,10 @@ def edit_words(edit: Edit, part: str, pack: Pack) -> str:
     if edit.kind == "test":
         return f"it did not require that {in_words(before)}" if part == "requires" else f"it did not apply where {in_words(before)}"
     lead_in = "it required that" if part == "requires" else "it applied only where"
-    return f"{lead_in} {in_words(after)} (instead of {_bound(before)})"
+    return f"{lead_in} {in_words(after)} (instead of {_describe_bound(before)})"
 
 
-def _table_edit_words(edit: Edit, pack: Pack) -> str:
+def _describe_table_edit(edit: Edit, pack: Pack) -> str:
     row = f"row {edit.row} of table {edit.table}"
     if edit.kind == "ending":
         matrix = next(matrix for matrix in pack.matrices if matrix.id == edit.table)
@@ -61,8 +61,8 @@ def _table_edit_words(edit: Edit, pack: Pack) -> str:
     if isinstance(edit.after, Is) and isinstance(edit.before, Is):
         field, value = changed_value(edit) or ("", ABSENT)
         verb = "also accepted" if len(edit.after.values) > len(edit.before.values) else "did not accept"
-        return f"{row} {verb} {field} {value_words(value)} (it accepts {_values(edit.before.values)})"
-    return f"{row} accepted {in_words(edit.after)} (instead of {_bound(edit.before)})"
+        return f"{row} {verb} {field} {value_words(value)} (it accepts {_describe_values(edit.before.values)})"
+    return f"{row} accepted {in_words(edit.after)} (instead of {_describe_bound(edit.before)})"
 
 
 def in_words(condition: Condition) -> str:
@@ -73,11 +73,11 @@ def in_words(condition: Condition) -> str:
     """
     match condition:
         case Is(field, values):
-            return f"{field} is {_values(values)}"
+            return f"{field} is {_describe_values(values)}"
         case Not(Is(field, (value,))):
             return f"{field} is not {value_words(value)}"
         case Not(Is(field, values)):
-            return f"{field} is neither {_values(values, 'nor')}"
+            return f"{field} is neither {_describe_values(values, 'nor')}"
         case Not(Present(field)):
             return f"{field} is none"
         case Not(Order() | Count() | Same() as part):
@@ -93,7 +93,7 @@ def in_words(condition: Condition) -> str:
     return " ".join(line.strip() for line in condition_lines(condition))
 
 
-def _bound(condition: Condition) -> str:
+def _describe_bound(condition: Condition) -> str:
     """Return what follows "instead of" for a bound: without the name of the field."""
     match condition:
         case Order() | Count() | Same():
@@ -101,15 +101,15 @@ def _bound(condition: Condition) -> str:
         case Not(Order() | Count() | Same() as part):
             return f"not {comparison_words(part)[1]}"
         case Is(_, values):
-            return _values(values)
+            return _describe_values(values)
     return in_words(condition)
 
 
-def _values(values: Iterable[Value | Absence], joint: str = "or") -> str:
+def _describe_values(values: Iterable[Value | Absence], conjunction: str = "or") -> str:
     words = [value_words(value) for value in values]
     if len(words) > _VALUES_MAX:
         words = [*words[: _VALUES_MAX - 1], f"{len(words) - _VALUES_MAX + 1} others"]
-    return words[0] if len(words) == 1 else f"{', '.join(words[:-1])} {joint} {words[-1]}"
+    return words[0] if len(words) == 1 else f"{', '.join(words[:-1])} {conjunction} {words[-1]}"
 
 
 def value_words(value: Value | Absence) -> str:

@@ -199,9 +199,9 @@ def test_a_deployment_file_round_trips(facts):
 
 def test_referring_actions_are_known_actions():
     """The actions that the search treats as referrals are in the catalogue of actions."""
-    from supportable.case.rehearsal.gaps import _POINTING
+    from supportable.case.rehearsal.gaps import _REDIRECTING_ACTS
 
-    assert set(_POINTING) <= set(ACTS)
+    assert set(_REDIRECTING_ACTS) <= set(ACTS)
 
 
 def test_vendors_without_any_document_are_named():

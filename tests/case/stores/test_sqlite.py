@@ -334,6 +334,6 @@ def test_every_commit_reaches_the_disk(tmp_path, opened):
     create_store(path)
     store = opened(str(path))
 
-    assert store._open.execute("PRAGMA synchronous").fetchone() == (3,)
-    assert store._open.execute("PRAGMA journal_mode").fetchone() == ("delete",)
+    assert store._open_connection.execute("PRAGMA synchronous").fetchone() == (3,)
+    assert store._open_connection.execute("PRAGMA journal_mode").fetchone() == ("delete",)
     assert sqlite3.threadsafety

@@ -302,7 +302,7 @@ def test_cases_reach_their_assignee_only_at_an_allowed_address_and_if_they_may_s
             return subjects(database, RED, BLUE, personal_domains=("example.com",))
 
         def record(case, what, **details):
-            return casework.add(cases, case, Record(what, "customer", clock.now(), details), clock.now(), beside=EntryDetails("Eva"))
+            return casework.add(cases, case, Record(what, "customer", clock.now(), details), clock.now(), entry_details=EntryDetails("Eva"))
 
         opening = casework.Opening((str(EXAMPLES / "contoso-mail"),), "It hangs", question, name="c", owner="Eva")
         case = casework.open_case(cases, opening, clock.now(), EntryDetails("Eva"))

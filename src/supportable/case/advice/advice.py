@@ -51,7 +51,7 @@ _MAKERS_LAST_DAYS = 730
 class DemandAdvice(NamedTuple):
     """Whether the vendor `issuer` may make a demand, which a case would record as `act`. `headline` begins with the result.
 
-    `rules` decide it, and `related` bear on it without deciding. `expect` is what the customer can still expect, and `reply` a mail to
+    `rules` decide it, and `related` rules are only relevant to it. `expect` is what the customer can still expect, and `reply` a mail to
     support in plain text. `system` and `status` are the headline and status of `check`. `not_understood` are words or files that the
     advice does not account for. `alternatives` are the vendor's smaller steps, mildest first. If there are `choices` for the product or
     the vendor, the result is unknown and the reply is empty. An action that burdens nobody has no reply either.
@@ -129,15 +129,15 @@ def advise(
     """
     subject = find_subject(reading, question, packs, component, issuer, doubts)
     reading, situation, doubts = subject.reading, subject.situation, subject.doubts
-    about = situation.about
-    act = find_act(demand, situation.duties, about)
+    selected_component = situation.about
+    act = find_act(demand, situation.duties, selected_component)
     has_rule_on_suggestions = any(duty.clause.act == SUGGESTION and duty.applies is TRUE for duty in situation.duties)
     if only_suggested and act == ACT_OF[Demand.REMOVE] and has_rule_on_suggestions:
         act = SUGGESTION
     unread = list_not_understood(reading)
     if situation.component is None and not doubts.named and needs_component("acted", {"act": act}):
         raise _no_component_error((*doubts.unknown, *unread), find_mentioned_software(reading.deployment))
-    ruling = ruling_on(situation.duties, state_before(act), act, about)
+    ruling = ruling_on(situation.duties, state_before(act), act, selected_component)
     vendor = issuer_name(situation.issuer)
     related = list_related(situation.duties, ruling)[:RELATED_MAX]
     alternatives = alternatives_to(act, situation, only_disabling=only_disabling)
@@ -166,7 +166,7 @@ def list_choices(subject: Subject, packs: Sequence[Compiled], issuer: str, *, ne
     """Return the products and vendors among which the user has yet to choose."""
     reading, situation, doubts = subject.reading, subject.situation, subject.doubts
     # An unread word with a capital letter may be a product's name.
-    names = [words for words in _list_unread_words(reading) if words != words.lower()]
+    names = [typed for typed in _list_unread_words(reading) if typed != typed.lower()]
     products = []
     if needs_product and not subject.is_component_given:
         products = product_choices(situation, list(filter(is_proper_name, names)), doubts)
@@ -174,35 +174,35 @@ def list_choices(subject: Subject, packs: Sequence[Compiled], issuer: str, *, ne
     is_doubted = doubts.vendor or (bool(names) and "workload.product" not in reading.deployment.values)
     vendors = []
     if not issuer:
-        further = vendors_without_requirements(reading, packs)
-        vendors = vendor_choices(situation, further, is_product_open=bool(products), is_doubted=is_doubted)
+        other_vendors = vendors_without_requirements(reading, packs)
+        vendors = vendor_choices(situation, other_vendors, is_product_open=bool(products), is_doubted=is_doubted)
     return (*products, *vendors)
 
 
 def _ask_to_choose(choices: tuple[Choice, ...], advice: DemandAdvice) -> DemandAdvice:
     """Return the advice without anything that rests on a guess."""
     candidates = (advice.component, *advice.other_components) if advice.component else ()
-    emptied = advice._replace(rules=(), related=(), expect=(), alternatives=(), reply="", component=None, other_components=candidates)
-    return emptied._replace(allowed=Allowed.UNKNOWN, headline=question_for(choices), choices=choices)
+    bare_advice = advice._replace(rules=(), related=(), expect=(), alternatives=(), reply="", component=None, other_components=candidates)
+    return bare_advice._replace(allowed=Allowed.UNKNOWN, headline=question_for(choices), choices=choices)
 
 
 def _recognise_name_of(component: Component | str, reading: Reading) -> Reading:
     """Return a reading in which the name of a component that the user described no longer counts as unrecognised."""
     if isinstance(component, str):
         return reading
-    return reading._replace(deployment=reading.deployment.without_unknown_words(lambda words: is_called(component, words)))
+    return reading._replace(deployment=reading.deployment.without_unknown_words(lambda typed: is_called(component, typed)))
 
 
-def _with_users_name(situation: Situation, reading: Reading, given: Component | str) -> Situation:
+def _with_users_name(situation: Situation, reading: Reading, typed_component: Component | str) -> Situation:
     """Call the component what the user called it. The catalogue's name may be that of another product of its maker."""
-    about = situation.about
+    selected_component = situation.about
     texts = [phrase.words for phrase in reading.deployment.words]
-    texts.append(given if isinstance(given, str) else "")
+    texts.append(typed_component if isinstance(typed_component, str) else "")
     for text in texts:
         for start, end, product in products_in(text):
             typed_name = text[start:end]
-            if product.name == about.product and typed_name not in (product.id, product.name.lower()):
-                return _with_component(situation, about._replace(product=typed_name))
+            if product.name == selected_component.product and typed_name not in (product.id, product.name.lower()):
+                return _with_component(situation, selected_component._replace(product=typed_name))
     return situation
 
 
@@ -222,14 +222,14 @@ def find_act(demand: str, duties: Sequence[Duty], component: Component) -> str:
     """Return the provider's action for a kind of demand, or for the name of an action."""
     typed = "-".join(demand.lower().split())
     act = act_named(ACT_OF.get(typed, typed), PROVIDER, duties, component)
-    known = acts_of(PROVIDER, duties, component)
-    if act in known:
+    known_acts = acts_of(PROVIDER, duties, component)
+    if act in known_acts:
         return act
     kinds = f"the kinds are {', '.join(Demand)}"
     if act in ACTS and PROVIDER in ACTS[act].by:
         raise UsageError(f"`{act}` does not apply to {component.name}", hint=kinds)
-    near = nearest(typed, (*Demand, *known))
-    raise UnknownDemandError(f"`{demand[:80]}` is not a kind of demand", hint=f"did you mean `{near}`?" if near else kinds)
+    closest = nearest(typed, (*Demand, *known_acts))
+    raise UnknownDemandError(f"`{demand[:80]}` is not a kind of demand", hint=f"did you mean `{closest}`?" if closest else kinds)
 
 
 def _list_unread_words(reading: Reading) -> list[str]:

@@ -1,4 +1,4 @@
-"""Shows the advice on a demand of a vendor's support as text (`as_text`) and as JSON values (`plain`).
+"""Shows the advice on a demand of a vendor's support as text and as JSON values.
 
 The text has a headline ("No: Microsoft says that ..."), sections such as "What Microsoft says:" and "What you can still expect:", and a
 reply that the customer can send. Unless it is asked for in `full`, it shows only the most important items that fit into `LINES_MAX` lines.
@@ -84,14 +84,14 @@ def _list_items(advice: DemandAdvice, width: int, *, full: bool) -> Iterator[_It
     if advice.allowed is Allowed.DEPENDS and not full:
         # Each rule is one case in which support may, so none can be left out.
         rules = [list(_lines_by_source(advice.rules, width))]
-    for place, lines in enumerate(rules):
-        yield _Item(f"{rules_title(advice)}:", lines, _MAIN_RULE if place == 0 else _FURTHER_RULE)
+    for position, lines in enumerate(rules):
+        yield _Item(f"{rules_title(advice)}:", lines, _MAIN_RULE if position == 0 else _FURTHER_RULE)
     for step in advice.alternatives:
         yield _Item(
             "What you can offer instead:", [*bullet(f"{step.text[0].upper()}{step.text[1:]}."), f"    {step.address}"], _ALTERNATIVE
         )
-    for place, rule in enumerate(advice.related):
-        rank = _MAIN_RULE if place == 0 and not advice.rules else _RELATED_RULE
+    for position, rule in enumerate(advice.related):
+        rank = _MAIN_RULE if position == 0 and not advice.rules else _RELATED_RULE
         yield _Item("Related, but not deciding:", list(rule_lines(rule, width, full=full)), rank)
     for text in advice.expect:
         yield _Item("What you can still expect:", bullet(text), _EXPECTATION)
@@ -101,14 +101,14 @@ def _list_items(advice: DemandAdvice, width: int, *, full: bool) -> Iterator[_It
 
 def _lines_by_source(rules: Sequence[CitedRule], width: int) -> Iterator[str]:
     """Yield rules, with each source only below the last of its rules."""
-    for _, same in groupby(rules, key=lambda rule: rule.address):
-        *earlier, last = same
+    for _, group in groupby(rules, key=lambda rule: rule.address):
+        *earlier, last = group
         for rule in earlier:
             yield from rule_lines(rule._replace(document=""), width, full=False)
         yield from rule_lines(last, width, full=False)
 
 
-def _fit_items(items: Sequence[_Item], room: int) -> list[str]:
+def _fit_items(items: Sequence[_Item], max_lines: int) -> list[str]:
     """Return the most important items that fit. No item is shown without those before it under its heading."""
     kept: list[_Item] = []
     cut_headings = set()
@@ -117,7 +117,7 @@ def _fit_items(items: Sequence[_Item], room: int) -> list[str]:
             continue
         with_candidate = [item for item in items if item in kept or item is candidate]
         # The most important item is shown even if it is too long.
-        if not kept or len(_with_headings(with_candidate)) <= room:
+        if not kept or len(_with_headings(with_candidate)) <= max_lines:
             kept = with_candidate
         else:
             cut_headings.add(candidate.heading)
@@ -126,9 +126,9 @@ def _fit_items(items: Sequence[_Item], room: int) -> list[str]:
 
 def _with_headings(items: Sequence[_Item]) -> list[str]:
     lines = []
-    for heading, same in groupby(items, key=lambda item: item.heading):
+    for heading, group in groupby(items, key=lambda item: item.heading):
         lines += ["", heading] if heading else [""]
-        lines += [line for item in same for line in item.lines]
+        lines += [line for item in group for line in item.lines]
     return lines
 
 

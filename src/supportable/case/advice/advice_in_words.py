@@ -32,10 +32,10 @@ def reading_of_mail(mail: MailFacts, question: PolicyQuery) -> Reading:
 
 
 def component_meant(
-    named: Sequence[Component], reading: Reading, question: PolicyQuery, packs: Sequence[Compiled], issuer: str = ""
+    components: Sequence[Component], reading: Reading, question: PolicyQuery, packs: Sequence[Compiled], issuer: str = ""
 ) -> str:
     """Return the name of the only product that is a third party's for the vendor of the case, or "" if there are none or several."""
-    third_parties = _keep_third_parties(named, reading, question, packs, issuer)
+    third_parties = _keep_third_parties(components, reading, question, packs, issuer)
     return third_parties[0].name if len(third_parties) == 1 else ""
 
 
@@ -89,14 +89,14 @@ def _stands_for(name: Component, component: Component) -> bool:
 
 
 def _keep_third_parties(
-    named: Sequence[Component], reading: Reading, question: PolicyQuery, packs: Sequence[Compiled], issuer: str
+    components: Sequence[Component], reading: Reading, question: PolicyQuery, packs: Sequence[Compiled], issuer: str
 ) -> tuple[Component, ...]:
     """Return those products that the vendor of the case does not make itself."""
-    if not named:
+    if not components:
         return ()
     policy, _ = select_policy(reading.deployment, question, issuer, packs)
     third_parties = []
-    for component in named:
+    for component in components:
         # Add the product to the system, and see whether it is then among the components that are third-party for this vendor.
         present = components_of(with_components(reading, [component]).deployment, policy.issuer)
         if any(_stands_for(component, other) for other in present):

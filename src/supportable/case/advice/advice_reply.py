@@ -42,10 +42,12 @@ def reply_to(
     """Return the reply as plain text, with a line for each paragraph or item, in fewer than `MAX_WORDS` words, or "" if it needs none."""
     if is_harmless(act):
         return ""
-    about = situation.about
+    full_component = situation.about
     # Until the reply is short enough, drop offers from the end; then cut the names further, and try again with all offers.
     for name_words, offer_count in product(_NAME_WORDS, range(len(offers), -1, -1)):
-        component = about._replace(product=first_words(about.product, name_words), maker=first_words(about.maker, name_words))
+        component = full_component._replace(
+            product=first_words(full_component.product, name_words), maker=first_words(full_component.maker, name_words)
+        )
         reference = f"In ticket {first_words(ticket, 2)}, you" if ticket else "You"
         questions = questions_about(act, component, has_offer=offer_count > 0, only_disabling=only_disabling)
         paragraphs = [
@@ -128,9 +130,9 @@ def _ask_to_reconsider(ruling: Ruling, act: str, situation: Situation, component
     yield component.fill("Please continue troubleshooting with {component} in place for now.")
     requests = filter(is_request_for_removal, list_related(situation.duties, ruling))
     conditional_requests = (duty for duty in requests if duty.is_quoted and duty.unmet)
-    later = next(conditional_requests, None)
-    if later is not None:
-        conditions = condition_words(later._replace(component=component))
+    later_request = next(conditional_requests, None)
+    if later_request is not None:
+        conditions = condition_words(later_request._replace(component=component))
         may_refer = any((duty.clause.party, duty.clause.act) == (PROVIDER, component.referral) for duty in situation.duties)
         otherwise = f" Otherwise you may refer us to {component.vendor}." if may_refer else ""
         yield f"We understand that you may request its removal in order to continue troubleshooting, if {conditions}.{otherwise}"

@@ -1,7 +1,7 @@
 """The sentences of the advice on a demand of a vendor's support: its first line, its rules, and what the customer can still expect.
 
 A duty is one of the vendor's rules on what a party must or may do, and a `Ruling` says which duties allow or forbid the demand. The
-`Situation` has the vendor, the third-party product (`about`) and the source of each rule. From these, `headline` makes a line such as:
+`Situation` has the vendor, the third-party product and the source of each rule. From these comes a headline such as:
 
     No: Microsoft says that removing Veritas Cluster Server is no precondition for help, but may request it later
 

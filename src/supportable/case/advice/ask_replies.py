@@ -6,7 +6,7 @@ Each public function here rewrites that reply for one kind of question:
 - `with_advice`: about a demand, as in "Can Microsoft make us remove LifeKeeper from Exchange 2019?"
 - `with_point_answer`: about one step (a "point") of the vendor's procedure, as in "Will Microsoft try to reproduce an Exchange issue on
   LifeKeeper?"
-- `point_to_table`: about a demand that was not wholly understood.
+- `with_table_hint`: about a demand that was not wholly understood.
 """
 
 from __future__ import annotations
@@ -40,11 +40,11 @@ from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
 
 
-def with_advice(reply: Reply, words: str, demand: Demand, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
+def with_advice(reply: Reply, typed_text: str, demand: Demand, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
     """Put the advice first in the reply to a question. The reply stays as it is if the words do not name enough for advice."""
-    issuer = vendor_in(words)
+    issuer = vendor_in(typed_text)
     try:
-        system = read_system(reply, words, question, packs)
+        system = read_system(reply, typed_text, question, packs)
         component = component_meant(system.named, system.reading, question, packs, issuer)
         advice = advise(
             system.reading,
@@ -53,8 +53,8 @@ def with_advice(reply: Reply, words: str, demand: Demand, question: PolicyQuery,
             packs,
             component=component,
             issuer=issuer,
-            only_suggested=is_suggestion(words),
-            asked=mood_asked(words),
+            only_suggested=is_suggestion(typed_text),
+            asked=mood_asked(typed_text),
         )
     except SupportableError:
         return reply
@@ -65,20 +65,20 @@ def with_advice(reply: Reply, words: str, demand: Demand, question: PolicyQuery,
 
     kind = SUGGESTION if advice.act == SUGGESTION else demand
     # The printed command needs `--component` only to choose among several.
-    chosen = component if advice.other_components else ""
-    asked = AskedDemand(kind, system.description, chosen, issuer)
+    component_option = component if advice.other_components else ""
+    asked_demand = AskedDemand(kind, system.description, component_option, issuer)
     advice = advice._replace(headline=system.qualify(advice.headline))
-    return Reply(reply.judgement, decision, _lead_with(advice, reply.frame, asked))
+    return Reply(reply.judgement, decision, _lead_with(advice, reply.frame, asked_demand))
 
 
-def point_to_table(reply: Reply, words: str, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
+def point_to_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
     """Add to the ordinary reply that a demand was only half read, and the command that shows all rulings."""
-    description, _ = split_report(words)
+    description, _ = split_report(typed_text)
     try:
-        names = read_system(reply, words, question, packs).description
+        names = read_system(reply, typed_text, question, packs).description
     except SupportableError:
         names = ""
-    has_all_products = set(components_named(words)) <= set(components_named(description))
+    has_all_products = set(components_named(typed_text)) <= set(components_named(description))
     is_all_described = has_all_products and bool(system_named(description))
     system = description.rstrip(".") if is_all_described else system_named(names)
     note = f"Find support's demand among what it may and may not do: `{case_command('advise', system or 'SYSTEM')}`"
@@ -86,19 +86,19 @@ def point_to_table(reply: Reply, words: str, question: PolicyQuery, packs: Seque
     return reply._replace(frame=reply.frame._replace(opening="", runs_on=False, notes=(note, *reply.frame.notes), command_notes=(note,)))
 
 
-def with_point_answer(reply: Reply, words: str, point: Point, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
+def with_point_answer(reply: Reply, typed_text: str, point: Point, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
     """Head a vendor's procedure with the answer on one of its steps, and put that step first."""
     frame = reply.frame
     if frame.kind == VERDICT:
         return reply
-    issuer = vendor_asked(words)
+    issuer = vendor_asked(typed_text)
     try:
-        system = read_system(reply, words, question, packs)
+        system = read_system(reply, typed_text, question, packs)
         component = component_meant(system.named, system.reading, question, packs, issuer)
         situation = situation_of(system.reading, question, packs, component=component, issuer=issuer)
     except SupportableError:
         return reply
-    answer = answer_point(point, mood_asked(words), situation)
+    answer = answer_point(point, mood_asked(typed_text), situation)
     is_ambiguous = bool(situation.other_components) and point is not Point.HELPS
     if answer is None or is_ambiguous:
         return reply
@@ -111,10 +111,10 @@ def with_point_answer(reply: Reply, words: str, point: Point, question: PolicyQu
     return reply._replace(frame=frame._replace(headline=system.qualify(answer.headline), kind=PROCESS))
 
 
-def _write_command(asked: AskedDemand) -> str:
-    options = {"--demand": asked.demand, "--component": asked.component, "--issuer": asked.issuer}
-    given = [(option, value) for option, value in options.items() if value]
-    return case_command("advise", asked.words or "SYSTEM", *chain.from_iterable(given))
+def _write_command(asked_demand: AskedDemand) -> str:
+    options = {"--demand": asked_demand.demand, "--component": asked_demand.component, "--issuer": asked_demand.issuer}
+    given_options = [(option, value) for option, value in options.items() if value]
+    return case_command("advise", asked_demand.words or "SYSTEM", *chain.from_iterable(given_options))
 
 
 def _write_notes(advice: DemandAdvice, passages: Sequence[Rule]) -> list[str]:
@@ -149,18 +149,18 @@ def _cite_first_source(advice: DemandAdvice, passages: Sequence[Rule]) -> list[s
     return [f"{label}{sentence}", f"Source: {quotation}({rule.document}, {rule.address})"]
 
 
-def _lead_with(advice: DemandAdvice, frame: Frame, asked: AskedDemand) -> Frame:
+def _lead_with(advice: DemandAdvice, frame: Frame, asked_demand: AskedDemand) -> Frame:
     """Return the advice as the frame of a reply, with the same closest rules."""
     failures = [f"The system: {as_sentence(advice.system)}"] if advice.status in (NOT_SUPPORTED, LIMITED) else []
-    understood = f"The demand was read as: {DEMAND_WORDS[asked.demand]}."
+    demand_note = f"The demand was read as: {DEMAND_WORDS[asked_demand.demand]}."
     findings = [] if advice.choices else _write_notes(advice, frame.passages)
     commands = [f"For {choice.name}, add `{choice.flags}` to the command below." for choice in advice.choices]
-    commands.append(f"For the whole reply: `{_write_command(asked)}`")
+    commands.append(f"For the whole reply: `{_write_command(asked_demand)}`")
     return Frame(
         headline=advice.headline,
         kind=PROCESS,
-        demand=asked,
-        notes=(understood, *findings, *failures, *commands),
+        demand=asked_demand,
+        notes=(demand_note, *findings, *failures, *commands),
         command_notes=tuple(commands),
         passages=frame.passages,
         more_rules=frame.more_rules,

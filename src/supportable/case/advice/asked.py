@@ -17,9 +17,9 @@ from supportable.policy.question import PolicyQuery
 from supportable.search.query import TEXT_MAX
 
 
-def with_demand_advice(reply: Reply, words: str, question: PolicyQuery, packs: Callable[[PolicyQuery], Sequence[Compiled]]) -> Reply:
+def with_demand_advice(reply: Reply, typed_text: str, question: PolicyQuery, packs: Callable[[PolicyQuery], Sequence[Compiled]]) -> Reply:
     """Return the reply of `ask` to the words, led by the advice where there is any. `packs` returns all packs for a date."""
-    text = " ".join(redact_typed(words)[:TEXT_MAX].split())
+    text = " ".join(redact_typed(typed_text)[:TEXT_MAX].split())
     asked = point_asked(text) or demand_required(text) or demand_asked(text)
     if asked is None:
         return reply

@@ -52,40 +52,40 @@ class AskedSystem(NamedTuple):
         return f"{headline} (assuming {self.assumed})" if self.assumed else headline
 
 
-def read_system(reply: Reply, words: str, question: PolicyQuery, packs: Sequence[Compiled]) -> AskedSystem:
+def read_system(reply: Reply, text: str, question: PolicyQuery, packs: Sequence[Compiled]) -> AskedSystem:
     """Return the system in a question. Raise `UsageError` if it names none, or several."""
-    named, description = components_named(words), system_named(words)
-    assumed = " with ".join(_list_assumptions(reply, words, named, packs))
+    components, description = components_named(text), system_named(text)
+    assumed = " with ".join(_list_assumptions(reply, text, components, packs))
     if assumed:
         description = ", ".join(filter(None, (description, assumed)))
-        return AskedSystem(reading_of_words(description, question), description, named, is_read_whole=False, assumed=assumed)
-    return read_beside_demand(words, question)
+        return AskedSystem(reading_of_words(description, question), description, components, is_read_whole=False, assumed=assumed)
+    return read_beside_demand(text, question)
 
 
-def read_beside_demand(words: str, question: PolicyQuery) -> AskedSystem:
+def read_beside_demand(text: str, question: PolicyQuery) -> AskedSystem:
     """Return the system in a text that also has a demand, whose words state no fact."""
-    words = without_own_test(words)
-    named, description = components_named(words), system_named(words)
-    reading = reading_of_words(without_demand(words), question)
-    by_names = reading_of_words(description, question)
+    text = without_own_test(text)
+    components, description = components_named(text), system_named(text)
+    reading = reading_of_words(without_demand(text), question)
+    reading_by_names = reading_of_words(description, question)
     # "Disable the CrowdStrike agent" would be read as a system without that agent. If a product gets lost so, only the names count.
     present = {component.id for component in components_of(reading.deployment)}
-    is_read_whole = all(component.id in present for component in named)
+    is_read_whole = all(component.id in present for component in components)
     if not is_read_whole:
-        reading = by_names
-    elif stated_facts(reading.deployment) != stated_facts(by_names.deployment):
-        description = without_demand(words)
+        reading = reading_by_names
+    elif stated_facts(reading.deployment) != stated_facts(reading_by_names.deployment):
+        description = without_demand(text)
     # Words that gave no fact are reported as not understood, unless they belong to the demand.
     phrases = reading.deployment.words
-    kept = tuple(phrase for phrase in phrases if phrase.fields or not _is_demand_on(named, phrase.words))
-    reading = reading._replace(deployment=reading.deployment.with_words(kept).with_unchecked(_list_remarks(words)))
-    return AskedSystem(reading, description, named, is_read_whole)
+    kept_phrases = tuple(phrase for phrase in phrases if phrase.fields or not _is_demand_on(components, phrase.words))
+    reading = reading._replace(deployment=reading.deployment.with_words(kept_phrases).with_unchecked(_list_remarks(text)))
+    return AskedSystem(reading, description, components, is_read_whole)
 
 
-def _list_remarks(words: str) -> list[str]:
+def _list_remarks(text: str) -> list[str]:
     """Return the unread parts of the text that are no part of the demand, or of the question about it."""
     remarks = []
-    for quotation in parse(words).quotations:
+    for quotation in parse(text).quotations:
         if quotation.is_asked or quotation.is_stray:
             continue
         has_demand_word = not _DEMAND_WORD_LISTS.isdisjoint(lists_in(words_of(quotation.words)))
@@ -94,29 +94,29 @@ def _list_remarks(words: str) -> list[str]:
     return remarks
 
 
-def _is_demand_on(named: Sequence[Component], words: str) -> bool:
+def _is_demand_on(components: Sequence[Component], text: str) -> bool:
     """Whether some words only say what support demands, perhaps of one of these products."""
-    names = {word for component in named for word in words_of(f"{component.product} {component.maker}")}
+    names = {word for component in components for word in words_of(f"{component.product} {component.maker}")}
     ignored = {*names, "before"}
-    rest = [word for word in words_of(words) if word not in ignored and not takes_product(word)]
+    rest = [word for word in words_of(text) if word not in ignored and not takes_product(word)]
     return is_about_demands(" ".join(rest))
 
 
-def _list_assumptions(reply: Reply, words: str, named: Sequence[Component], packs: Sequence[Compiled]) -> list[str]:
+def _list_assumptions(reply: Reply, text: str, components: Sequence[Component], packs: Sequence[Compiled]) -> list[str]:
     """Return what the procedure in the reply is about, as far as the question does not name it.
 
     Somebody who has a vendor's article at hand names no application: "Will PSS act as the primary liaison with the cluster vendor?"
     For that, the article's Exchange Server and a third-party cluster service are assumed.
     """
     application = _find_application(reply, packs)
-    if not application or any(component.id != CLUSTER_SERVICE.id for component in named):
+    if not application or any(component.id != CLUSTER_SERVICE.id for component in components):
         return []
-    stated = deployment_of_words(system_named(words)).values
-    missing = [] if PRODUCT in stated else [name_of(PRODUCT, application)]
-    if named:
+    stated_values = deployment_of_words(system_named(text)).values
+    missing = [] if PRODUCT in stated_values else [name_of(PRODUCT, application)]
+    if components:
         return missing
-    names_cluster_service = stated.get(SERVICE, ABSENT) is not ABSENT
-    if names_cluster_service or not may_mean_cluster_vendor(words):
+    names_cluster_service = stated_values.get(SERVICE, ABSENT) is not ABSENT
+    if names_cluster_service or not may_mean_cluster_vendor(text):
         return []
     return [*missing, f"a third-party {CLUSTER_SERVICE.noun}"]
 

@@ -16,9 +16,9 @@ from supportable.case.short_texts import one_line
 
 def make_case_table(case: CaseFile, demand: str = "") -> DemandTable:
     """Rule on each kind of demand, or on one, by the policy that the case was opened under."""
-    about = case.component if case.has_component else None
-    components = case.components if about else ()
-    situation = make_situation(case.policy, case.verdict, case.answer, about, components, case.duties)
+    component = case.component if case.has_component else None
+    components = case.components if component else ()
+    situation = make_situation(case.policy, case.verdict, case.answer, component, components, case.duties)
     # Most rules hold only while a case is open, so a closed one shows its last state.
     state = case.ledger.state._replace(is_open=True, end="")
     acts = [find_act(demand, case.duties, case.component)] if demand else []

@@ -35,7 +35,7 @@ class Choice(NamedTuple):
 class Doubts(NamedTuple):
     """Whether a mail leaves the `product` or the `vendor` open. Then even a single candidate has to be confirmed.
 
-    `named` are the products that its demand may be about, and `unknown` the names in the demand that were not recognised.
+    `candidates` are the products that its demand may be about, and `unknown_names` those in the demand that were not recognised.
     """
 
     product: bool = False
@@ -56,17 +56,17 @@ def product_choices(situation: Situation, unknown_names: Sequence[str], doubts: 
     return choices if len(choices) > 1 or doubts.product else []
 
 
-def vendor_choices(situation: Situation, further: Sequence[str], *, is_product_open: bool, is_doubted: bool) -> list[Choice]:
+def vendor_choices(situation: Situation, other_vendors: Sequence[str], *, is_product_open: bool, is_doubted: bool) -> list[Choice]:
     """Return the vendors whose support may have made a demand, or nothing if only one can be meant.
 
-    Beside the vendor that was selected, these are the `further` ones, and the system's others that have rules on third-party software.
+    These are the selected vendor, the `other_vendors`, and those of the system that have rules on third-party software.
     """
     components = (situation.about, *situation.other_components)
     # The hypervisor's vendor has no say in what a guest runs, and the product's own maker is no candidate once the product is settled.
     excluded = {component.issuer for component in components if HYPERVISOR in component.kinds}
     if not is_product_open:
         excluded.add(situation.about.issuer)
-    issuers = dict.fromkeys((situation.issuer, *(issuer for issuer in further if issuer not in excluded)))
+    issuers = dict.fromkeys((situation.issuer, *(issuer for issuer in other_vendors if issuer not in excluded)))
     packs_by_id = {pack.id: pack for pack in situation.sources.values()}
     for pack in packs_by_id.values():
         # Rules that are only about cluster software do not count.

@@ -17,34 +17,36 @@ from supportable.case.stores.store import CaseStore
 from supportable.errors import UsageError
 
 
-def open_case_from(store: CaseStore, advice: DemandAdvice, opening: Opening, at: str, beside: EntryDetails) -> CaseFile:
+def open_case_from(store: CaseStore, advice: DemandAdvice, opening: Opening, at: str, entry_details: EntryDetails) -> CaseFile:
     """Open a case with the facts of the advice, and record the demand at the time of the opening."""
     opening = _complete_opening(opening, advice, at)
-    case = open_case(store, opening, at, beside)
+    case = open_case(store, opening, at, entry_details)
     if state_before(advice.act).vendor:
         # An action such as refusing to assist with the product's maker shows that this maker is involved already.
         involved = Record("vendor", CUSTOMER, opening.when, {"text": case.component.vendor})
-        case = add(store, case, involved, at, beside=beside)
-    return add(store, case, Perform(PROVIDER, advice.act, opening.when), at, beside=beside)
+        case = add(store, case, involved, at, entry_details=entry_details)
+    return add(store, case, Perform(PROVIDER, advice.act, opening.when), at, entry_details=entry_details)
 
 
-def open_unclear_case(store: CaseStore, about: DemandTable, said: str, opening: Opening, at: str, beside: EntryDetails) -> CaseFile:
-    """Open a case that notes what support `said`, and records no demand. The case's next step then asks which demand it was."""
-    opening = _complete_opening(opening, about, at)._replace(has_unclear_demand=True)
-    case = open_case(store, opening, at, beside)
-    return add(store, case, Record("note", CUSTOMER, opening.when, {"text": said}), at, beside=beside)
+def open_unclear_case(
+    store: CaseStore, advice: DemandTable, support_words: str, opening: Opening, at: str, entry_details: EntryDetails
+) -> CaseFile:
+    """Open a case that notes what support `support_words`, and records no demand. The case's next step then asks which demand it was."""
+    opening = _complete_opening(opening, advice, at)._replace(has_unclear_demand=True)
+    case = open_case(store, opening, at, entry_details)
+    return add(store, case, Record("note", CUSTOMER, opening.when, {"text": support_words}), at, entry_details=entry_details)
 
 
-def _complete_opening(opening: Opening, about: DemandAdvice | DemandTable, at: str) -> Opening:
-    if about.choices:
-        names = ", ".join(choice.name for choice in about.choices)
+def _complete_opening(opening: Opening, advice: DemandAdvice | DemandTable, at: str) -> Opening:
+    if advice.choices:
+        names = ", ".join(choice.name for choice in advice.choices)
         raise UsageError("a case needs the product and the vendor of the demand", hint=f"choose among: {names}")
     return opening._replace(
         issue=opening.issue.strip(),
         may_lack_issue=True,
         related=NEW_CASE.related,
-        issuer=about.issuer,
+        issuer=advice.issuer,
         # The clock of whoever sent a mail may be ahead.
         when=min(opening.when or at, at),
-        suspects=(about.component,) if about.component else (),
+        suspects=(advice.component,) if advice.component else (),
     )

@@ -18,7 +18,7 @@ NEW_CASE = State(related="yes")
 """What is known without a case: the issue concerns the vendor's own product, and nothing else was recorded."""
 
 WITH_VENDOR = NEW_CASE._replace(vendor=True)
-"""Whoever asks about dealings with the other vendor means a case that involves it."""
+"""The state for questions about dealings with the other vendor, which imply that it is involved."""
 
 _CUSTOMERS_PART = {
     "remove-cluster-service": REMOVAL,

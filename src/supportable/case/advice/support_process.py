@@ -82,9 +82,9 @@ class Situation(NamedTuple):
     ended: str = ""
     """A sentence on the vendor's release that is outside its support period, or "" if none is."""
     promise: Clause | None = None
-    """The help that the vendor promises beside this component, whatever the support status."""
+    """The vendor's promise to help although this component is present, whatever the support status."""
     statements: tuple[Clause, ...] = ()
-    """The statements that apply, and have a text for the table."""
+    """The vendor's other statements that apply to the system, if they have a short text for the table of demands."""
     is_case: bool = False
     """Whether there is a record of what support has found."""
 
@@ -95,8 +95,8 @@ class Situation(NamedTuple):
 
     def is_derived(self, duty: Clause) -> bool:
         """Whether a duty is not the one that its pack states, but follows from it or from the support status."""
-        stated = (clause for clause in self.sources[duty.id].clauses if clause.id == duty.id)
-        return not any(clause.kind == "duty" and clause.says == duty.says for clause in stated)
+        stated_clauses = (clause for clause in self.sources[duty.id].clauses if clause.id == duty.id)
+        return not any(clause.kind == "duty" and clause.says == duty.says for clause in stated_clauses)
 
 
 def situation_of(
@@ -111,21 +111,21 @@ def situation_of(
         refusals = {finding.clause.id for finding in verdict.findings if finding.clause.act == "refuse-help"}
         answer["duties_assumed"] = {name: holds for name, holds in answer.get("duties_assumed", {}).items() if name not in refusals}
     components = components_of(deployment, policy.issuer)
-    named = find_component(components, suspect_ids(deployment, policy.issuer, [component])[0]) if component else None
-    about = named or next(iter(components), None)
-    duties = duties_of(verdict, deployment, policy, answer, about or CLUSTER_SERVICE, question.as_of)
-    return make_situation(policy, verdict, answer, about, components, duties)
+    requested = find_component(components, suspect_ids(deployment, policy.issuer, [component])[0]) if component else None
+    selected = requested or next(iter(components), None)
+    duties = duties_of(verdict, deployment, policy, answer, selected or CLUSTER_SERVICE, question.as_of)
+    return make_situation(policy, verdict, answer, selected, components, duties)
 
 
 def make_situation(
     policy: Policy,
     verdict: Verdict,
     answer: Mapping[str, Any] | None,
-    about: Component | None,
+    selected: Component | None,
     components: Sequence[Component],
     duties: tuple[Duty, ...],
 ) -> Situation:
-    """Gather what advice needs from a checked system, for the one of its components that the duties are `about`."""
+    """Gather what advice needs from a checked system, for its `selected` component, which the duties are about."""
     sources = {clause.id: compiled.pack for compiled in (*policy.compiled, *policy.others) for clause in compiled.pack.clauses}
     sources |= {finding.clause.id: finding.pack for finding in verdict.findings}
     overall = (answer or {}).get("overall", {})
@@ -133,8 +133,8 @@ def make_situation(
     duty_findings = [finding for finding in verdict.findings if finding.clause.kind == "duty"]
     return Situation(
         issuer=policy.issuer,
-        component=about,
-        other_components=tuple(other for other in components if other != about),
+        component=selected,
+        other_components=tuple(other for other in components if other != selected),
         duties=duties,
         sources=sources,
         headline=overall.get("headline", ""),
@@ -142,7 +142,7 @@ def make_situation(
         as_of=policy.as_of,
         missing={finding.clause.id: tuple(dict.fromkeys(label(read.field) for read in finding.missing)) for finding in duty_findings},
         ended=_describe_end_of_support(verdict, answer or {}),
-        promise=_find_promise(verdict, about) if about else None,
+        promise=_find_promise(verdict, selected) if selected else None,
         statements=tuple(clause for clause in true_clauses if clause.kind == "statement" and clause.in_short),
     )
 

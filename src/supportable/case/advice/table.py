@@ -134,9 +134,9 @@ def tabulate(situation: Situation, rows: Sequence[DemandRuling]) -> DemandTable:
         notes.append(f"{issuer_name(situation.issuer)} has replaced its text on this, and the current one was not available.")
     if situation.status == NOT_SUPPORTED and not situation.ended:
         notes.append(f"The system: {as_sentence(situation.headline)}")
-    cited = [rule for row in rows for rule in row.rules]
-    cited += [cited_rule(duty, situation) for duty in dealings]
-    addresses = [rule.address for rule in cited if rule.address]
+    cited_rules = [rule for row in rows for rule in row.rules]
+    cited_rules += [cited_rule(duty, situation) for duty in dealings]
+    addresses = [rule.address for rule in cited_rules if rule.address]
     has_rules = any(row.rules for row in rows)
     return DemandTable(
         headline=_write_headline(situation, has_rules=has_rules),
@@ -174,7 +174,7 @@ def _describe_by_record(ruling: Ruling, situation: Situation) -> str:
         label = "Questionable" if ruling.is_questionable else "No longer needed"
         return situation.about.fill(f"{label}: {ruling.moot}.")
     if any(is_disclaimer(duty.clause) for duty in ruling.deciding):
-        return f"Yes, but do not count on it: it {_phrase_rule(ruling.deciding[0], situation)}."
+        return f"Yes, but do not count on it: it {_describe_rule(ruling.deciding[0], situation)}."
     if ruling.allowed is Allowed.YES and not ruling.permits:
         return f"Yes, as we read it: nothing in its procedure now forbids it to {act_words(ruling.act, situation.about)}."
     if situation.is_case and len(ruling.deciding) == 1 and reasons:
@@ -188,17 +188,17 @@ def _describe_ruling(ruling: Ruling, act: str, situation: Situation, *, is_repea
         return "No rule is known."
     if ruling.not_provided_for:
         own_tests = _list_quoted_duties(situation, ["reproduce-issue"]) if kind_of(act) == REPRODUCTION else []
-        return " ".join(("Its procedure does not ask that of you.", *(f"It {_phrase_rule(duty, situation)}." for duty in own_tests)))
-    first = ruling.deciding[0]
-    if first.applies is not TRUE:
-        return f"It depends on {describe_missing(first, situation)}."
+        return " ".join(("Its procedure does not ask that of you.", *(f"It {_describe_rule(duty, situation)}." for duty in own_tests)))
+    first_rule = ruling.deciding[0]
+    if first_rule.applies is not TRUE:
+        return f"It depends on {describe_missing(first_rule, situation)}."
     if ruling.allowed is Allowed.NO:
-        return f"No: it {_phrase_rule(first, situation)}."
+        return f"No: it {_describe_rule(first_rule, situation)}."
     if ruling.allowed is Allowed.YES:
-        result = "Yes, as we read it" if _is_inferred(first, act) else "Yes"
+        result = "Yes, as we read it" if _is_inferred(first_rule, act) else "Yes"
         if is_repeated:
             return f"{result}: it may {act_words(act, situation.about)}."
-        return f"{result}: it {_phrase_rule(first, situation)}."
+        return f"{result}: it {_describe_rule(first_rule, situation)}."
     if is_repeated:
         return f"It depends: by the rule above, it may also {act_words(act, situation.about)}."
     return _describe_conditions(ruling, act, situation)
@@ -220,7 +220,7 @@ def _describe_conditions(ruling: Ruling, act: str, situation: Situation) -> str:
             opening = "As we read it, it"
         else:
             opening = "It"
-        sentences.append(f"{opening} {_phrase_rule(duty, situation)}.")
+        sentences.append(f"{opening} {_describe_rule(duty, situation)}.")
     return " ".join(dict.fromkeys(sentences))
 
 
@@ -228,7 +228,7 @@ def _is_inferred(duty: DutyStatus, act: str) -> bool:
     return duty.clause.our_reading or is_implied(duty, act)
 
 
-def _phrase_rule(duty: DutyStatus, situation: Situation) -> str:
+def _describe_rule(duty: DutyStatus, situation: Situation) -> str:
     """Return what a rule says of support, to follow "it": "may try to reproduce the issue itself"."""
     clause = duty.clause
     if situation.is_derived(clause):

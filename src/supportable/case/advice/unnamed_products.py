@@ -1,7 +1,7 @@
 """Settles which product is meant where the description of a system names only its maker.
 
 "SQL Server 2022 AG on Windows Server 2022 with SIOS" may mean DataKeeper, or the cluster software LifeKeeper. The system then has a
-placeholder component, "SIOS software", and an "unsettled" record, whose `might` has the facts that would hold with LifeKeeper.
+placeholder component, "SIOS software", and a record of unclear input with the facts that would hold with LifeKeeper.
 Advice needs the very product, so the user has to name it.
 """
 
@@ -19,29 +19,29 @@ from supportable.facts.third_party import components_of, is_called, without_comp
 from supportable.facts.unsettled import list_unsettled
 
 
-def settle_maker(reading: Reading, given: Component | str, doubts: Doubts) -> tuple[Reading, Component | str, Doubts]:
-    """Return the arguments with the product that the user has `given` in the place of its maker's placeholder.
+def settle_maker(reading: Reading, typed_product: Component | str, doubts: Doubts) -> tuple[Reading, Component | str, Doubts]:
+    """Return the arguments with the product that the user has `typed_product` in the place of its maker's placeholder.
 
     If the user gave no product, or only the maker again, return "" for it, and doubts that offer the maker's products to choose from.
     """
     deployment = reading.deployment
-    given_name = given if isinstance(given, str) else given.product
+    typed_name = typed_product if isinstance(typed_product, str) else typed_product.product
     for placeholder in components_of(deployment):
         makers_products = list_products_meant(placeholder)
         possible_facts = [product.fact for product in makers_products if product.fact]
         open_records = [record for record in list_unsettled(deployment) if dict(record.might) in possible_facts]
         if not open_records:
             continue  # This is no placeholder, or no fact of the system depends on which product it stands for.
-        if not given or name_key(given_name) == name_key(placeholder.maker):
+        if not typed_product or name_key(typed_name) == name_key(placeholder.maker):
             # No `--component`, or `--component SIOS`.
             candidates = [of_product(product).component for product in makers_products]
             return reading, "", doubts._replace(product=True, named=(*doubts.named, *candidates))
         for product in makers_products:
-            if is_called(of_product(product).component, given_name):
+            if is_called(of_product(product).component, typed_name):
                 # `--component LifeKeeper`: the placeholder and its records go. `find_subject` adds the product if it is still missing.
                 other_records = tuple(record for record in deployment.unsettled if record not in open_records)
-                settled = without_component(deployment, placeholder)._replace(unsettled=other_records)
+                settled_deployment = without_component(deployment, placeholder)._replace(unsettled=other_records)
                 if SERVICE in product.fact:
-                    settled = with_answers(settled, {SERVICE: product.name})  # The product is the cluster software.
-                return reading._replace(deployment=settled), given, doubts
-    return reading, given, doubts
+                    settled_deployment = with_answers(settled_deployment, {SERVICE: product.name})  # The product is the cluster software.
+                return reading._replace(deployment=settled_deployment), typed_product, doubts
+    return reading, typed_product, doubts

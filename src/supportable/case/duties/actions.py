@@ -28,7 +28,7 @@ UPDATE = "request-update"
 REMOVAL_REQUESTS = ("request-removal", "suggest-removal", "require-removal-for-help")
 REPRODUCTION_REQUESTS = ("request-reproduction", "require-reproduction")
 REFERRAL, REMOVAL, REPRODUCTION = KINDS_OF_DEMAND = ("referral", "removal", "reproduction")
-_KIND_OF = dict.fromkeys(REMOVAL_REQUESTS, REMOVAL) | dict.fromkeys(REPRODUCTION_REQUESTS, REPRODUCTION)
+_DEMAND_KIND_BY_ACT = dict.fromkeys(REMOVAL_REQUESTS, REMOVAL) | dict.fromkeys(REPRODUCTION_REQUESTS, REPRODUCTION)
 ONGOING = (HELP, ASSIST)
 """Actions that are not finished by doing them once."""
 
@@ -60,51 +60,51 @@ class Act(NamedTuple):
     """Whether it concerns one component, and not the whole case."""
 
 
-def _of_component(words: str, party: str, *, burdens: bool = False, denies: str = "", within: tuple[str, ...] = ()) -> Act:
+def _component_act(words: str, party: str, *, burdens: bool = False, denies: str = "", within: tuple[str, ...] = ()) -> Act:
     return Act(words, (party,), burdens, denies, within, of_component=True)
 
 
-_HELPERS = (PROVIDER, *VENDORS)
+_SUPPORTING_PARTIES = (PROVIDER, *VENDORS)
 _REFERRALS = {
-    f"refer-to-{party}": Act(f"refer the customer to the {party.replace('-', ' ')}", _HELPERS, burdens=True, of_component=True)
+    f"refer-to-{party}": Act(f"refer the customer to the {party.replace('-', ' ')}", _SUPPORTING_PARTIES, burdens=True, of_component=True)
     for party in VENDORS
 }
 
 ACTS: dict[str, Act] = {
-    HELP: Act("help troubleshoot the issue", _HELPERS),
-    "reproduce-issue": Act("try to reproduce the issue independently", _HELPERS),
-    "give-troubleshooting-information": Act("provide troubleshooting information", _HELPERS),
-    ASSIST: _of_component("assist the customer in working with {maker}", PROVIDER),
-    "act-as-primary-liaison": _of_component("act as the primary liaison between the customer and {maker}", PROVIDER),
-    WORK_TOGETHER: _of_component("investigate the issue together with {maker}", PROVIDER),
-    "suggest-removal": _of_component("suggest removing {component}", PROVIDER, burdens=True, within=("request-removal",)),
-    "request-removal": Act("request removal of {component}", _HELPERS, burdens=True, of_component=True),
-    "require-removal-for-help": _of_component("make removal of {component} a precondition for help", PROVIDER, burdens=True),
-    "request-reproduction": _of_component(
+    HELP: Act("help troubleshoot the issue", _SUPPORTING_PARTIES),
+    "reproduce-issue": Act("try to reproduce the issue independently", _SUPPORTING_PARTIES),
+    "give-troubleshooting-information": Act("provide troubleshooting information", _SUPPORTING_PARTIES),
+    ASSIST: _component_act("assist the customer in working with {maker}", PROVIDER),
+    "act-as-primary-liaison": _component_act("act as the primary liaison between the customer and {maker}", PROVIDER),
+    WORK_TOGETHER: _component_act("investigate the issue together with {maker}", PROVIDER),
+    "suggest-removal": _component_act("suggest removing {component}", PROVIDER, burdens=True, within=("request-removal",)),
+    "request-removal": Act("request removal of {component}", _SUPPORTING_PARTIES, burdens=True, of_component=True),
+    "require-removal-for-help": _component_act("make removal of {component} a precondition for help", PROVIDER, burdens=True),
+    "request-reproduction": _component_act(
         "request that the issue be reproduced without {component}", PROVIDER, burdens=True, within=("require-reproduction",)
     ),
-    "require-reproduction": _of_component("require that the issue be reproduced without {component}", PROVIDER, burdens=True),
+    "require-reproduction": _component_act("require that the issue be reproduced without {component}", PROVIDER, burdens=True),
     **_REFERRALS,
     "refer-to-support-provider": Act("refer the customer to the support provider of the application", VENDORS, burdens=True),
-    "refuse-help": Act("refuse to help", _HELPERS, burdens=True, denies=HELP),
-    "end-help": Act("stop helping without a referral", _HELPERS, burdens=True, denies=HELP, within=("refuse-help",)),
-    REFUSE_TO_ASSIST: _of_component("refuse to assist with {maker}", PROVIDER, burdens=True, denies=ASSIST),
+    "refuse-help": Act("refuse to help", _SUPPORTING_PARTIES, burdens=True, denies=HELP),
+    "end-help": Act("stop helping without a referral", _SUPPORTING_PARTIES, burdens=True, denies=HELP, within=("refuse-help",)),
+    REFUSE_TO_ASSIST: _component_act("refuse to assist with {maker}", PROVIDER, burdens=True, denies=ASSIST),
     UPDATE: Act("request an update of its own product", (PROVIDER,), burdens=True, within=("refuse-help",)),
     "request-validation-run": Act("request a run of the validation tests", (PROVIDER,), burdens=True),
     "request-validation-report": Act("request the validation report", (PROVIDER,), burdens=True),
     "ask-for-information": Act("ask for troubleshooting information", (CUSTOMER,)),
-    "remove-cluster-service": _of_component("remove {component}", CUSTOMER),
-    "remove-component": _of_component("remove {component}", CUSTOMER),
-    "restore-component": _of_component("restore {component}", CUSTOMER),
-    "decline-removal": _of_component("decline to remove {component}", CUSTOMER),
-    REPRODUCE: _of_component("try to reproduce the issue without {component}", CUSTOMER),
-    "engage-vendor": _of_component("engage {maker}", CUSTOMER),
+    "remove-cluster-service": _component_act("remove {component}", CUSTOMER),
+    "remove-component": _component_act("remove {component}", CUSTOMER),
+    "restore-component": _component_act("restore {component}", CUSTOMER),
+    "decline-removal": _component_act("decline to remove {component}", CUSTOMER),
+    REPRODUCE: _component_act("try to reproduce the issue without {component}", CUSTOMER),
+    "engage-vendor": _component_act("engage {maker}", CUSTOMER),
     "contact-hardware-vendor": Act("contact the hardware vendor", (CUSTOMER,)),
     "validate-cluster": Act("run the validation tests", (CUSTOMER,)),
     "change-deployment": Act("change the deployment to a supported configuration", (CUSTOMER,)),
 }
 
-_OF_THE_CLUSTER_SERVICE = (
+_CLUSTER_SERVICE_ACTS = (
     "suggest-removal", "request-removal", "require-removal-for-help", "remove-cluster-service", CLUSTER_SERVICE.referral,
 )  # fmt: skip
 """Actions that refer to the cluster service when their duty names no kind of component."""
@@ -118,8 +118,8 @@ def act_words(act: str, component: Component = CLUSTER_SERVICE) -> str:
     """
     if act == component.referral:
         return f"refer the customer to {component.vendor}"
-    named = component._replace(maker="the other vendor") if component == CLUSTER_SERVICE else component
-    return named.fill(ACTS[act].words) if act in ACTS else act.replace("-", " ")
+    named_component = component._replace(maker="the other vendor") if component == CLUSTER_SERVICE else component
+    return named_component.fill(ACTS[act].words) if act in ACTS else act.replace("-", " ")
 
 
 def refers_to_vendor(act: str) -> bool:
@@ -144,7 +144,7 @@ def is_harmless(act: str) -> bool:
 
 def kind_of(act: str) -> str:
     """Return what an act asks of the customer: a referral, removal or reproduction; else ""."""
-    return REFERRAL if refers_to_vendor(act) else _KIND_OF.get(act, "")
+    return REFERRAL if refers_to_vendor(act) else _DEMAND_KIND_BY_ACT.get(act, "")
 
 
 def act_for(act: str, component: Component) -> str:
@@ -166,8 +166,8 @@ def word_for(party: str, act: str, component: Component) -> str:
     """
     if act == act_for("remove-component", component):
         return "remove-component"
-    words = {act_for(name, component): word for word, name in ACT_OF.items()}
-    return words.get(act, act) if party == PROVIDER else act
+    word_by_act = {act_for(name, component): word for word, name in ACT_OF.items()}
+    return word_by_act.get(act, act) if party == PROVIDER else act
 
 
 def list_demands(component: Component | None) -> dict[str, str]:
@@ -191,7 +191,7 @@ def duty_for(clause: Clause, component: Component) -> Clause | None:
     """Adapt a duty to a component, or return `None` if it concerns another product or kind of component."""
     kinds = clause.components
     if not kinds:
-        kinds = CLUSTER_SERVICE.kinds if clause.act in _OF_THE_CLUSTER_SERVICE else component.kinds
+        kinds = CLUSTER_SERVICE.kinds if clause.act in _CLUSTER_SERVICE_ACTS else component.kinds
     if set(kinds).isdisjoint((component.id, *component.kinds)):
         return None
     return clause._replace(act=act_for(clause.act, component))

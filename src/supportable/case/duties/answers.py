@@ -80,10 +80,10 @@ def vendor_answer(
     deployment = verdict.deployment
     overall = _make_answer(deployment, every, question, waivers) if every else None
     if overall is not None and overall.involved == (verdict.issuer,):
-        own_answer = overall  # No other vendor is involved.
+        vendors_answer = overall  # No other vendor is involved.
     else:
-        own_answer = _make_answer(deployment, verdict.packs, question, waivers)
-    answer = _with_gaps_filled(own_answer, deployment, verdict, others, question, waivers)
+        vendors_answer = _make_answer(deployment, verdict.packs, question, waivers)
+    answer = _with_gaps_filled(vendors_answer, deployment, verdict, others, question, waivers)
 
     stored = _to_json(answer)
     if answer.status == NOT_COVERED and _is_supported_without_third_parties(verdict, others, question, waivers):
@@ -96,9 +96,9 @@ def vendor_answer(
     if overall is not None:
         stored["overall"] = {"status": str(overall.status), "headline": overall.headline, "conditions": list(overall.conditions)}
         stored["overall"]["stack"] = [dict(zip(_STACK_KEYS, row, strict=True)) for row in describe_stack(overall)]
-    relevant = [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]
-    if relevant:
-        stored["waivers"] = [_waiver_to_json(waiver) for waiver in relevant]
+    relevant_waivers = [waiver for waiver in waivers if not waiver.deployments or deployment.name in waiver.deployments]
+    if relevant_waivers:
+        stored["waivers"] = [_waiver_to_json(waiver) for waiver in relevant_waivers]
     return stored
 
 
@@ -108,9 +108,9 @@ def _is_supported_without_third_parties(
     components = components_of(verdict.deployment, verdict.issuer)
     if not components:
         return False
-    stripped = reduce(without_component, components, verdict.deployment)
-    own_answer = _make_answer(stripped, verdict.packs, question, waivers)
-    return _with_gaps_filled(own_answer, stripped, verdict, others, question, waivers).status == SUPPORTED
+    bare_deployment = reduce(without_component, components, verdict.deployment)
+    vendors_answer = _make_answer(bare_deployment, verdict.packs, question, waivers)
+    return _with_gaps_filled(vendors_answer, bare_deployment, verdict, others, question, waivers).status == SUPPORTED
 
 
 def result_apart_from_end(verdict: Verdict, question: PolicyQuery) -> PartialResult | None:
@@ -176,7 +176,7 @@ def _to_json(answer: Answer) -> dict[str, Any]:
 
 def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> tuple[Waiver, ...]:
     """Merge the waivers of a stored answer with new ones. A new waiver replaces one with the same clause and reference."""
-    stored = [_waiver_from_json(plain) for plain in (answer or {}).get("waivers", ())]
+    stored = [_waiver_from_json(stored_waiver) for stored_waiver in (answer or {}).get("waivers", ())]
     return tuple({(waiver.clause, waiver.reference): waiver for waiver in (*stored, *new)}.values())
 
 

@@ -58,7 +58,7 @@ class Policy(NamedTuple):
     issuer: str
     compiled: tuple[Compiled, ...]
     others: tuple[Compiled, ...] = ()
-    """The packs of the other vendors involved. They fill gaps, and give duties only to the vendor of a component."""
+    """The packs of the other vendors involved. They cover what this vendor is silent on, and give duties only to a component's vendor."""
     as_of: str = NO_DATE
     known: str = NO_DATE
     corrected: frozenset[str] = frozenset()
@@ -91,9 +91,9 @@ def select_policy(deployment: Deployment, question: PolicyQuery, issuer: str, co
     chosen = _choose_verdict(deployment, candidates, involved)
 
     other_issuers = set(involved) - {chosen.issuer}
-    own = tuple(each for each in compiled if each.pack.issuer == chosen.issuer)
-    others = tuple(each for each in compiled if each.pack.issuer in other_issuers)
-    return Policy(chosen.issuer, own, others, question.as_of, question.known), chosen
+    vendors_packs = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer == chosen.issuer)
+    others = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer in other_issuers)
+    return Policy(chosen.issuer, vendors_packs, others, question.as_of, question.known), chosen
 
 
 def _list_candidates(verdicts: Sequence[Verdict], issuer: str) -> list[Verdict]:
@@ -167,7 +167,11 @@ def every_pack(policy: Policy, question: PolicyQuery) -> list[Compiled]:
         return []
     stored = {compiled.pack.id: compiled for compiled in (*policy.compiled, *policy.others)}
     stored_issuers = {compiled.pack.issuer for compiled in stored.values()}
-    wanted = [each for each in compiled_packs(question) if each.pack.id in stored or each.pack.issuer not in stored_issuers]
+    wanted = [
+        compiled_pack
+        for compiled_pack in compiled_packs(question)
+        if compiled_pack.pack.id in stored or compiled_pack.pack.issuer not in stored_issuers
+    ]
     packs = [stored.pop(installed.pack.id, installed) for installed in wanted]
     no_longer_installed = stored.values()
     return [*packs, *no_longer_installed]
@@ -193,8 +197,8 @@ def duties_of(
 
     # Whether each rule applies, by its id: once the component is removed, and by the answer's assumptions about unknown facts.
     after_removal: dict[str, Truth] = {}
-    for later in judge_deployment(without_component(deployment, component), (*policy.compiled, *makers_packs)):
-        after_removal |= {finding.clause.id: _APPLIES_BY_CODE[finding.code] for finding in later.findings}
+    for verdict_after_removal in judge_deployment(without_component(deployment, component), (*policy.compiled, *makers_packs)):
+        after_removal |= {finding.clause.id: _APPLIES_BY_CODE[finding.code] for finding in verdict_after_removal.findings}
     assumed = {name: truth_of(applies) for name, applies in (answer or {}).get("duties_assumed", {}).items()}
     is_third_party = any(component.has_id(present.id) for present in components_of(deployment, policy.issuer))
 
@@ -245,11 +249,11 @@ def stored_deployment(store: Contents, digest: str) -> Deployment:
 def stored_policy(store: Contents, opening: Mapping[str, Any], cache: Path | None) -> Policy:
     """Load the policy that a case was opened under. An installed pack that is unchanged since then stands in for its stored copy."""
     question = question_of(opening, PolicyQuery(cache=cache))
-    shipped = {folder.name: folder for folder in pack_folders()}
+    folder_by_id = {folder.name: folder for folder in pack_folders()}
     packs = []
     corrected: set[str] = set()
     for entry in (*opening["packs"], *opening.get("other_packs", ())):
-        folder = shipped.get(entry["id"])
+        folder = folder_by_id.get(entry["id"])
         if folder is not None and sha256(copy_pack(folder)).hexdigest() == entry["digest"]:
             packs.append(opened_pack(folder, question))
             continue
@@ -259,33 +263,35 @@ def stored_policy(store: Contents, opening: Mapping[str, Any], cache: Path | Non
             corrected |= {document for document, _ in _list_duty_meanings(stored) ^ _list_duty_meanings(updated)}
             stored = updated
         packs.append(compile_pack(stored))
-    own, others = packs[: len(opening["packs"])], packs[len(opening["packs"]) :]
-    return Policy(opening["issuer"], tuple(own), tuple(others), question.as_of, question.known, frozenset(corrected))
+    vendors_packs, others = packs[: len(opening["packs"])], packs[len(opening["packs"]) :]
+    return Policy(opening["issuer"], tuple(vendors_packs), tuple(others), question.as_of, question.known, frozenset(corrected))
 
 
 def with_installed_reading(stored: Pack, installed: Pack, *, has_components: bool = True) -> Pack:
     """Return a stored pack with the installed one's duties, for each document of which both have the same revision.
 
     The requirements stay, because the case has recorded its verdict by them. The first cases had no component but the cluster service, so
-    today's duties about a hypervisor would not apply in them. They take only complete procedures, and learn what is our reading.
+    today's duties about a hypervisor would not apply in them. They get only the duties of complete procedures, and the `our_reading` marks.
     """
     revisions = {document.id: document.revision for document in stored.documents}
     unchanged = {document.id: document for document in installed.documents if revisions.get(document.id) == document.revision}
-    renewed = {document.id for document in unchanged.values() if has_components or document.complete_for}
-    readings = {clause.id for clause in installed.clauses if clause.our_reading and clause.citation.document in unchanged}
-    new = {clause.id: clause for clause in installed.clauses if clause.kind == "duty" and clause.citation.document in renewed}
+    renewed_documents = {document.id for document in unchanged.values() if has_components or document.complete_for}
+    inferred_clause_ids = {clause.id for clause in installed.clauses if clause.our_reading and clause.citation.document in unchanged}
+    installed_duties = {
+        clause.id: clause for clause in installed.clauses if clause.kind == "duty" and clause.citation.document in renewed_documents
+    }
     clauses = []
     for clause in stored.clauses:
-        corrected = new.pop(clause.id, None)
+        installed_duty = installed_duties.pop(clause.id, None)
         if clause.kind != "duty":
             clauses.append(clause)
-        elif clause.citation.document not in renewed:
-            clauses.append(clause._replace(our_reading=clause.our_reading or clause.id in readings))
-        elif corrected:
-            clauses.append(corrected)
+        elif clause.citation.document not in renewed_documents:
+            clauses.append(clause._replace(our_reading=clause.our_reading or clause.id in inferred_clause_ids))
+        elif installed_duty:
+            clauses.append(installed_duty)
     matrices = {matrix.id: matrix for matrix in (*installed.matrices, *stored.matrices)}
     documents = [unchanged.get(document.id, document) for document in stored.documents]
-    return stored._replace(documents=tuple(documents), clauses=(*clauses, *new.values()), matrices=tuple(matrices.values()))
+    return stored._replace(documents=tuple(documents), clauses=(*clauses, *installed_duties.values()), matrices=tuple(matrices.values()))
 
 
 def _list_duty_meanings(pack: Pack) -> set[tuple[str, object]]:

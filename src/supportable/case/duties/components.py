@@ -41,7 +41,7 @@ _NEED_A_COMPONENT = (
     "suggest-removal", "request-removal", "require-removal-for-help", "decline-removal", "remove-cluster-service", "restore-component",
     *REPRODUCTION_REQUESTS, REPRODUCE, CLUSTER_SERVICE.referral,
 )  # fmt: skip
-"""Working with another vendor is not among them: that may be the hardware vendor, whose product is no component."""
+"""The actions that need a component. Working with another vendor does not: that may be the hardware vendor."""
 
 
 def needs_component(kind: str, body: Mapping[str, Any]) -> bool:
@@ -54,8 +54,8 @@ def needs_component(kind: str, body: Mapping[str, Any]) -> bool:
 def has_cluster_service(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> bool:
     """Whether any evidence of a case showed a third-party cluster service. Earlier versions did not list the components."""
     for kind, body in entries:
-        listed = [plain["id"] for plain in body.get("third_party", ())]
-        if CLUSTER_SERVICE.id in listed or (kind == "opened" and "third_party" not in body):
+        component_ids = [stored["id"] for stored in body.get("third_party", ())]
+        if CLUSTER_SERVICE.id in component_ids or (kind == "opened" and "third_party" not in body):
             return True
     return False
 
@@ -72,22 +72,22 @@ def is_about(kind: str, body: Mapping[str, Any], component: Component) -> bool:
     return component.has_id((component_of(kind, body) or component).id)
 
 
-def renamed(before: Sequence[Component], now: Sequence[Component]) -> list[Component]:
+def renamed(before: Sequence[Component], current: Sequence[Component]) -> list[Component]:
     """Return the components of new evidence, each with the id that it `formerly` had in the case.
 
     If the case knew only "an antivirus software", and the new evidence has one new product of that kind instead, that product inherits
     the entries of the unnamed one.
     """
     former_ids = {component.id: component.formerly for component in before}
-    current_ids = {component.id for component in now}
+    current_ids = {component.id for component in current}
     for old in before:
         if old.product or old.id in current_ids:
             continue
-        newcomers = [new for new in now if new.id not in former_ids]
+        newcomers = [new for new in current if new.id not in former_ids]
         heirs = [new for new in newcomers if not set(new.kinds).isdisjoint(old.kinds)]
         if len(heirs) == 1:
             former_ids[heirs[0].id] = old.id
-    return [component._replace(formerly=former_ids.get(component.id, "")) for component in now]
+    return [component._replace(formerly=former_ids.get(component.id, "")) for component in current]
 
 
 def components_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> tuple[Component, ...]:
@@ -96,9 +96,9 @@ def components_in(entries: Iterable[tuple[str, Mapping[str, Any]]]) -> tuple[Com
     for kind, body in entries:
         if kind == "opened" and "third_party" not in body:
             by_id[CLUSTER_SERVICE.id] = CLUSTER_SERVICE
-        by_id |= {plain["id"]: component_from(plain) for plain in body.get("third_party", ())}
-        if (named := component_of(kind, body)) is not None:
-            by_id.setdefault(named.id, named)
+        by_id |= {stored["id"]: component_from(stored) for stored in body.get("third_party", ())}
+        if (entrys_component := component_of(kind, body)) is not None:
+            by_id.setdefault(entrys_component.id, entrys_component)
     former_ids = {component.formerly for component in by_id.values()}
     current = tuple(component for component in by_id.values() if component.id not in former_ids)
     return current or (CLUSTER_SERVICE,)
@@ -127,8 +127,8 @@ def default_component(entries: Sequence[tuple[str, Mapping[str, Any]]], componen
     by_id = {name: component for component in components for name in (component.id, component.formerly)}
     _, opening = entries[0]
     cluster_service = [CLUSTER_SERVICE.id] if has_cluster_service(entries[:1]) else []
-    wanted = (*reversed(suspects_in(entries)), *opening.get("suspects", ()), *cluster_service)
-    return next((by_id[name] for name in wanted if name in by_id), components[0])
+    preferred_ids = (*reversed(suspects_in(entries)), *opening.get("suspects", ()), *cluster_service)
+    return next((by_id[name] for name in preferred_ids if name in by_id), components[0])
 
 
 def find_component(components: Sequence[Component], text: str) -> Component | None:

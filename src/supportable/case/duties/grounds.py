@@ -53,16 +53,16 @@ def after_grounds(state: State, grounds: Collection[str]) -> State:
     return state
 
 
-def find_grounds(duties: Sequence[Duty], before: State, act: str, component: Component) -> list[tuple[str, ...]]:
+def find_grounds(duties: Sequence[Duty], state: State, act: str, component: Component) -> list[tuple[str, ...]]:
     """Return each smallest set of grounds that would lift the objections to an action."""
-    unmet = [ground for ground, condition in GROUNDS.items() if CONDITION_OF[condition](before) is not TRUE]
+    unmet = [ground for ground, condition in GROUNDS.items() if CONDITION_OF[condition](state) is not TRUE]
     # Only the combinations that one rule asks for are tried.
     state_after = {}
     for duty in duties:
         conditions = (*duty.clause.when, *duty.clause.until)
         grounds = tuple(ground for ground in unmet if GROUNDS[ground] in conditions)
         if grounds:
-            state_after[grounds] = after_grounds(before, grounds)
+            state_after[grounds] = after_grounds(state, grounds)
     sufficient: list[tuple[str, ...]] = []
     for grounds in sorted(state_after, key=len):
         has_smaller = any(set(smaller) < set(grounds) for smaller in sufficient)

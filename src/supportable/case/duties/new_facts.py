@@ -1,8 +1,8 @@
 """Turns what a user types about the system of a support case into evidence, and describes which known facts that changes.
 
 The user types `FIELD=VALUE`, or names a third-party product (a "component") as a suspect. Both are written into a small deployment file in
-memory, and read like any other evidence, which gives a `Reading`. After "workload.release=2022" in a case on SQL Server 2019, `replaced`
-reports "release: SQL Server 2022, was SQL Server 2019".
+memory, and read like any other evidence, which gives a `Reading`. After "workload.release=2022" in a case on SQL Server 2019, the user
+is told "release: SQL Server 2022, was SQL Server 2019".
 """
 
 from __future__ import annotations
@@ -37,9 +37,9 @@ def replaced(old: Deployment, new: Deployment) -> tuple[str, ...]:
         for item in new_list.items:
             changes += _describe_changes(old_facts.get(item_key(list_name, item.name), {}), item.facts, item.name)
     remaining = {item_key("nodes", item.name) for item in new.nodes}
-    gone = [item.name for item in old.nodes if item_key("nodes", item.name) not in remaining]
-    if gone:
-        changes.append(f"nodes no longer listed: {', '.join(gone)} (to list only some nodes, use `partial: true` and `items:`)")
+    removed_nodes = [item.name for item in old.nodes if item_key("nodes", item.name) not in remaining]
+    if removed_nodes:
+        changes.append(f"nodes no longer listed: {', '.join(removed_nodes)} (to list only some nodes, use `partial: true` and `items:`)")
     return tuple(changes)
 
 
@@ -159,9 +159,9 @@ def _name_field(field: str, item: str | None) -> str:
 
 
 def _describe_changes(old: Mapping[str, Fact], new: Mapping[str, Fact], item: str | None) -> Iterator[str]:
-    after = values_of(new)
-    for field, was in values_of(old).items():
-        if field in after and after[field] != was:
-            yield f"{_name_field(field, item)}: {name_of(field, after[field])}, was {name_of(field, was)}"
+    new_values = values_of(new)
+    for field, old_value in values_of(old).items():
+        if field in new_values and new_values[field] != old_value:
+            yield f"{_name_field(field, item)}: {name_of(field, new_values[field])}, was {name_of(field, old_value)}"
         elif isinstance(fact := new.get(field), Unknown) and fact.sources:
             yield f"{_name_field(field, item)} is no longer known: {fact.reason}"

@@ -110,11 +110,11 @@ def is_promise(duty: DutyStatus, state: State) -> bool:
     return duty.is_quoted and duty.clause.modality in BINDING_MODALITIES and not is_others_fault
 
 
-def _make_objection(kind: str, duty: DutyStatus, act: str, why: str) -> Objection:
+def _objection_by_duty(kind: str, duty: DutyStatus, act: str, why: str) -> Objection:
     return Objection(kind, duty.clause.party, act, duty.clause, why, duty.component)
 
 
-def _party_words(duty: DutyStatus) -> str:
+def _describe_party(duty: DutyStatus) -> str:
     return f"the {duty.clause.party.replace('-', ' ')}"
 
 
@@ -125,11 +125,11 @@ def _object_by_prohibitions(party_duties: Sequence[DutyStatus], act: str) -> lis
         if not prohibits_act or not duty.is_quoted or is_disclaimer(duty.clause):
             continue
         verb = "must" if duty.clause.modality == "must-not" else "should"
-        rule = f"{_party_words(duty)} {verb} not {act_words(act, duty.component)}"
+        rule = f"{_describe_party(duty)} {verb} not {act_words(act, duty.component)}"
         if duty.truth is TRUE:
-            objections.append(_make_objection(AGAINST, duty, act, rule))
+            objections.append(_objection_by_duty(AGAINST, duty, act, rule))
         elif duty.truth is UNKNOWN:
-            objections.append(_make_objection(NOT_SHOWN, duty, act, f"{rule}, if the rule applies: {_why_not_in_effect(duty)}"))
+            objections.append(_objection_by_duty(NOT_SHOWN, duty, act, f"{rule}, if the rule applies: {_why_not_in_effect(duty)}"))
     return objections
 
 
@@ -137,14 +137,16 @@ def _object_by_promises(party_duties: Sequence[DutyStatus], state: State, act: s
     """Object to a refusal by the promises that it breaks, or else by those that it may break."""
     refused_act = ACTS[act].denies
     promises = [duty for duty in party_duties if duty.clause.act == refused_act and is_promise(duty, state)]
-    broken = [_make_objection(AGAINST, duty, act, f"{_party_words(duty)} {duty.clause.says}") for duty in promises if duty.truth is TRUE]
-    if broken:
-        return broken
+    breaches = [
+        _objection_by_duty(AGAINST, duty, act, f"{_describe_party(duty)} {duty.clause.says}") for duty in promises if duty.truth is TRUE
+    ]
+    if breaches:
+        return breaches
     doubts = []
     for duty in promises:
         if duty.truth is UNKNOWN:
-            why = f"{_party_words(duty)} {duty.clause.says}; the rule is not known to be in effect: {_why_not_in_effect(duty)}"
-            doubts.append(_make_objection(NOT_SHOWN, duty, act, why))
+            why = f"{_describe_party(duty)} {duty.clause.says}; the rule is not known to be in effect: {_why_not_in_effect(duty)}"
+            doubts.append(_objection_by_duty(NOT_SHOWN, duty, act, why))
     return doubts
 
 
@@ -166,7 +168,7 @@ def _object_to_burden(party_duties: Sequence[DutyStatus], act: str, component: C
             # A complete procedure lists all cases: KB 810986 allows a request for removal after failed efforts, and so not before.
             unmet_permits.append(permit)
         elif conditions := _unmet_conditions(permit, act):
-            # Another document says "may ... if ...". Only those conditions count, and not the stage of the case (`STAGES`).
+            # Another document says "may ... if ...". Only those conditions count, and not the stage of the case (`STAGE_CONDITIONS`).
             unmet_permits.append(permit._replace(truth=all_of(truth for _, truth in conditions), lacking=conditions))
         elif permit.truth is UNKNOWN and not procedure:
             return []  # This rule may allow the action.
@@ -177,7 +179,7 @@ def _object_to_burden(party_duties: Sequence[DutyStatus], act: str, component: C
     on_this_act = [permit for permit in unmet_permits if permit.clause.act == act]
     may_own_permit_hold = any(permit.truth is not FALSE for permit in on_this_act)
     cited = on_this_act if may_own_permit_hold else unmet_permits
-    return [_make_objection(NOT_SHOWN, permit, act, _why_not_in_effect(permit)) for permit in cited]
+    return [_objection_by_duty(NOT_SHOWN, permit, act, _why_not_in_effect(permit)) for permit in cited]
 
 
 def _unmet_conditions(permit: DutyStatus, act: str) -> tuple[tuple[str, Truth], ...]:
@@ -195,7 +197,7 @@ def _object_to_missing_step(procedure: Sequence[DutyStatus], act: str, component
     if ACTS[act].denies:
         return []  # What is no longer promised may be refused.
     promise = next((duty for duty in procedure if duty.clause.act == HELP), procedure[0])
-    return [_make_objection(NOT_PROVIDED, promise, act, f"no rule allows {_party_words(promise)} to {act_words(act, component)}")]
+    return [_objection_by_duty(NOT_PROVIDED, promise, act, f"no rule allows {_describe_party(promise)} to {act_words(act, component)}")]
 
 
 def _why_not_in_effect(duty: DutyStatus) -> str:

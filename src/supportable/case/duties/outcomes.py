@@ -3,8 +3,8 @@
 They come from two places:
 
 - The support status of the system. If its release is past its end of support, the vendor may refuse help; if it is supported, the vendor
-  must help. A tier (the vendor's own grade of support) can define such duties in its `means`. Otherwise, `MEANS` has the defaults.
-- A policy that stops short, such as one that lets support request a removal and does not say what follows. We add that help continues.
+  must help. A tier (the vendor's own grade of support) can define such duties in its `means`. Otherwise, defaults apply.
+- A policy with a gap, such as one that lets support request a removal and does not say what follows. We add that help continues.
 
 An added duty is a copy of the clause (the cited rule) that it follows from. It is marked as our reading, so it is never held against a
 party. In all else it is an ordinary duty, so that `case next`, `case conduct` and `case rehearse` share one set of rules.

@@ -66,12 +66,12 @@ def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relat
             has_unknown_party = True
     is_list_complete = deployment.listing("contracts").complete and not has_unknown_party
     # Every cluster has hardware, even if the evidence does not mention it.
-    wanted = {*vendors_in(deployment), *ends_by_party, "hardware-vendor"}
-    vendors = tuple(_relationship(party, ends_by_party.get(party), is_list_complete, as_of) for party in VENDORS if party in wanted)
+    parties = {*vendors_in(deployment), *ends_by_party, "hardware-vendor"}
+    vendors = tuple(_describe_contracts(party, ends_by_party.get(party), is_list_complete, as_of) for party in VENDORS if party in parties)
     return Relationships(vendors, tuple(finding for finding in verdict.findings if _recommends_contracts(finding)))
 
 
-def _relationship(party: str, ends: list[str] | None, is_list_complete: bool, as_of: str) -> Relationship:
+def _describe_contracts(party: str, ends: list[str] | None, is_list_complete: bool, as_of: str) -> Relationship:
     """Describe the contracts with one vendor. `ends` has the last day of each, or "" where that is unknown; it is `None` without any."""
     if ends is None:
         if is_list_complete:

@@ -2,7 +2,7 @@
 
 A duty is a rule of a vendor's policy on what a party (support, the customer, another vendor) must, may or must not do. It starts `when`
 some conditions hold, and lasts `until` another does. Under Microsoft's KB 810986, support may request the removal of third-party cluster
-software (the "component") when "less-drastic-efforts-failed" and "reasonable-basis" hold. `CONDITION_OF` evaluates such a name:
+software (the "component") when "less-drastic-efforts-failed" and "reasonable-basis" hold. `CONDITION_TESTS` evaluates such a name:
 
 >>> efforts_failed = CONDITION_OF["less-drastic-efforts-failed"]
 >>> efforts_failed(State(efforts="failed")) is TRUE, efforts_failed(State()) is UNKNOWN
@@ -27,14 +27,14 @@ RELATED = ("yes", "no", "unknown")
 ATTRIBUTIONS = ("unrelated", "unknown", "suspected", "shown")
 """Findings about the component: ruled out, unknown, may be the cause, believed to be the cause."""
 EFFORTS = ("resolved", "not-resolved", "pending")
-"""The outcomes of one effort. Once all are `not-resolved`, `State.efforts` is `failed`."""
+"""The outcomes of one effort. Once all are `not-resolved`, `CaseState.efforts` is `failed`."""
 ENDS = ("resolved", "referred", "withdrawn", "unresolved")
 
 STATE_KEYS = (
     "is_open", "end", "related", "attribution", "basis", "efforts", "reproduction",
     "removal", "vendor", "information", "changed", "done", "known_issue", "without",
 )  # fmt: skip
-"""The key of each field of `State`, in the same order. The ledger and JSON reports refer to a field by its key."""
+"""The key of each field of `CaseState`, in the same order. The ledger and JSON reports refer to a field by its key."""
 
 
 class State(NamedTuple):
@@ -44,7 +44,7 @@ class State(NamedTuple):
     end: str = ""
     """How it was closed: one of `ENDS`."""
     related: str = "unknown"
-    """Whether the issue is related to the support provider's product: one of `RELATED`."""
+    """Whether the issue is related to the support provider's product: one of `RELATED_ANSWERS`."""
     attribution: str = "unknown"
     """Whether the component is the cause: one of `ATTRIBUTIONS`."""
     basis: bool = False
@@ -77,7 +77,7 @@ class State(NamedTuple):
 
     @property
     def went_with_removal(self) -> bool:
-        """Whether the customer has removed the component, perhaps only for a time, the issue stayed away, and nothing clears it."""
+        """Whether the issue stayed away after a removal, even a temporary one, and no finding rules the component out."""
         was_removed = self.removal == "done" or (CUSTOMER, "restore-component") in self.done
         is_cleared = self.attribution == "unrelated" or self.reproduction == "reproduced"
         return was_removed and self.without == "gone" and not is_cleared
@@ -107,7 +107,7 @@ def _was_declined_despite_grounds(state: State) -> Truth:
 
 NOT_REPRODUCED = "not-reproduced-in-full-environment"
 STAGES = ("case-open", "cause-being-determined", "vendor-involved")
-"""Conditions that only place a rule in the course of a case. They are no condition that a vendor sets for a demand."""
+"""Conditions that only say at which stage of a case a rule holds. They do not count as conditions that a vendor sets for a demand."""
 
 CONDITION_OF: dict[str, Callable[[State], Truth]] = {
     "case-open": lambda state: truth_of(state.is_open),
@@ -212,8 +212,8 @@ class Duty(NamedTuple):
 class DutyStatus(NamedTuple):
     """A `Duty` in one state of a case.
 
-    `applies` is whether the rule covers the system at all, and `truth` whether it is also in effect now. `lacking` has the `when`
-    conditions that are false or unknown. `ended` describes the `until` condition that has ended the duty, or is "". `done` is whether the
+    `applies` is whether the rule covers the system at all, and `truth` whether it is also in effect now. `open_conditions` are those
+    in `when` that are false or unknown. `ended` describes the `until` condition that has ended the duty, or is "". `done` is whether the
     party has taken the action.
     """
 
@@ -244,7 +244,7 @@ class DutyStatus(NamedTuple):
 
     @property
     def is_doubtful(self) -> bool:
-        """Whether a rule on a component is inferred from a text that is cut or second-hand. It gives at most "depends"."""
+        """Whether a rule on a component is inferred from a text that is cut or second-hand. Such a rule never gives a plain yes."""
         return bool(self.clause.components) and self.clause.our_reading and self.clause.confidence in ("excerpt", "secondary")
 
     @property
@@ -254,7 +254,7 @@ class DutyStatus(NamedTuple):
 
     @property
     def unmet(self) -> tuple[str, ...]:
-        """Those of its `conditions` that are not known to be met."""
+        """The names of the vendor's conditions that are not known to be met."""
         return tuple(name for name, _ in self.lacking if name not in STAGES)
 
     @property
@@ -279,9 +279,9 @@ def duty_status(duty: Duty, state: State) -> DutyStatus:
     until = [(name, CONDITION_OF[name](state)) for name in clause.until]
     truth = all_of([applies, *(value for _, value in when), *(negate(value) for _, value in until)])
     ended = next((CASE_CONDITIONS[name] for name, value in until if value is TRUE), "")
-    lacking = tuple((name, value) for name, value in when if value is not TRUE)
+    unmet_conditions = tuple((name, value) for name, value in when if value is not TRUE)
     done = (clause.party, clause.act) in state.done
-    return DutyStatus(clause, applies, truth, ended, done, lacking, duty.component, duty.replaced, duty.complete)
+    return DutyStatus(clause, applies, truth, ended, done, unmet_conditions, duty.component, duty.replaced, duty.complete)
 
 
 def duty_statuses(duties: Iterable[Duty], state: State) -> tuple[DutyStatus, ...]:

@@ -49,7 +49,7 @@ class Allowed(StrEnum):
 
 
 class Moot(StrEnum):
-    """Why a demand has no point any more. That is our judgement, so it never gives an objection."""
+    """Why a demand has become pointless. That is our own judgement, so it never counts as a breach."""
 
     REMOVED = "{component} was removed"
     TESTED = "the issue was tested without {component}"
@@ -63,7 +63,7 @@ class Moot(StrEnum):
 
 
 class Excuse(StrEnum):
-    """Why the objections to an action are not held against support, which is then only asked about it."""
+    """Why the objections to an action do not count as a breach. The customer then only asks about the action."""
 
     NO_HELP_OWED = "it is less than full help, but support may refuse to help with this issue"
     NOT_DECLINED = "as we read the policy, a referral on these grounds follows a declined removal, and none was declined"
@@ -131,7 +131,7 @@ class _Permissions(NamedTuple):
 
 
 class _Refusal(NamedTuple):
-    """What counts only for an action that refuses another, as "refuse-help" refuses to help. The defaults change no ruling."""
+    """The assessment of a refusal, such as "refuse-help". Other actions get the defaults, which do not affect the ruling."""
 
     promises: Sequence[DutyStatus] = ()
     """The steps of a complete procedure that promise what is refused."""
@@ -203,7 +203,7 @@ def _is_permitted(party_duties: Sequence[DutyStatus], act: str) -> bool:
 
 
 def _find_excuse(party_duties: Sequence[DutyStatus], state: State, act: str) -> Excuse | None:
-    """Return why the vendor's words leave open what they seem to object to."""
+    """Return why the objections to an action do not count as a breach, or `None` if they do."""
     promises = [duty for duty in party_duties if duty.clause.act == HELP and duty.clause.modality in BINDING_MODALITIES]
     has_help_ended = any(duty.is_step_of_procedure for duty in promises) and all(duty.ended for duty in promises)
     # Assistance with the other vendor is a promise of its own, which outlasts that of troubleshooting.
@@ -240,8 +240,8 @@ def _assess_refusal(
 
 
 def _find_permissions(statuses: Sequence[DutyStatus], party_duties: Sequence[DutyStatus], act: str, party: str) -> _Permissions:
-    current = [duty for duty in party_duties if not duty.replaced]
-    express = [duty for duty in current if is_permission(duty, act)]
+    current_duties = [duty for duty in party_duties if not duty.replaced]
+    express = [duty for duty in current_duties if is_permission(duty, act)]
     implied = []
     if party == PROVIDER:
         implied = [duty for duty in statuses if is_implied(duty, act)]
@@ -258,20 +258,20 @@ def _rule_by_objections(
 ) -> tuple[Allowed, list[DutyStatus]]:
     """Return "no" for a breach or if the record rules out the permissions, or else "depends"; each with the duties to cite."""
     breaches = [objection for objection in objections if objection.kind == AGAINST]
-    cited = [duty for objection in breaches or objections for duty in party_duties if duty.clause == objection.clause]
+    cited_duties = [duty for objection in breaches or objections for duty in party_duties if duty.clause == objection.clause]
     is_ruled_out = all(duty.truth is FALSE for duty in express) and any(duty.is_contradicted for duty in express)
     if breaches or (is_ruled_out and not excuse):
-        return Allowed.NO, cited
+        return Allowed.NO, cited_duties
     # No objection cites a permission that we only read into the procedure, but it is one more way to a yes.
     inferred = [duty for duty in express if duty.complete and not duty.is_quoted]
-    return Allowed.DEPENDS, cited + [duty for duty in inferred if duty.awaits_conditions]
+    return Allowed.DEPENDS, cited_duties + [duty for duty in inferred if duty.awaits_conditions]
 
 
 def _rule_by_permissions(permissions: _Permissions) -> tuple[Allowed, list[DutyStatus]]:
     """Rule on an action that nothing objects to, and return the duties to cite."""
-    certain = [duty for duty in permissions.in_effect if not duty.is_doubtful]
-    if certain:
-        return Allowed.YES, certain
+    certain_permits = [duty for duty in permissions.in_effect if not duty.is_doubtful]
+    if certain_permits:
+        return Allowed.YES, certain_permits
     if permissions.in_effect:
         return Allowed.DEPENDS, permissions.in_effect  # All of them rest on a cut or second-hand text.
     # The case meets their conditions, but too little is known about the system to say that they cover it.

@@ -1,7 +1,7 @@
 """Writes the letters with which the customer acts: declining a removal, engaging the other vendor, and returning from it.
 
 The provider (`self.vendor`) is the vendor whose support has the case. The component (`self.component`) is a third party's product, whose
-maker is the other vendor. If the provider asks to remove it, `Decline` answers "We have decided to keep ... in place".
+maker is the other vendor. If the provider asks to remove it, `DeclineLetter` answers "We have decided to keep ... in place".
 `customer_occasions.py` says when each letter is due, and `Draft` has the shared parts.
 """
 
@@ -91,9 +91,9 @@ class Engage(Draft):
             yield f"{self.vendor} told us that {describe_grounds(grounds, self.component)}."
         cause_event = next((event for event in self.log if event.number == ledger.shown.get("attribution")), None)
         if cause_event and cause_event not in ground_reports and state.attribution in ("suspected", "shown"):
-            finder = {PROVIDER: self.vendor, CUSTOMER: "We", self.component.party: "You"}.get(cause_event.body["by"], "Another vendor")
+            who_found = {PROVIDER: self.vendor, CUSTOMER: "We", self.component.party: "You"}.get(cause_event.body["by"], "Another vendor")
             finding = f"concluded that {name} is" if state.attribution == "shown" else f"found that {name} may be"
-            yield f"{finder} {finding} the cause{self.quoted(cause_event.body.get('basis', ''))}."
+            yield f"{who_found} {finding} the cause{self.quoted(cause_event.body.get('basis', ''))}."
         if state.reproduction == "not-reproduced" and "not-reproduced" not in grounds:
             yield "The issue could not be reproduced in a fully supported environment."
         elif state.without == "gone":
@@ -107,10 +107,10 @@ class Return(Draft):
         return self.component.fill("request for assistance with {maker}")
 
     def body(self) -> Iterator[Part]:
-        rejection, replied, maker = self.due.done, self.case.ledger.replied, self.component.vendor
-        assert rejection is not None and replied is not None
+        rejection, reply, maker = self.due.done, self.case.ledger.replied, self.component.vendor
+        assert rejection is not None and reply is not None
         engaged = self.find_action(CUSTOMER, "engage-vendor")
-        number = self.name(replied.number or (engaged.body["text"] if engaged else ""))
+        number = self.name(reply.number or (engaged.body["text"] if engaged else ""))
         reference = f" (their reference: {number})" if number else ""
         declined = f"On {day_of(rejection.when)} {maker} declined the case{reference}{self.quoted(rejection.body['text'])}."
         yield paragraph(self.reported("we"), declined, *self.appearances().values())

@@ -36,18 +36,18 @@ class Occasion(NamedTuple):
     done: DatedEvent | None
 
 
-def find_occasions(case: CaseFile, wanted: str) -> list[Occasion]:
-    """Return the letters that the case's next step offers, and the `wanted` kind if it can be written at all."""
-    possible = list(_list_possible(case, case.component_events, wanted))
+def find_occasions(case: CaseFile, wanted_kind: str) -> list[Occasion]:
+    """Return the letters that the case's next step offers, and the `wanted_kind` kind if it can be written at all."""
+    possible = list(_list_possible_letters(case, case.component_events, wanted_kind))
     step = case.next_step() if possible else None
-    offered = step.letters if step else ()
-    return [occasion for occasion in possible if occasion.kind in (wanted, *offered)]
+    offered_kinds = step.letters if step else ()
+    return [occasion for occasion in possible if occasion.kind in (wanted_kind, *offered_kinds)]
 
 
-def _list_possible(case: CaseFile, log: Sequence[DatedEvent], wanted: str) -> Iterator[Occasion]:
-    state, replied, referral = case.ledger.state, case.ledger.replied, case.component.referral
-    if replied is not None and (replied.party, replied.answer) == (case.component.party, "rejected"):
-        rejection = next(event for event in log if event.number == replied.event)
+def _list_possible_letters(case: CaseFile, log: Sequence[DatedEvent], wanted_kind: str) -> Iterator[Occasion]:
+    state, reply, referral = case.ledger.state, case.ledger.replied, case.component.referral
+    if reply is not None and (reply.party, reply.answer) == (case.component.party, "rejected"):
+        rejection = next(event for event in log if event.number == reply.event)
         yield Occasion(RETURN, ASSIST, _find_rule(case, state, PROVIDER, ASSIST), rejection)
     request = _find_demand(log, REMOVAL_REQUESTS)
     if request and state.removal in ("suggested", "requested", "declined"):
@@ -55,9 +55,9 @@ def _list_possible(case: CaseFile, log: Sequence[DatedEvent], wanted: str) -> It
         rule = find_referral_if_kept(case) or _find_rule(case, state, PROVIDER, "require-removal-for-help")
         yield Occasion(DECLINE, request.body["act"], rule, request)
     has_reason = state.vendor or state.attribution in ("suspected", "shown") or state.removal == "done"
-    # `state.vendor` says that the other vendor is involved, as it will be after this letter.
+    # After this letter, the other vendor will be involved.
     rule = _find_rule(case, state._replace(vendor=True), CUSTOMER, "engage-vendor")
-    if has_reason or (rule and wanted == ENGAGE):
+    if has_reason or (rule and wanted_kind == ENGAGE):
         yield Occasion(ENGAGE, referral, rule, _find_demand(log, (referral,)))
 
 

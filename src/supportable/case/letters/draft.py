@@ -2,7 +2,7 @@
 
 A subclass of `Draft` adds the title and the body. The first sentence has the form "On DAY we reported an issue on a system that uses
 COMPONENT", where the component is the third party's product that the case is about. The provider is the vendor whose support has the case.
-Every text is cut to the draft's `Limits`, so that `letter.py` can try again with tighter ones.
+Every text is cut to the draft's `LengthLimits`, so that `letter.py` can try again with tighter ones.
 """
 
 from __future__ import annotations
@@ -67,15 +67,15 @@ class Draft(ABC):
         refers_elsewhere = kind_of(due.act) == REFERRAL and due.act != due.component.referral
         referral_target = self.name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
         self.component_in_act = self.component._replace(maker=referral_target) if refers_elsewhere else self.component
-        """The same, for describing support's action. In a referral to someone else, such as "the hardware vendor", that is its maker."""
+        """The component for describing support's action. In a referral to a third vendor, that vendor is put in as its maker."""
         self.rule = due.rule if due.rule is not None and due.rule.is_quoted else None
         """The duty to cite. A rule that we only inferred from the vendor's text ("our reading") is never cited."""
 
     def letter(self, sender: Person, recipient: Person) -> Letter:
-        to, by = self.parties()
-        signature = tuple(filter(None, (self.name(sender.name), by)))
-        close = Part(("Kind regards," if signature else "Kind regards", *signature))
-        parts = (paragraph(f"Dear {self.name(recipient.name) or to},"), *self.body(), *self._reference(), close)
+        greeted, signer = self.parties()
+        signature = tuple(filter(None, (self.name(sender.name), signer)))
+        sign_off = Part(("Kind regards," if signature else "Kind regards", *signature))
+        parts = (paragraph(f"Dear {self.name(recipient.name) or greeted},"), *self.body(), *self._reference(), sign_off)
         return Letter(self.due, sender, recipient, self.heading(), parts, self.source())
 
     def parties(self) -> tuple[str, str]:
@@ -184,10 +184,10 @@ class Reply(Draft):
 
     def subject(self) -> str:
         """Return the action as a noun phrase."""
-        what = TITLES.get(kind_of(self.due.act), "decision not to help" if self.refused else "request")
+        template = TITLES.get(kind_of(self.due.act), "decision not to help" if self.refused else "request")
         if self.due.act == CONDITION:
-            what = "condition that we remove {component}"
-        return f"your {self.component_in_act.fill(what)}"
+            template = "condition that we remove {component}"
+        return f"your {self.component_in_act.fill(template)}"
 
     def events(self) -> Part:
         """Return the first paragraph: the issue, and what the provider did."""

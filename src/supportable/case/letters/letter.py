@@ -42,8 +42,14 @@ _LIMITS = (
 
 def write_letter(case: CaseFile, due: Due, sender: Person = NOBODY, recipient: Person = NOBODY) -> Letter:
     """Return the letter, with as much detail as there is room for."""
-    drafts: dict[str, type[Draft]] = {OBJECTION: _Objection, QUESTIONS: _Questions, DECLINE: Decline, ENGAGE: Engage, RETURN: Return}
-    draft_class, component_case = drafts.get(due.kind, _Request), case.about(due.component)
+    drafts: dict[str, type[Draft]] = {
+        OBJECTION: _ObjectionLetter,
+        QUESTIONS: _QuestionsLetter,
+        DECLINE: Decline,
+        ENGAGE: Engage,
+        RETURN: Return,
+    }
+    draft_class, component_case = drafts.get(due.kind, _DemandLetter), case.about(due.component)
     for limits in _LIMITS:
         letter = draft_class(component_case, due, limits).letter(sender, recipient)
         if letter.words < MAX_WORDS:
@@ -60,7 +66,7 @@ def _list_grounds(reply: Reply, ruling: Ruling) -> list[Part]:
     return [paragraph(f"As we read your policy, it allows such a {reply.noun} in these cases. Which applies?"), Part(cases, is_list=True)]
 
 
-class _Questions(Reply):
+class _QuestionsLetter(Reply):
     """The customer's cooperative letter, where no rule is known or the rules leave it open. It accuses nobody."""
 
     def title(self) -> str:
@@ -82,7 +88,7 @@ class _Questions(Reply):
         yield Part(questions, is_list=True)
 
 
-class _Objection(Reply):
+class _ObjectionLetter(Reply):
     """The customer's objection. It objects only to a breach of the policy; otherwise it asks for the basis of the action."""
 
     def title(self) -> str:
@@ -135,13 +141,15 @@ class _Objection(Reply):
         return "We do not know yet whether that test ran in a fully supported environment. Please tell us in writing which system was used."
 
     def _state_request(self) -> str:
-        wanted = "continue troubleshooting"
+        wanted_help = "continue troubleshooting"
         if self.refused:
-            wanted = "resume troubleshooting" if self.refused == HELP else self.component_in_act.fill("assist us in working with {maker}")
+            wanted_help = (
+                "resume troubleshooting" if self.refused == HELP else self.component_in_act.fill("assist us in working with {maker}")
+            )
         if self.due.finding != AGAINST:
-            return f"Please tell us the basis of your {self.noun} in writing, and whether you can {wanted}."
+            return f"Please tell us the basis of your {self.noun} in writing, and whether you can {wanted_help}."
         withdrawal = "" if self.refused else f"withdraw the {self.noun} and "
-        return f"Please confirm in writing that you will {withdrawal}{wanted}."
+        return f"Please confirm in writing that you will {withdrawal}{wanted_help}."
 
 
 _REQUESTS = {
@@ -149,10 +157,10 @@ _REQUESTS = {
     "request-reproduction": "We ask you to reproduce the issue without {component}.",
     "require-reproduction": "We need you to reproduce the issue without {component}.",
 }
-_REMOVE = "To continue troubleshooting, we ask you to remove {component}."
+_REMOVAL_REQUEST = "To continue troubleshooting, we ask you to remove {component}."
 
 
-class _Request(Draft):
+class _DemandLetter(Draft):
     """The engineer's letter: a referral, or a request for removal or reproduction, with its reasons."""
 
     def title(self) -> str:
@@ -165,7 +173,7 @@ class _Request(Draft):
             yield Part(tuple(f"{day}: {text}" for day, text in days), is_list=True)
         else:
             yield paragraph(reported, *(self._with_day(day, text) for day, text in days))
-        request = "We are referring you to {maker}." if self.due.kind == REFERRAL else _REQUESTS.get(self.due.act, _REMOVE)
+        request = "We are referring you to {maker}." if self.due.kind == REFERRAL else _REQUESTS.get(self.due.act, _REMOVAL_REQUEST)
         yield paragraph(*map(self.component_in_act.fill, (request, *self._list_next_steps())))
         yield from self.citation()
 
@@ -187,10 +195,7 @@ class _Request(Draft):
         return [(day, " ".join(findings[event.number] for event in of_day)) for day, of_day in by_day]
 
     def _list_findings(self, events: dict[int, DatedEvent]) -> Iterator[tuple[int, str]]:
-        """Yield each finding with the number of the event that shows it, most important first.
-
-        In the state, `attribution` is whether the component is the cause, and `without` is the result of a test without it.
-        """
+        """Yield each finding with the number of the event that shows it, most important first."""
         ledger, name = self.case.ledger, self.component.name
         state, event_number = ledger.state, ledger.shown
         if state.attribution in ("suspected", "shown"):
@@ -230,7 +235,7 @@ class _Request(Draft):
             is_request = self.due.act != "suggest-removal"
             may_refer = is_request and find_referral_if_kept(self.case) is not None
             consequence = "you keep it, we may have to refer you to {maker}."
-            # `CONDITION` is the action of making the removal a condition for help. The policy may forbid it now, or allow it.
+            # The policy may now forbid making the removal a condition for help, or allow it.
             if ("must-not", CONDITION) in in_force:
                 yield "Removal is not a condition for our support" + (f", but if {consequence}" if may_refer else ".")
             elif may_refer and ("may", CONDITION) in in_force:

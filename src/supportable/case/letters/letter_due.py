@@ -114,20 +114,20 @@ def choose_letter(case: CaseFile, kind: str = "", component: str = "") -> Choice
     return Choice(due=None, others=letters, not_yet=tuple(not_yet))
 
 
-def letters_due(case: CaseFile, wanted: str = "") -> tuple[Due, ...]:
+def letters_due(case: CaseFile, wanted_kind: str = "") -> tuple[Due, ...]:
     """Return the letters that are due: those about recorded acts, the latest first, then those that are allowed now.
 
-    A request that is allowed from the start is due only if the case shows a reason for it, or if its kind is `wanted`.
+    A request that is allowed from the start is due only if the case shows a reason for it, or if its kind is `wanted_kind`.
     """
     if case.ledger.state.end in ("resolved", "withdrawn"):
         return ()
     log = effective_events(case.log)
     letters = [*_find_objections(case, log), *_find_questions(case, log)]
     for component_case in (case, *case.component_views()):
-        letters += _find_engineers_letters(component_case, wanted)
+        letters += _find_engineers_letters(component_case, wanted_kind)
     _sort_latest_first(letters, log)
 
-    occasions = find_occasions(case, wanted)
+    occasions = find_occasions(case, wanted_kind)
     customers_letters = [Due(occasion.kind, case.component, occasion.act, occasion.rule, occasion.done) for occasion in occasions]
     if _do_customers_letters_lead(case, log, letters):
         letters = [*customers_letters, *letters]
@@ -261,18 +261,18 @@ def _was_declined(case: CaseFile, act: str) -> bool:
 def _list_demands(case: CaseFile) -> list[str]:
     """Return the actions that have an engineer's letter, first those that the provider's rules name."""
     clauses = [duty.clause for duty in case.duties if duty.applies is not FALSE and duty.clause.party == PROVIDER]
-    named = [clause.act for clause in clauses if clause.modality != "must-not"]
-    return [act for act in dict.fromkeys((*named, *case.usual_demands)) if kind_of(act)]
+    acts_in_rules = [clause.act for clause in clauses if clause.modality != "must-not"]
+    return [act for act in dict.fromkeys((*acts_in_rules, *case.usual_demands)) if kind_of(act)]
 
 
-def _find_engineers_letters(case: CaseFile, wanted: str) -> Iterator[Due]:
-    """Yield a letter for each permitted demand that is recorded, that the case gives a reason for, or whose kind is `wanted`."""
+def _find_engineers_letters(case: CaseFile, wanted_kind: str) -> Iterator[Due]:
+    """Yield a letter for each permitted demand that is recorded, that the case gives a reason for, or whose kind is `wanted_kind`."""
     event_by_act = {event.body["act"]: event for event in case.component_events if event.is_providers_action}
     for act in _list_demands(case):
         ruling, kind = case.ruling_on(act), kind_of(act)
         has_occasion = act in event_by_act or (ruling.has_reason and ruling.stated_permits)
         is_offered = has_occasion and not _was_declined(case, act)
-        if ruling.permits and (is_offered or kind == wanted):
+        if ruling.permits and (is_offered or kind == wanted_kind):
             yield Due(kind=kind, component=case.component, act=act, rule=ruling.permits[0], done=event_by_act.get(act))
 
 
@@ -290,26 +290,26 @@ def _explain_when_due(case: CaseFile, kind: str) -> Iterator[str]:
     for candidate in KINDS_OF_DEMAND:
         if kind not in ("", candidate):
             continue
-        ways = _list_ways_to_permit(case, candidate)
+        condition_texts = _list_permitting_conditions(case, candidate)
         # A demand is moot if it has no point any more, as when the component is already removed.
         moot = next((case.ruling_on(act).moot for act in _list_demands(case) if kind_of(act) == candidate), None)
-        if ways and not moot:
-            for number, way in enumerate(ways):
+        if condition_texts and not moot:
+            for number, conditions in enumerate(condition_texts):
                 subject = "It is also" if number else f"A {TITLES[candidate]} is"
-                yield one_line(case.component.fill(f"{subject} due once it is recorded that {way}."))
+                yield one_line(case.component.fill(f"{subject} due once it is recorded that {conditions}."))
         elif kind:
             why = f"is no longer needed: {moot}" if moot else "is not due, because no rule is known that provides for it"
             yield one_line(case.component.fill(f"A {TITLES[candidate]} {why}."))
 
 
-def _list_ways_to_permit(case: CaseFile, kind: str) -> list[str]:
+def _list_permitting_conditions(case: CaseFile, kind: str) -> list[str]:
     """Return, for each rule that may yet permit a kind of demand, what would have to be recorded."""
-    ways = []
+    condition_texts = []
     for rule in own_duties(case):
         is_about_kind = kind_of(rule.clause.act) == kind and is_permission(rule, rule.clause.act)
         if is_about_kind and not rule.ended and rule.truth is not TRUE:
-            ways.append(_describe_conditions(rule))
-    return list(dict.fromkeys(ways))
+            condition_texts.append(_describe_conditions(rule))
+    return list(dict.fromkeys(condition_texts))
 
 
 def _describe_conditions(rule: DutyStatus) -> str:

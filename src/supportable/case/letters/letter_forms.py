@@ -58,18 +58,20 @@ def as_mail(letter: Letter) -> str:
     for name, person in (("From", letter.sender), ("To", letter.recipient)):
         if person.address:
             message[name] = _mailbox(person, charset, name)
-    message["Subject"] = letter.subject if _is_plain(letter.subject) else Header(letter.subject, charset, header_name="Subject").encode()
+    message["Subject"] = (
+        letter.subject if _needs_no_encoding(letter.subject) else Header(letter.subject, charset, header_name="Subject").encode()
+    )
     message["X-Unsent"] = "1"
     return message.as_string(policy=compat32.clone(linesep="\r\n"))
 
 
-def _is_plain(text: str) -> bool:
+def _needs_no_encoding(text: str) -> bool:
     """Whether text can be put in a header unencoded. Text that looks like an encoded word must itself be encoded."""
     return text.isascii() and "=?" not in text
 
 
 def _mailbox(person: Person, charset: Charset, header: str) -> str:
-    if _is_plain(person.name):
+    if _needs_no_encoding(person.name):
         return formataddr((person.name, person.address))
     return f"{Header(person.name, charset, header_name=header).encode()}\n <{person.address}>"
 

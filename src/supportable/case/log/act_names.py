@@ -30,18 +30,18 @@ def act_named(typed: str, party: str, duties: Sequence[Duty], component: Compone
     """Resolve a typed action, including the words for demands and the aliases of duties. Unknown text is returned unchanged."""
     party_clauses = [duty.clause for duty in duties if duty.clause.party == party]
     aliases = {alias: clause.act for clause in party_clauses for alias in clause.act_aliases}
-    known = (*acts_of(party, duties, component), *aliases, "refer-to-vendor", "remove-component")
-    name = normalise_name(typed, known)
+    known_names = (*acts_of(party, duties, component), *aliases, "refer-to-vendor", "remove-component")
+    name = normalise_name(typed, known_names)
     # Short words for demands, such as `remove`, count only if the policy has no action of that name.
-    if party == PROVIDER and name not in known:
+    if party == PROVIDER and name not in known_names:
         name = ACT_OF.get(normalise_name(typed, tuple(ACT_OF)), name)
     return aliases.get(name) or act_for(name, component)
 
 
-def normalise_name(typed: str, known: Sequence[str]) -> str:
+def normalise_name(typed: str, known_names: Sequence[str]) -> str:
     """Normalise spaces and capitals if that gives a known name."""
     name = "-".join(typed.lower().split())
-    return name if typed not in known and name in known else typed
+    return name if typed not in known_names and name in known_names else typed
 
 
 def check_act(party: str, act: str, duties: tuple[Duty, ...], component: Component) -> None:
@@ -61,6 +61,6 @@ def check_act(party: str, act: str, duties: tuple[Duty, ...], component: Compone
     choices.sort(key=lambda word: word not in ACT_OF)  # The short words for demands first.
     if act not in ACTS:
         raise unknown_word(act, choices, f"known action of the {party_name}")
-    who = " or the ".join(other.replace("-", " ") for other in ACTS[act].by)
+    allowed_parties = " or the ".join(other.replace("-", " ") for other in ACTS[act].by)
     hint = f"actions of the {party_name}: {', '.join(choices)}" if choices else "specify another party"
-    raise UsageError(f"only the {who} can {act_words(act, component)}, not the {party_name}", hint=hint)
+    raise UsageError(f"only the {allowed_parties} can {act_words(act, component)}, not the {party_name}", hint=hint)

@@ -4,7 +4,7 @@ The provider is the vendor whose support handles the case. The verdict is its po
 what a person reads about that. Duties are the policy's rules for the parties, and the ledger sums up the log.
 
 Duties and ledger depend on which third-party product (component) is meant. So a `CaseFile` is a *view* for one component: in a case with
-a third-party cluster service and a backup agent, `case.about(backup_agent)` is the same case with the agent's duties and ledger.
+a third-party cluster service and a backup agent, `case.view_for(backup_agent)` is the same case with the agent's duties and ledger.
 """
 
 from __future__ import annotations
@@ -48,7 +48,7 @@ from supportable.verdict.judge import Verdict
 
 
 class ComponentDuties(NamedTuple):
-    """The duties for one component. `earlier` has the duties under previous evidence, each with the time at which it was superseded."""
+    """The duties for one component. `earlier_duties` are those under previous evidence, each with the time until which it held."""
 
     component: Component
     duties: tuple[Duty, ...]
@@ -58,7 +58,7 @@ class ComponentDuties(NamedTuple):
 class CaseFile(NamedTuple):
     """Everything that reports need about a case. The verdict is recomputed from the latest evidence.
 
-    The duties and the ledger are those of one third-party component; `about` returns the view for another.
+    The duties and the ledger are those of one third-party component; `view_for` returns the view for another.
     """
 
     id: str
@@ -128,15 +128,18 @@ class CaseFile(NamedTuple):
     @property
     def has_ended(self) -> bool:
         """Whether the provider's support for a release of the system has ended."""
-        failed = {problem["clause"] for problem in (self.answer or {}).get("findings", ())}
-        return any(finding.clause.life_cycle and finding.clause.id in failed for finding in self.verdict.opened_findings)
+        failed_clause_ids = {problem["clause"] for problem in (self.answer or {}).get("findings", ())}
+        return any(finding.clause.life_cycle and finding.clause.id in failed_clause_ids for finding in self.verdict.opened_findings)
 
     @property
     def correction_note(self) -> str:
         """A sentence which says that the case is not judged by its stored rules, or ""."""
         documents = {duty.clause.citation.document for duty in self.duties if duty.applies is not FALSE}
-        corrected = ", ".join(sorted(documents & self.policy.corrected))
-        return corrected and f"Our rules for {corrected} were corrected after this case was opened; it is judged by the corrected ones."
+        corrected_documents = ", ".join(sorted(documents & self.policy.corrected))
+        return (
+            corrected_documents
+            and f"Our rules for {corrected_documents} were corrected after this case was opened; it is judged by the corrected ones."
+        )
 
     @property
     def component_events(self) -> list[DatedEvent]:
@@ -146,12 +149,12 @@ class CaseFile(NamedTuple):
     def about(self, component: Component | str) -> CaseFile:
         """Return the view for a component given by id, product, vendor or kind. An empty string selects the current one."""
         if isinstance(component, str):
-            matched = find_component(self.components, component) if component else self.component
-            if matched is None:
-                listed = "; ".join(describe_component(component) for component in self.components)
-                hint = f"its components: {listed}. To add one: `{self.command('component', 'NAME')}`"
+            component_found = find_component(self.components, component) if component else self.component
+            if component_found is None:
+                descriptions = "; ".join(describe_component(component) for component in self.components)
+                hint = f"its components: {descriptions}. To add one: `{self.command('component', 'NAME')}`"
                 raise UsageError(f"case `{self.id}` has no component `{component}`", hint=hint)
-            component = matched
+            component = component_found
         selected = next((entry for entry in self.component_duties if entry.component.has_id(component.id)), None)
         if selected is None:
             return self
@@ -165,11 +168,11 @@ class CaseFile(NamedTuple):
             subject = component_of(kind, body)
             if subject is not None:
                 ids.add(subject.id)
-        involved = [component for component in self.components if any(map(component.has_id, ids))]
-        return tuple(self.about(component) for component in involved) or (self,)
+        involved_components = [component for component in self.components if any(map(component.has_id, ids))]
+        return tuple(self.about(component) for component in involved_components) or (self,)
 
     def next_acts(self, *, only_of_the_case: bool = False) -> tuple[PartyDuties, ...]:
-        """Return each party's duties. `only_of_the_case` leaves out those about running a system, which a policy may state too."""
+        """Return each party's duties. `only_of_the_case` leaves out duties about running the system, which no case changes."""
         duties = [duty for duty in self.duties if not only_of_the_case or concerns_a_case(duty.clause)]
         return next_acts(self.ledger.state, duties)
 
@@ -179,7 +182,7 @@ class CaseFile(NamedTuple):
 
     def next_step(self) -> Step | None:
         """Return what should happen next, or `None` if the case is closed."""
-        others = [ledger_of(self.log, component) for component in self.components if component.id != self.component.id]
+        other_ledgers = [ledger_of(self.log, component) for component in self.components if component.id != self.component.id]
         contested = find_contested(self.log, self.ledger, self.duties, self.earlier)
         return next_step(
             self.id,
@@ -187,7 +190,7 @@ class CaseFile(NamedTuple):
             self.duties,
             self.answer,
             self.causes,
-            others=others,
+            other_ledgers=other_ledgers,
             covered=self.covered,
             contested=contested,
             has_ended=self.has_ended,
@@ -213,7 +216,7 @@ class CaseFile(NamedTuple):
         return not any(event.is_providers_work or event.kind in ("acted", "tried", "answered") for event in effective_events(self.log))
 
     def warn_of_removals(self) -> list[str]:
-        """Return a warning for each component that a closed case left removed. An open case has it in its last step."""
+        """Return a warning for each component that a closed case left removed. In an open case, the closing step has that warning."""
         if self.ledger.state.is_open:
             return []
         return [warn_of_removal(view.ledger) for view in self.component_views() if view.ledger.state.removal == "done"]
@@ -236,13 +239,13 @@ class CaseFile(NamedTuple):
     def conduct(self, today: str) -> tuple[ComplianceProblem, ...]:
         """Return the compliance problems for all components: actions that the policy objects to, and duties left undone."""
         views = self.component_views()
-        referred = [view for view in views if view.ledger.state.is_referred]
+        referred_views = [view for view in views if view.ledger.state.is_referred]
         closings = {event.number for event in self.log if event.kind == "closed"}
         problems_by_view = []
         for view in views:
             problems = conduct(view.log, view.duties, today, view.earlier, view.component)
             # If the customer was referred to the vendor of one component, the closing is not checked for the other components.
-            if referred and view not in referred:
+            if referred_views and view not in referred_views:
                 problems = tuple(problem for problem in problems if problem.number not in closings)
             problems_by_view.append(problems)
         return merge_problems(problems_by_view)
@@ -258,10 +261,10 @@ class CaseFile(NamedTuple):
         for view in views:
             for action in actions_in_doubt(view.log, view.duties, view.earlier, view.component):
                 actions_by_number.setdefault(action.number, []).append(action)
-        whole_case = {event.number for event in self.log if component_of(event.kind, event.body) is None}
+        whole_case_events = {event.number for event in self.log if component_of(event.kind, event.body) is None}
         in_doubt = []
         for number, actions in sorted(actions_by_number.items()):
             # An action on the whole case is in order if it is so for at least one component.
-            if number not in whole_case or len(actions) == len(views):
+            if number not in whole_case_events or len(actions) == len(views):
                 in_doubt.append(actions[0])
         return tuple(in_doubt)

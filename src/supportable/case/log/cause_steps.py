@@ -4,9 +4,9 @@ Each function proposes a step, or returns `None` if it has none; `next_step` dec
 removed a suspected product, for example, `follow_test_without` asks whether the issue still appears without it.
 
 The ledger sums up the log for one component (a third party's product). Its `state.attribution` says whether that is the cause: unrelated,
-unknown, suspected, or shown (believed). `state.without` is the result of a test without it, and an effort is a troubleshooting step.
-`ledger.shown` has the number of the event that last set each field of the state, and `ledger.is_later` compares two of these.
-`duties` has the policy's rules for every stage of a case, and `now` those that are in effect at this stage.
+unknown, suspected, or shown (believed). An effort is a troubleshooting step.
+`ledger.is_later` says which of two findings was recorded last. It names them by key: "without" is the test without the component.
+`duties` has the policy's rules for every stage of a case, and `duties_now` those that are in effect at this stage.
 """
 
 from __future__ import annotations
@@ -45,7 +45,7 @@ def ask_if_ruled_out(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     return propose_attribution(f"{finding}: is it ruled out?", "unrelated", finding)
 
 
-def follow_test_without(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:
+def follow_test_without(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Ask for the result of a test without the component, or for the conclusion if the issue stayed away."""
     state, name = ledger.state, ledger.component.name
     # The component was removed, and neither a test nor an effort was recorded since.
@@ -57,7 +57,7 @@ def follow_test_without(ledger: Ledger, duties: Sequence[Duty], now: Sequence[Du
         return None
     if find_appearance_elsewhere(ledger.state, duties):
         return None  # The issue did appear without the component elsewhere, and one good test does not undo that.
-    if any(NOT_REPRODUCED in duty.clause.when for duty in now):
+    if any(NOT_REPRODUCED in duty.clause.when for duty in duties_now):
         return None  # The policy has a rule for an issue that was not reproduced, which needs no belief about the cause.
     finding = f"the issue does not appear without {name}"
     return propose_attribution(f"{finding}: do you believe it is the cause?", "shown", finding)
@@ -96,26 +96,28 @@ def finish_open_work(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     return None
 
 
-def restore_if_ruled_out(ledger: Ledger, now: Sequence[DutyStatus]) -> Proposal | None:
+def restore_if_ruled_out(ledger: Ledger, duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Propose to put back a component that was removed in vain. If no rule says so, it is our advice, and is dropped once work goes on."""
     if (ledger.state.attribution, ledger.state.removal) != ("unrelated", "done"):
         return None
     step = propose_act(CUSTOMER, "restore-component", ledger.component)
-    if any(duty.clause.act == "restore-component" for duty in now):
+    if any(duty.clause.act == "restore-component" for duty in duties_now):
         return step
     if all(ledger.is_later("efforts", than=field) for field in ("attribution", "removal")):
         return None  # Troubleshooting has gone on without the component.
-    go_on = ProposedOption("if troubleshooting continues without it", propose_effort("").command)
-    return step._replace(words=f"{step.words}, which was ruled out (our advice)", options=(ProposedOption("", step.command), go_on))
+    continue_option = ProposedOption("if troubleshooting continues without it", propose_effort("").command)
+    return step._replace(
+        words=f"{step.words}, which was ruled out (our advice)", options=(ProposedOption("", step.command), continue_option)
+    )
 
 
-def make_allowed_request(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:
+def make_allowed_request(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Return the first of these that the policy now allows: a removal, a test without the component, a referral, contact with its vendor.
 
     All but the referral need a finding, with its basis, that the component is or may be the cause.
     """
     state, component = ledger.state, ledger.component
-    referral = refer(ledger, duties, now)
+    referral = refer(ledger, duties, duties_now)
     if not state.basis or state.attribution not in ("suspected", "shown"):
         return referral
     if state.removal == state.without == "none":  # Neither was asked for or done yet.
@@ -131,7 +133,7 @@ def make_allowed_request(ledger: Ledger, duties: Sequence[Duty], now: Sequence[D
     return propose_act(PROVIDER, WORK_TOGETHER, component) if find_permits(ledger, duties, WORK_TOGETHER) else None
 
 
-def troubleshoot(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal:
+def troubleshoot(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal:
     """Return the step for a case in which nothing else is due."""
     state = ledger.state
     if state.reproduction == "undecided":
@@ -147,7 +149,7 @@ def troubleshoot(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatu
     if state.efforts == "none":
         return propose_effort("troubleshoot the issue, and record each step and its result")
     step = _ask_for_cause(ledger, duties) or propose_effort("continue troubleshooting, and record the next step and its result")
-    if state.reproduction == "none" and any(allows_own_trials(duty.clause) for duty in now):
+    if state.reproduction == "none" and any(allows_own_trials(duty.clause) for duty in duties_now):
         return step._replace(words=f"try to reproduce the issue in a fully supported lab, or {step.words}", other_command=TRIAL)
     return step
 
@@ -163,13 +165,13 @@ def _ask_for_cause(ledger: Ledger, duties: Sequence[Duty]) -> Proposal | None:
     if find_appearance_elsewhere(ledger.state, duties):
         return None
     is_named = component != CLUSTER_SERVICE  # A case without a named product has this nameless placeholder.
-    applicable = _list_applicable(duties, state)
+    applicable_duties = _list_applicable(duties, state)
     component_acts = {"request-removal", component.referral, "engage-vendor", WORK_TOGETHER, *REPRODUCTION_REQUESTS}
-    has_rule_on_component = any(duty.clause.act in component_acts for duty in applicable)
+    has_rule_on_component = any(duty.clause.act in component_acts for duty in applicable_duties)
     if state.attribution == "unknown" and (is_named or has_rule_on_component):
         return propose_attribution("say what may be the cause", "suspected", f"what points to {component.name}")
     # A rule whose only unmet condition is that the component is believed to be the cause.
-    waits_for_belief = any(duty.lacking == (("incompatibility-believed", FALSE),) for duty in applicable)
+    waits_for_belief = any(duty.lacking == (("incompatibility-believed", FALSE),) for duty in applicable_duties)
     if state.attribution == "suspected" and (is_named or waits_for_belief):
         return propose_attribution(f"say whether {component.name} is believed to be the cause", "shown", "what shows it")
     return None

@@ -40,7 +40,7 @@ def attribution_of(store: Contents, ledger: Ledger, *, case: str) -> Attribution
     differing = differences(in_subject, in_reference)
     trials: list[tuple[Configuration, str]] = []
     for attempt in ledger.attempts:
-        configuration = _configuration(differing, components[attempt.environment])
+        configuration = _find_configuration(differing, components[attempt.environment])
         if configuration is not None:
             trials += [(configuration, attempt.outcome)] * attempt.trials
     return Attribution(differing, attribute(differing, trials, ledger.goal))
@@ -66,9 +66,9 @@ def describe_causes(causes: Sequence[str]) -> str:
 def _find_only_environment(ledger: Ledger, role: str, case: str) -> str:
     names = [name for name, environment in ledger.environments.items() if environment.role == role]
     if len(names) != 1:
-        many = f"{len(names)} environments are" if names else "no environment is"
+        how_many = f"{len(names)} environments are" if names else "no environment is"
         hint = "finding the cause needs one subject and one reference: record trials of both, and use the role `other` for mixed ones"
-        raise CaseError(f"{many} the {role} in the trials of case `{case}`", hint=hint)
+        raise CaseError(f"{how_many} the {role} in the trials of case `{case}`", hint=hint)
     return names[0]
 
 
@@ -97,7 +97,7 @@ def components_of(deployment: Deployment) -> dict[str, str]:
     return by_field
 
 
-def _configuration(differing: Sequence[Difference], components: Mapping[str, str]) -> Configuration | None:
+def _find_configuration(differing: Sequence[Difference], components: Mapping[str, str]) -> Configuration | None:
     """Return the components that are as in the subject, or `None` if any matches neither the subject nor the reference."""
     if any(components.get(difference.component) not in (difference.subject, difference.reference) for difference in differing):
         return None

@@ -1,6 +1,6 @@
-"""The commands that add an entry to a support case. `commands.handle` validates one and turns it into an event.
+"""The commands that add an entry to a support case. `commands.make_event` validates one and turns it into an event.
 
-`Perform("customer", "decline-removal", "2026-11-25T15:46:00Z")` says that the customer declined to remove a third-party product.
+`PerformAct("customer", "decline-removal", "2026-11-25T15:46:00Z")` says that the customer declined to remove a third-party product.
 `party` and `by` are ids such as `customer`, `support-provider` or `cluster-vendor`; `by` is the party that the entry comes from.
 `when` is the time at which it happened, in UTC.
 """
@@ -103,7 +103,7 @@ class Reopen(NamedTuple):
 
 
 class Judge(NamedTuple):
-    """New evidence about the system. `found` has its facts and result, in the same fields as the opening event."""
+    """New evidence about the system. `event_body` has its facts and result, in the same fields as the opening event."""
 
     found: Mapping[str, Any]
     by: str
@@ -111,7 +111,7 @@ class Judge(NamedTuple):
 
 
 class Erase(NamedTuple):
-    """An erasure of names and free text. `found` is the body that `erasure.plan_erasure` returns."""
+    """An erasure of names and free text. `event_body` is what `erasure.plan_erasure` returns."""
 
     found: Mapping[str, Any]
     why: str

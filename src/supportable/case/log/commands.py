@@ -1,7 +1,7 @@
 """Validates a command against the log of a support case, and turns it into the next event of that log.
 
-`begin` makes the first event, and `handle` each later one: `Close("resolved", by, when)` becomes an event of the kind `closed`, with the
-body `{"end": "resolved", "by": ..., "when": ..., "text": ""}`. Neither stores anything.
+`make_opening_event` makes the first event, and `make_event` each later one. `CloseCase("resolved", by, when)` becomes a `closed` event with
+the body `{"end": "resolved", "by": ..., "when": ..., "text": ""}`. Neither stores anything.
 
 An action that the policy does not allow is recorded like any other, because it happened. Only invalid input is rejected.
 """
@@ -70,16 +70,16 @@ ERASABLE_FIELDS = (
 """The body fields with names or free text. They are hashed separately so that they can be erased."""
 
 
-def begin(case: str, at: str, opening: Mapping[str, Any], salt: str = "", beside: EntryDetails = EntryDetails()) -> Event:  # noqa: B008 - a value
+def begin(case: str, at: str, opening: Mapping[str, Any], salt: str = "", entry_details: EntryDetails = EntryDetails()) -> Event:  # noqa: B008 - a value
     """Return the first event of a case. Raise `UsageError` if the issue is empty."""
     if not str(opening.get("title", "")).strip():
         raise UsageError("a case needs a description of the issue", hint='describe it in one sentence: `--issue "..."`')
     require_one_of(str(opening.get("related", "unknown")), RELATED, "answer to whether the issue is related to the provider's product")
-    return append((), case, at, "opened", redact_values({**opening, **_entry_details(beside)}), salt, ERASABLE_FIELDS)
+    return append((), case, at, "opened", redact_values({**opening, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
 
 
-def _entry_details(beside: EntryDetails) -> dict[str, Any]:
-    details = {"person": beside.person, "files": [list(entry) for entry in beside.files]}
+def _author_and_files(entry_details: EntryDetails) -> dict[str, Any]:
+    details = {"person": entry_details.person, "files": [list(entry) for entry in entry_details.files]}
     return {name: value for name, value in details.items() if value}
 
 
@@ -89,7 +89,7 @@ def handle(
     command: Command,
     at: str,
     salt: str = "",
-    beside: EntryDetails = EntryDetails(),  # noqa: B008 - a value
+    entry_details: EntryDetails = EntryDetails(),  # noqa: B008 - a value
     component: Component = CLUSTER_SERVICE,
     store: str = "",
 ) -> Event:
@@ -119,7 +119,7 @@ def handle(
         if previous is not None:
             # Closing and reopening must alternate, even if the writers' clocks disagree.
             body["when"] = max(command.when, str(previous.body["when"]))
-    return append(log, log[0].case, at, kind, redact_values({**body, **_entry_details(beside)}), salt, ERASABLE_FIELDS)
+    return append(log, log[0].case, at, kind, redact_values({**body, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
 
 
 def _check_open_or_closed(log: Sequence[Event], command: Command, store: str) -> None:
@@ -199,20 +199,20 @@ def _request_body(command: Ask) -> dict[str, Any]:
 
 def _find_open_request(log: Sequence[Event], event: int) -> int:
     """Return the event number of the request being fulfilled. Raise if it is not open or is ambiguous."""
-    waiting = open_requests(log)
-    if event in waiting:
+    text_by_event = open_requests(log)
+    if event in text_by_event:
         return event
-    if not event and len(waiting) == 1:
-        return next(iter(waiting))
+    if not event and len(text_by_event) == 1:
+        return next(iter(text_by_event))
     if event:
-        what = f"event {event} is not an open request"
-    elif waiting:
-        what = "several requests are open"
+        problem = f"event {event} is not an open request"
+    elif text_by_event:
+        problem = "several requests are open"
     else:
-        what = "no request is open"
-    listed = "; ".join(f"{number}: {text}" for number, text in waiting.items())
-    hint = f"open requests: {listed}" if listed else "record it as a note: `record CASE note ...`"
-    raise CaseError(what, hint=hint)
+        problem = "no request is open"
+    open_list = "; ".join(f"{number}: {text}" for number, text in text_by_event.items())
+    hint = f"open requests: {open_list}" if open_list else "record it as a note: `record CASE note ...`"
+    raise CaseError(problem, hint=hint)
 
 
 def _reply_body(command: Reply) -> dict[str, Any]:
@@ -280,12 +280,12 @@ def _check_environment_unchanged(log: Sequence[Event], environment: Environment)
     """Refuse trials under the name of an environment that had other facts in earlier trials."""
     for component in components_in(entries_of(log)):
         ledger = ledger_of(log, component)
-        before = ledger.environments.get(environment.name)
-        if before is None or before.digest == environment.digest:
+        earlier = ledger.environments.get(environment.name)
+        if earlier is None or earlier.digest == environment.digest:
             continue
-        if before.role == "reference" and not before.is_reference:
+        if earlier.role == "reference" and not earlier.is_reference:
             continue  # A lab that did not count as fully supported can be described again.
-        number = next(attempt.number for attempt in ledger.attempts if attempt.environment == before.name)
+        number = next(attempt.number for attempt in ledger.attempts if attempt.environment == earlier.name)
         raise CaseError(
             f"environment `{environment.name}` had a different deployment in the trials of event {number}",
             hint="use another name for the changed environment (`--environment NAME`); its trials are counted separately",

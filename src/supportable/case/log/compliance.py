@@ -2,7 +2,7 @@
 
 A duty is a rule of the policy on what a party (the customer, the support provider, another vendor) must, may or must not do. Its `when`
 and `until` say at which stage of a case it is in effect. If the provider may request the removal of a third-party component only after
-other efforts have failed, and requests it at once, `conduct` returns a problem with the number of that event.
+other efforts have failed, and requests it at once, the result is a problem with the number of that event.
 """
 
 from __future__ import annotations
@@ -66,7 +66,7 @@ class PartyDuties(NamedTuple):
         return dict(zip(_STATUSES, self[1:], strict=True))
 
 
-_FINISHED = ("must", "will-try", "should")
+_FINISHABLE_MODALITIES = ("must", "will-try", "should")
 """Modalities whose duties are finished once they are done, unlike permissions and prohibitions."""
 
 
@@ -98,7 +98,7 @@ def _status_group(duty: DutyStatus) -> str:
     if duty.ended:
         return "ended"
     if duty.truth is TRUE:
-        can_be_finished = clause.modality in _FINISHED and clause.act not in ONGOING
+        can_be_finished = clause.modality in _FINISHABLE_MODALITIES and clause.act not in ONGOING
         return "done" if duty.done and can_be_finished else "now"
     if clause.modality == "may" or duty.truth is FALSE:
         return "not_yet"
@@ -111,7 +111,7 @@ Earlier = Sequence[tuple[str, Sequence[Duty]]]
 
 
 def conduct(
-    log: Sequence[Event], duties: Sequence[Duty], today: str, earlier: Earlier = (), component: Component = CLUSTER_SERVICE
+    log: Sequence[Event], duties: Sequence[Duty], today: str, earlier_duties: Earlier = (), component: Component = CLUSTER_SERVICE
 ) -> tuple[ComplianceProblem, ...]:
     """Return the objections to recorded actions in chronological order, followed by the unfulfilled duties.
 
@@ -120,17 +120,21 @@ def conduct(
     """
     builder = LedgerBuilder(log[0], component)
     problems = []
-    for event, duties_then, state in _replay_actions(log, builder, duties, earlier):
+    for event, duties_then, state in _replay_actions(log, builder, duties, earlier_duties):
         for objection in _find_objections(duties_then, state, event, component):
             problems.append(ComplianceProblem(event.number, event.when, objection))
     # The builder has now taken the whole log.
-    problems += [ComplianceProblem(0, "", objection) for objection in _find_omissions(log, builder.ledger(), duties, today)]
+    problems += [
+        ComplianceProblem(number=0, when="", objection=objection) for objection in _find_omissions(log, builder.ledger(), duties, today)
+    ]
     return tuple(problem._replace(objection=problem.objection._replace(component=component)) for problem in problems)
 
 
-def actions_in_doubt(log: Sequence[Event], duties: Sequence[Duty], earlier: Earlier, component: Component) -> Iterator[ActionInDoubt]:
+def actions_in_doubt(
+    log: Sequence[Event], duties: Sequence[Duty], earlier_duties: Earlier, component: Component
+) -> Iterator[ActionInDoubt]:
     """Yield the actions that were questionable, or had no known rule, in chronological order."""
-    for event, duties_then, state in _replay_actions(log, LedgerBuilder(log[0], component), duties, earlier):
+    for event, duties_then, state in _replay_actions(log, LedgerBuilder(log[0], component), duties, earlier_duties):
         if event.kind == "acted":
             ruling = ruling_on(duties_then, state, event.body["act"], component, event.body["party"])
             if ruling.has_no_rule or (ruling.is_questionable and not ruling.compliance_problems):
@@ -138,13 +142,13 @@ def actions_in_doubt(log: Sequence[Event], duties: Sequence[Duty], earlier: Earl
 
 
 def _replay_actions(
-    log: Sequence[Event], builder: LedgerBuilder, duties: Sequence[Duty], earlier: Earlier
+    log: Sequence[Event], builder: LedgerBuilder, duties: Sequence[Duty], earlier_duties: Earlier
 ) -> Iterator[tuple[DatedEvent, Sequence[Duty], State]]:
     """Feed the log to `builder`, and yield each action and closing with the duties and the state just before it."""
     events = [event for event in effective_events(log) if builder.is_about(event)]
     for position, event in enumerate(events):
         if event.kind in ("acted", "closed"):
-            duties_then = next((old_duties for superseded_at, old_duties in earlier if event.when < superseded_at), duties)
+            duties_then = next((old_duties for superseded_at, old_duties in earlier_duties if event.when < superseded_at), duties)
             state = builder.state_now()
             if event.is_demand and ACTS[event.body["act"]].denies:
                 # "We cannot go on; please ask the vendor" is one message, in whichever order its parts are recorded.
@@ -179,9 +183,9 @@ def _find_objections(duties: Sequence[Duty], state: State, event: DatedEvent, co
     if body["end"] == "referred" and not any(act.startswith("refer-to-") for _, act in state.done):
         # Only a document that states the whole procedure, in the vendor's own words, requires a referral before such a closing.
         procedure = [duty for duty in duty_statuses(duties, state) if duty.complete and duty.is_quoted]
-        referring = [duty for duty in procedure if duty.clause.act.startswith("refer-to-")]
+        referral_duties = [duty for duty in procedure if duty.clause.act.startswith("refer-to-")]
         why = "closed as referred, and no referral is recorded"
-        for duty in referring[:1]:
+        for duty in referral_duties[:1]:
             yield Objection(NOT_MET, body["by"], duty.clause.act, duty.clause, why, not_recorded=True)
 
 

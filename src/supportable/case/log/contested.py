@@ -1,8 +1,8 @@
 """Finds the demands of the support provider to which its own policy still objects.
 
 Say support requests the removal of a third-party component, although its policy allows that only after other efforts have failed.
-The demand stays in the log and in the state, because it was made. But the next step of the case does not build on it: `set_aside` returns
-the ledger (the summary of the log) without it. Grounds are the reasons that support can give for a demand, such as `efforts-failed`.
+The demand stays in the log and in the state, because it was made. But the next step of the case is chosen as if it had not been made.
+The ledger is the summary of the log. Grounds are the reasons that support can give for a demand, such as `efforts-failed`.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ class ContestedDemand(NamedTuple):
 def find_contested(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], earlier: Earlier = ()) -> list[ContestedDemand]:
     """Return the contested demands about the ledger's component, the latest first."""
     component = ledger.component
-    events_with_problems = {problem.number for problem in conduct(log, duties, "", earlier, component)}
+    events_with_problems = {problem.number for problem in conduct(log, duties, today="", earlier_duties=earlier, component=component)}
     contested = []
     has_worked_since = False
     for event in reversed(effective_events(log)):

@@ -31,33 +31,33 @@ def parse_date(text: str, today: date, *, ahead: bool = True, expected: str = "d
     >>> parse_date("13.12.2026", date(2026, 12, 10))
     '2026-12-13'
     """
-    words = " ".join(text.lower().split())
-    if words in _DAYS:
-        return (today + timedelta(days=_DAYS[words])).isoformat()
-    if match := _IN_DAYS.fullmatch(words):
+    typed = " ".join(text.lower().split())
+    if typed in _DAYS:
+        return (today + timedelta(days=_DAYS[typed])).isoformat()
+    if match := _IN_DAYS.fullmatch(typed):
         return (today + timedelta(**{f"{match[2]}s": int(match[1])})).isoformat()
     for number, name in enumerate(_WEEKDAYS):
-        if words in (name, name[:3]):
+        if typed in (name, name[:3]):
             offset = number - today.weekday()
             days = offset % 7 if ahead else offset % -7  # 0 to 6, or -6 to 0.
             return (today + timedelta(days=days)).isoformat()
     # Three letters decide a month, which also reads `Januar`.
-    words = _LONG_NAME.sub(r"\1", words)
+    typed = _LONG_NAME.sub(r"\1", typed)
     # The second spelling has slashes, with which a number above 12 is the day wherever it stands.
-    for spelling in (words, re.sub("[-.]", "/", words)):
+    for spelling in (typed, re.sub("[-.]", "/", typed)):
         if is_ambiguous(spelling):
             return read_date_argument(spelling)  # Raises the error with both interpretations.
         with suppress(ValueError):
             return iso_date(spelling)
-    if re.search("[a-z]", words):
+    if re.search("[a-z]", typed):
         with suppress(ValueError):
-            return _complete_year(words, today, ahead=ahead)
+            return _complete_year(typed, today, ahead=ahead)
     raise UsageError(f"`{text}` is not a {expected}", hint=_HINT)
 
 
-def _complete_year(words: str, today: date, *, ahead: bool) -> str:
+def _complete_year(typed: str, today: date, *, ahead: bool) -> str:
     """Return the date of a day and month; raise `ValueError` if there is none."""
-    day = date.fromisoformat(iso_date(f"{words} {_LEAP_YEAR}"))
+    day = date.fromisoformat(iso_date(f"{typed} {_LEAP_YEAR}"))
     year = today.year
     if ahead and day.month < today.month - 6:
         year += 1
@@ -77,16 +77,16 @@ def parse_time(text: str, now: datetime) -> str:
         return _format_as_utc(datetime.fromisoformat(text.strip()), now)
     except (ValueError, OverflowError, OSError):
         pass
-    words = " ".join(text.lower().split())
-    if match := _AGO.fullmatch(words):
+    typed = " ".join(text.lower().split())
+    if match := _AGO.fullmatch(typed):
         count = int(match[1]) if match[1].isdigit() else 1
         return _format_as_utc(now - timedelta(**{f"{match[2]}s": count}), now)
-    words = _AM_PM.sub(_to_24_hours, words)
-    clock = _TIME.search(words)
-    day_words = words[: clock.start()] if clock else text
+    typed = _AM_PM.sub(_to_24_hours, typed)
+    clock = _TIME.search(typed)
+    typed_day = typed[: clock.start()] if clock else text
     try:
         at = time(int(clock[1]), int(clock[2])) if clock else time()
-        day = date.fromisoformat(parse_date(day_words, now.date(), ahead=False, expected="time")) if day_words.strip() else now.date()
+        day = date.fromisoformat(parse_date(typed_day, now.date(), ahead=False, expected="time")) if typed_day.strip() else now.date()
         return _format_as_utc(datetime.combine(day, at), now)
     except (ValueError, OverflowError, OSError):
         raise UsageError(f"`{text}` is not a time", hint=_HINT) from None

@@ -1,6 +1,6 @@
 """The log of a support case: a chain of events with JSON bodies, in which each event holds the hash of the one before.
 
->>> opening = append((), "mail-1", "2026-11-25T15:46:00Z", "opened", {"title": "Eva's mail stops"}, salt="s3", apart=["title"])
+>>> opening = append((), "mail-1", "2026-11-25T15:46:00Z", "opened", {"title": "Eva's mail stops"}, salt="s3", erasable_fields=["title"])
 >>> hashed_body(opening)["title"], texts_of(opening), check_log([opening])
 ('[removed]', {'title': "Eva's mail stops"}, [])
 
@@ -30,8 +30,8 @@ MAX_INTEGER_BITS = 1024
 """The maximum size of an integer, far below the 4,300 digits that Python refuses to parse."""
 
 # 1 to 200 characters, without control characters or spaces at the ends: "Mail Hamburg".
-_NAME = re.compile(r"[^\s\x00-\x1f\x7f](?:[^\x00-\x1f\x7f]{0,198}[^\s\x00-\x1f\x7f])?")
-_AT = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z", re.ASCII)
+_CASE_OR_KIND_NAME = re.compile(r"[^\s\x00-\x1f\x7f](?:[^\x00-\x1f\x7f]{0,198}[^\s\x00-\x1f\x7f])?")
+_UTC_TIME = re.compile(r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}Z", re.ASCII)
 _DIGEST = re.compile(r"[0-9a-f]{64}")
 
 
@@ -62,7 +62,7 @@ REMOVED_TEXT = "[removed]"
 REMOVAL = "removed"
 """The kind of an erasure event. `emptied` in its body lists the events that lost their whole body."""
 
-_TYPES = {"case": str, "number": int, "at": str, "kind": str, "body": dict, "previous": str, "digest": str}
+_TYPE_BY_KEY = {"case": str, "number": int, "at": str, "kind": str, "body": dict, "previous": str, "digest": str}
 """The keys of a stored event with their types, in the order of the fields of `Event`."""
 
 
@@ -78,7 +78,7 @@ def canonical(value: object) -> bytes:
 def parse(text: str | bytes) -> Any:
     """Parse JSON strictly, rejecting duplicate keys, `NaN` and anything that `canonical` would reject."""
     try:
-        return _copy_as_json(_READER.decode(text if isinstance(text, str) else text.decode()), "value", MAX_DEPTH)
+        return _copy_as_json(_STRICT_DECODER.decode(text if isinstance(text, str) else text.decode()), "value", MAX_DEPTH)
     except (ValueError, RecursionError) as error:
         reason = error.msg if isinstance(error, json.JSONDecodeError) else describe_parse_error(error)
         raise EventError(f"not JSON: {reason[:1].lower()}{reason[1:]}") from None
@@ -114,23 +114,23 @@ def with_texts(event: Event, salt: str, texts: Mapping[str, Any]) -> Event:
 
 
 def append(
-    log: Sequence[Event], case: str, at: str, kind: str, body: Mapping[str, Any], salt: str = "", apart: Collection[str] = ()
+    log: Sequence[Event], case: str, at: str, kind: str, body: Mapping[str, Any], salt: str = "", erasable_fields: Collection[str] = ()
 ) -> Event:
     """Return the event that follows `log`. Only the last event of `log` is used.
 
-    With an unguessable `salt`, the body fields named in `apart` are hashed separately so that they can be erased.
+    With an unguessable `salt`, the body fields named in `erasable_fields` are hashed separately so that they can be erased.
     """
     number, previous = (log[-1].number + 1, log[-1].digest) if log else (1, "")
-    plain = _copy_as_json(body, "body", MAX_DEPTH - 1)
+    json_body = _copy_as_json(body, "body", MAX_DEPTH - 1)
     text_hashes: dict[str, str] = {}
     if salt:
-        text_hashes = {name: _salted_hash(salt, plain[name]) for name in apart if plain.get(name)}
+        text_hashes = {name: _salted_hash(salt, json_body[name]) for name in erasable_fields if json_body.get(name)}
     event = Event(
         case=case,
         number=number,
         at=at,
         kind=kind,
-        body=plain,
+        body=json_body,
         previous=previous,
         digest="",
         salt=salt if text_hashes else "",
@@ -191,7 +191,7 @@ def check_log(
                     ErrorDetail(f"{_name_events(expected, number - 1)} missing before event {number} of case `{event.case}`", place)
                 )
             faults.extend(_sequence_problems(event, expected, previous_digests, events[0].case))
-        problems.extend(ErrorDetail(f"event {number} of case `{event.case}` {what}", place) for what in faults)
+        problems.extend(ErrorDetail(f"event {number} of case `{event.case}` {fault}", place) for fault in faults)
         expected, previous_digests = number + 1, {event.digest, computed}
     return problems + list(_receipt_problems(events, head, count))
 
@@ -204,23 +204,23 @@ def to_line(event: Event) -> str:
     return canonical(fields).decode()
 
 
-def event_of(written: object) -> Event:
+def event_of(stored: object) -> Event:
     """Build an event from parsed JSON, rejecting missing, mistyped and unknown fields."""
-    if not isinstance(written, dict):
+    if not isinstance(stored, dict):
         raise EventError("an event must be a mapping")
-    for name, kind in _TYPES.items():
-        if name not in written:
+    for name, kind in _TYPE_BY_KEY.items():
+        if name not in stored:
             raise EventError(f"an event needs `{name}`")
-        if type(written[name]) is not kind:
+        if type(stored[name]) is not kind:
             expected = {str: "a string", int: "an integer"}.get(kind, "a mapping")
             raise EventError(f"`{name}` of an event is not {expected}")
-    for name in written:
-        if name not in _TYPES and name not in ("salt", "texts"):
+    for name in stored:
+        if name not in _TYPE_BY_KEY and name not in ("salt", "texts"):
             raise EventError(f"unknown field `{name}` of an event")
-    salt, texts = written.get("salt", ""), written.get("texts", {})
+    salt, texts = stored.get("salt", ""), stored.get("texts", {})
     if type(salt) is not str or type(texts) is not dict:
         raise EventError("`salt` of an event must be a string, and `texts` a mapping")
-    event = with_texts(Event(*(written[name] for name in _TYPES)), salt, texts)
+    event = with_texts(Event(*(stored[name] for name in _TYPE_BY_KEY)), salt, texts)
     if salt and not event.salt:
         raise EventError("the texts of an event do not match the hashes that it lists")
     return event
@@ -246,7 +246,7 @@ def _hashed_fields(event: Event) -> dict[str, Any]:
 def _find_format_problems(event: Event) -> Iterator[str]:
     """Yield the problems of an event in isolation."""
     for name, text in (("case", event.case), ("kind", event.kind)):
-        if not _NAME.fullmatch(text):
+        if not _CASE_OR_KIND_NAME.fullmatch(text):
             yield f"its {name} must be 1 to 200 characters, without line breaks or leading and trailing spaces"
     if not is_time(event.at):
         yield f"`{event.at}` is not a UTC time such as 2026-11-25T15:46:00Z"
@@ -254,7 +254,7 @@ def _find_format_problems(event: Event) -> Iterator[str]:
 
 def is_time(text: str) -> bool:
     """Whether a string is a timestamp in the log's format: UTC, with seconds and `Z`."""
-    if not _AT.fullmatch(text):
+    if not _UTC_TIME.fullmatch(text):
         return False
     try:
         datetime.fromisoformat(text)
@@ -297,10 +297,10 @@ def _name_events(first: int, last: int) -> str:
 _encode_json = json.JSONEncoder(ensure_ascii=False, allow_nan=False, sort_keys=True, separators=(",", ":")).encode
 
 
-def _copy_as_json(value: Any, where: str, room: int) -> Any:
+def _copy_as_json(value: Any, where: str, levels_left: int) -> Any:
     """Copy a value using exact JSON types, rejecting anything that would not survive a round trip.
 
-    `where` names the value in errors, and `room` is how many more levels it may nest.
+    `where` names the value in errors, and `levels_left` is how many more levels it may nest.
     """
     kind = type(value)
     if kind is str:
@@ -317,15 +317,15 @@ def _copy_as_json(value: Any, where: str, room: int) -> Any:
         if value - value != 0.0:  # True for NaN and the infinities.
             raise EventError(f"`{where}` is not a finite number")
         return value
-    if room == 0:
+    if levels_left == 0:
         raise EventError(f"`{where}` is nested more than {MAX_DEPTH} levels deep")
     if kind in (list, tuple):
-        return [_copy_as_json(item, where, room - 1) for item in value]
+        return [_copy_as_json(item, where, levels_left - 1) for item in value]
     if kind is dict or isinstance(value, Mapping):
         for key in value:
             if type(key) is not str or not (key.isascii() or _is_valid_unicode(key)):
                 raise EventError(f"`{where}` has a key that is not a string: {key!r}")
-        return {key: _copy_as_json(item, key, room - 1) for key, item in value.items()}
+        return {key: _copy_as_json(item, key, levels_left - 1) for key, item in value.items()}
     raise EventError(f"`{where}` is a {kind.__name__}, which JSON does not support")
 
 
@@ -349,4 +349,4 @@ def _reject_constant(name: str) -> Any:
     raise ValueError(f"`{name}` is not a valid JSON number")
 
 
-_READER = json.JSONDecoder(object_pairs_hook=_without_duplicate_keys, parse_constant=_reject_constant)
+_STRICT_DECODER = json.JSONDecoder(object_pairs_hook=_without_duplicate_keys, parse_constant=_reject_constant)

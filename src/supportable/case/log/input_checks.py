@@ -9,15 +9,15 @@ from supportable.case.log.events import is_time
 from supportable.errors import UsageError, unknown_word
 
 
-def require_one_of(text: str, known: Sequence[str], what: str) -> None:
+def require_one_of(text: str, choices: Sequence[str], what: str) -> None:
     """Raise `UsageError` with the known words, unless the text is one of them."""
-    if text not in known:
-        raise unknown_word(text, known, what)
+    if text not in choices:
+        raise unknown_word(text, choices, what)
 
 
-def require_text(given: Mapping[str, Any], name: str, hint: str) -> None:
+def require_text(details: Mapping[str, Any], name: str, hint: str) -> None:
     """Raise `UsageError` if the field `name` is missing or blank."""
-    if not str(given.get(name, "")).strip():
+    if not str(details.get(name, "")).strip():
         raise UsageError(f"`{name}` is missing", hint=hint)
 
 

@@ -1,6 +1,6 @@
 """The `Ledger`, which sums up the log of a support case, and the records in it. `state.ledger_of` builds it.
 
-The log says "event 4: a restart did not help". The ledger then has `efforts == {4: "not-resolved"}` and `shown["efforts"] == 4`.
+The log says "event 4: a restart did not help". The ledger then has `efforts == {4: "not-resolved"}` and `last_set_by["efforts"] == 4`.
 A party is the customer, the provider (the vendor whose support handles the case), or the vendor of a third-party component.
 A trial is one try to reproduce the issue. The `number` of a record is that of its event, except in `VendorReply`.
 """
@@ -22,8 +22,8 @@ class Environment(NamedTuple):
 
     Its `role` is `subject` (the system with the issue), `reference` (a lab that is meant to be fully supported) or `other`.
     `level` is its support level, such as `full`, or "" if that is undecided or no document covers it.
-    `supposed` lists the assumptions, `missing` the unknown facts, and `vouched` says whether a person confirms them. `without` has the ids
-    of the case's components that it lacks.
+    `missing` lists the unknown facts, and `vouched` says whether a person confirms them. `absent_components` has the ids of the case's
+    third-party products that it lacks.
     """
 
     name: str
@@ -38,7 +38,7 @@ class Environment(NamedTuple):
     apart_from_end: str = ""
     """Its level apart from the end of support, if the system with the issue is past its end too."""
     lacks: Sequence[tuple[str, str, bool]] = ()
-    """What the policy asks of a lab and this one does not show: the id of a component, the words, and whether it is only unstated."""
+    """The policy's requirements for a lab that are not shown to be met: a component's id, the text, and whether it is only unstated."""
 
     def to_json(self) -> dict[str, Any]:
         return {
@@ -152,7 +152,7 @@ class Ledger(NamedTuple):
     state: State
     """The findings and actions on which the rules of the policy depend."""
     shown: Mapping[str, int]
-    """For each field of `state`, the number of the event that last set it."""
+    """For each field of `state`, by its key in `STATE_KEYS`, the number of the event that last set it."""
     goal: Goal
     """The statistical goal of the trials: how rare an issue they must detect."""
     efforts: Mapping[int, str]
@@ -173,7 +173,7 @@ class Ledger(NamedTuple):
     """Whether the case is back with the provider, for example because it was reopened, or the other vendor declined it."""
     component: Component = CLUSTER_SERVICE
     has_goal: bool = False
-    """Whether a user set the `goal`. The default one gives statistics, and decides nothing."""
+    """Whether a user set the `goal`. The default goal is used for statistics only, and does not change the state."""
     awaits_return: bool = False
     """Whether the component's vendor declined the customer's case, and the provider has done nothing since."""
 

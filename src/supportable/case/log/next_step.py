@@ -5,7 +5,7 @@ In a new case the step may be: the support provider is to "troubleshoot the issu
 A suggested step is never against the policy. It can repeat: "continue troubleshooting" may follow one failed effort after another.
 
 The ledger sums up the log for one component: a third party's product that may cause the issue. Duties are the policy's rules for the
-parties, and `now` has those in effect at this stage. The answer is the stored result of checking the system.
+parties, and `duties_now` has those in effect at this stage. The answer is the stored result of checking the system.
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ def next_step(
     answer: Mapping[str, Any] | None,
     causes: Sequence[str] = (),
     *,
-    others: Sequence[Ledger] = (),
+    other_ledgers: Sequence[Ledger] = (),
     covered: str = "",
     contested: Sequence[ContestedDemand] = (),
     has_ended: bool = False,
@@ -87,55 +87,55 @@ def next_step(
 ) -> Step | None:
     """Return the next step, or `None` if the case is closed.
 
-    `causes` come from its trials, `others` are other components' ledgers, and `covered` names what the provider's help is about.
+    `causes` come from its trials, `other_ledgers` are those of other components, and `covered` names the provider's own products.
     The `ledger` must be without the `contested` demands. `has_ended` says whether a release is past its end of support.
-    There are `possible_demands` while it is unclear what support said.
+    `possible_demands` are the actions for the customer to choose from, if it is unclear what support said.
     """
     if not ledger.state.is_open:
         return None
     duties = [duty for duty in duties if not duty.replaced]
     # A duty without conditions holds at every stage of a case, and so proposes no step.
     staged_duties = [duty for duty in duty_statuses(duties, ledger.state) if duty.clause.when or duty.clause.until]
-    now = [duty for duty in staged_duties if duty.truth is TRUE]
+    duties_now = [duty for duty in staged_duties if duty.truth is TRUE]
     ruled_out_question = cause_steps.ask_if_ruled_out(ledger, duties)
 
     # The first step that applies wins.
     # 1. What someone waits for, and what ends or interrupts the work.
-    step = _find_awaited(ledger)  # Logs were requested, and have not arrived.
+    step = _propose_awaited_step(ledger)  # Logs were requested, and have not arrived.
     step = step or _ask_which_demand(possible_demands, ledger.component)  # It is unclear what support said.
-    step = step or vendor_steps.end_case(ledger, duties, now)  # An effort resolved the issue.
-    step = step or vendor_steps.return_to_provider(ledger, now)  # The component's vendor declined the case.
+    step = step or vendor_steps.end_case(ledger, duties, duties_now)  # An effort resolved the issue.
+    step = step or vendor_steps.return_to_provider(ledger, duties_now)  # The component's vendor declined the case.
     step = step or _object_to(contested, ledger.component)  # Support demanded a removal too early.
     # 2. A test without the component, or work with its vendor, is under way.
-    step = step or ruled_out_question or cause_steps.follow_test_without(ledger, duties, now)
-    step = step or vendor_steps.work_with_vendor(ledger, duties, now)
+    step = step or ruled_out_question or cause_steps.follow_test_without(ledger, duties, duties_now)
+    step = step or vendor_steps.work_with_vendor(ledger, duties, duties_now)
     # 3. Information that the policy needs.
     step = step or _ask_about_unknown_words(ledger, answer)
-    step = step or _settle_whether_help_is_owed(ledger.state, answer, now, covered, has_ended=has_ended)
+    step = step or _settle_whether_help_is_owed(ledger.state, answer, duties_now, covered, has_ended=has_ended)
     # 4. The search for the cause.
     step = step or cause_steps.follow_trials(ledger, causes)  # The trials point to a driver.
     step = step or cause_steps.finish_open_work(ledger, duties)  # An effort has no result yet.
-    step = step or cause_steps.restore_if_ruled_out(ledger, now)  # The component was removed in vain.
-    step = step or cause_steps.make_allowed_request(ledger, duties, now)  # Its removal may be requested now.
+    step = step or cause_steps.restore_if_ruled_out(ledger, duties_now)  # The component was removed in vain.
+    step = step or cause_steps.make_allowed_request(ledger, duties, duties_now)  # Its removal may be requested now.
     # 5. This component is ruled out, and another has not been looked at.
-    about = ledger.component
-    candidate = next((other.component for other in others if other.state.attribution == "unknown"), None)
+    component = ledger.component
+    candidate = next((other.component for other in other_ledgers if other.state.attribution == "unknown"), None)
     if step is None and ledger.state.attribution == "unrelated" and candidate is not None:
-        words = f"{about.name} is ruled out: may {candidate.name} be the cause?"
+        words = f"{component.name} is ruled out: may {candidate.name} be the cause?"
         step = propose_attribution(words, "suspected", f"what points to {candidate.name}")
-        about = candidate
+        component = candidate
     # 6. Nothing else is due.
-    step = step or cause_steps.troubleshoot(ledger, duties, now)
+    step = step or cause_steps.troubleshoot(ledger, duties, duties_now)
 
     if step is not ruled_out_question:  # That question already states the finding.
-        step = _recall_appearance(step, ledger, duties)
+        step = _mention_appearance_elsewhere(step, ledger, duties)
     step = add_providers_letters(step, ledger.component)
-    step = recall_removals(step, (ledger, *others))
-    selection = ("--component", about.id) if others else ()
-    return _write_step(step._replace(since=step.since or ledger.moved), case, about, selection, store)
+    step = recall_removals(step, (ledger, *other_ledgers))
+    selection = ("--component", component.id) if other_ledgers else ()
+    return _fill_in_commands(step._replace(since=step.since or ledger.moved), case, component, selection, store)
 
 
-def _write_step(step: Proposal, case: str, about: Component, selection: tuple[str, ...], store: str) -> Step:
+def _fill_in_commands(step: Proposal, case: str, component: Component, selection: tuple[str, ...], store: str) -> Step:
     """Turn the commands of a proposal into command lines. `selection` is the option `--component ID`, if the case has several."""
 
     def write(command: tuple[str, ...]) -> str:
@@ -144,7 +144,7 @@ def _write_step(step: Proposal, case: str, about: Component, selection: tuple[st
         verb, *arguments = command
         if verb == "act":
             party, act, *rest = arguments
-            arguments = [party, word_for(party, act, about), *rest]
+            arguments = [party, word_for(party, act, component), *rest]
         if "--component" not in command:
             arguments += selection
         return case_command(verb, case, *arguments, store=store)
@@ -166,7 +166,7 @@ def _write_step(step: Proposal, case: str, about: Component, selection: tuple[st
     )
 
 
-def _recall_appearance(step: Proposal, ledger: Ledger, duties: Sequence[Duty]) -> Proposal:
+def _mention_appearance_elsewhere(step: Proposal, ledger: Ledger, duties: Sequence[Duty]) -> Proposal:
     """Remind the reader that the issue also appeared without the component, until that is ruled out or the issue is resolved."""
     finding = cause_steps.describe_appearance_elsewhere(ledger, duties)
     if not finding or ledger.state.attribution == "unrelated" or ledger.state.efforts == "resolved":
@@ -174,20 +174,20 @@ def _recall_appearance(step: Proposal, ledger: Ledger, duties: Sequence[Duty]) -
     return step._replace(words=f"{step.words} (note that {finding})")
 
 
-def _find_awaited(ledger: Ledger) -> Proposal | None:
+def _propose_awaited_step(ledger: Ledger) -> Proposal | None:
     """Return the open request or agreed deadline that is due first."""
-    waiting = [
+    open_steps = [
         Proposal(request.party, request.words, ("arrived", str(request.number)), request.when, request.until)
         for request in ledger.requests
         if not request.met
     ]
-    waiting += [
+    open_steps += [
         propose_act(deadline.party, deadline.act, ledger.component)._replace(until=deadline.until)
         for deadline in ledger.deadlines
         if (deadline.party, deadline.act) not in ledger.state.done
     ]
     # Those without a due date come last.
-    return min(waiting, key=lambda step: step.until or "9999", default=None)
+    return min(open_steps, key=lambda step: step.until or "9999", default=None)
 
 
 def _ask_which_demand(acts: Sequence[str], component: Component) -> Proposal | None:
@@ -240,7 +240,7 @@ def _ask_about_unknown_words(ledger: Ledger, answer: Mapping[str, Any] | None) -
 
 
 def _settle_whether_help_is_owed(
-    state: State, answer: Mapping[str, Any] | None, now: Sequence[DutyStatus], covered: str, *, has_ended: bool
+    state: State, answer: Mapping[str, Any] | None, duties_now: Sequence[DutyStatus], covered: str, *, has_ended: bool
 ) -> Proposal | None:
     """Return the step that determines whether help is owed. Questions are skipped if help is owed anyway or has started."""
     if state.related == "unknown":
@@ -250,7 +250,7 @@ def _settle_whether_help_is_owed(
         return None
     if answer["status"] == NOT_SUPPORTED:
         return _restore_support(state, has_ended=has_ended)
-    is_owed = any((duty.clause.party, duty.clause.act, duty.clause.modality) == (PROVIDER, HELP, "must") for duty in now)
+    is_owed = any((duty.clause.party, duty.clause.act, duty.clause.modality) == (PROVIDER, HELP, "must") for duty in duties_now)
     if is_owed or (PROVIDER, HELP) in state.done:
         return None
     if answer["status"] == OPEN and answer["questions"]:

@@ -82,12 +82,12 @@ class _TrialSeries:
 
 
 class LedgerBuilder:
-    """Builds the ledger of one component. Call `take` for each event in chronological order, and `ledger` at the end.
+    """Builds the ledger of one component. Call `apply_event` for each event in chronological order, and `ledger` at the end.
 
     Most attributes become the field of `Ledger` with the same name, and are described there. `state` lacks the result of the trials, which
     `state_now` adds.
 
-    `take` notes in `shown` which event changed each field of the state. Handlers also set `shown` themselves where an entry counts
+    `last_set_by` notes which event changed each field of the state. Handlers also set it themselves where an entry counts
     although it changes nothing, such as a second failed effort.
     """
 
@@ -149,11 +149,11 @@ class LedgerBuilder:
 
     def _apply(self, event: DatedEvent) -> None:
         if event.kind == "recorded":
-            self._record(event)
+            self._apply_record(event)
         elif event.kind == "acted":
-            self._act(event.number, event.body["party"], event.body["act"])
+            self._apply_action(event.number, event.body["party"], event.body["act"])
         elif event.kind == "tried":
-            self._try(event)
+            self._apply_trials(event)
         elif event.kind == "closed":
             self.state = self.state._replace(is_open=False, end=event.body["end"])
         elif event.kind == "reopened":
@@ -164,9 +164,9 @@ class LedgerBuilder:
         elif event.kind == "arrived":
             self.arrivals[event.body["event"]] = event.number
         elif event.kind == "answered":
-            self._reply(event)
+            self._apply_reply(event)
 
-    def _act(self, number: int, party: str, act: str) -> None:
+    def _apply_action(self, number: int, party: str, act: str) -> None:
         self.state = after_act(self.state, party, act)
         if act == "decline-removal":
             self.shown["removal"] = number  # A second refusal changes no state, but it answers the second request.
@@ -187,7 +187,7 @@ class LedgerBuilder:
         self.state = state._replace(is_open=True, end="", efforts=_sum_up_efforts(self.efforts.values()))
         self.came_back = True
 
-    def _reply(self, event: DatedEvent) -> None:
+    def _apply_reply(self, event: DatedEvent) -> None:
         """Apply another vendor's reply. Its ticket number and engineer persist until a later reply replaces them."""
         party, answer, ticket, engineer, until = (str(event.body[name]) for name in ("party", "answer", "number", "engineer", "until"))
         reply = VendorReply(event.number, event.when, party, answer, ticket, engineer, until)
@@ -217,7 +217,7 @@ class LedgerBuilder:
         party = CUSTOMER if is_customers_contact else PROVIDER
         return Request(number=reply.event, party=party, text=text, until=reply.until, when=reply.when, by=reply.party)
 
-    def _record(self, event: DatedEvent) -> None:
+    def _apply_record(self, event: DatedEvent) -> None:
         body, state = event.body, self.state
         match body["what"]:
             case "effort":
@@ -231,11 +231,11 @@ class LedgerBuilder:
                 self.state = state._replace(attribution=body["attribution"], basis=bool(str(body.get("basis", "")).strip()))
                 self.shown["attribution"] = self.shown["basis"] = event.number
             case "grounds":
-                self._take_grounds(body["grounds"])
+                self._apply_grounds(body["grounds"])
             case "related":
                 self.state = state._replace(related=body["related"])
             case "reproduction":
-                self._take_test_without_component(appears=body["outcome"] == "appeared")
+                self._apply_test_without_component(appears=body["outcome"] == "appeared")
                 self.shown["without"] = event.number
             case "known-issue":
                 self.state = state._replace(known_issue=body["known"] == "yes")
@@ -255,7 +255,7 @@ class LedgerBuilder:
             case "goal":
                 self.goal = Goal.from_json(body)
 
-    def _take_grounds(self, grounds: Sequence[str]) -> None:
+    def _apply_grounds(self, grounds: Sequence[str]) -> None:
         """Apply the reasons that support gave for a demand, such as `efforts-failed`. A recorded trial outweighs `not-reproduced`."""
         if self.reference_trials.conclude(self.goal) == "reproduced":
             grounds = [ground for ground in grounds if ground != "not-reproduced"]
@@ -264,12 +264,12 @@ class LedgerBuilder:
             # Its findings show that support has worked on the issue.
             self.state = after_act(self.state, PROVIDER, HELP)
 
-    def _take_test_without_component(self, *, appears: bool) -> None:
+    def _apply_test_without_component(self, *, appears: bool) -> None:
         """Apply a reproduction without the component. If the issue still appears, the case returns to the provider."""
         self.state = self.state._replace(without="appears" if appears else "gone", done=self.state.done | {(CUSTOMER, REPRODUCE)})
         self.came_back = self.came_back or (appears and self.state.vendor)
 
-    def _try(self, event: DatedEvent) -> None:
+    def _apply_trials(self, event: DatedEvent) -> None:
         body = event.body
         environment = self._update_environment(Environment.from_json(body["environment"]))
         attempt = Attempt(
@@ -290,7 +290,7 @@ class LedgerBuilder:
 
     def _update_environment(self, environment: Environment) -> Environment:
         """Store the latest description of an environment, revise its earlier trials accordingly, and return what was stored."""
-        # `lacks` has the policy's unmet requirements for a lab, each beginning with a component's id. Keep those for this component.
+        # Each unmet requirement for a lab begins with the id of a component. Keep those for this component.
         environment = environment._replace(lacks=tuple(lack for lack in environment.lacks if self.component.has_id(lack[0])))
         before = self.environments.get(environment.name)
         if before is not None and before.digest != environment.digest:
@@ -311,7 +311,7 @@ class LedgerBuilder:
         """Apply trials in a fully supported environment. If it lacks the component, they are also a test without that."""
         outcomes = [attempt.outcome] * attempt.trials
         # Without a goal, the trial in which the issue appeared stays the deciding event, even if later trials go well.
-        if attempt.outcome == "appeared" or self.goal or self.reference_trials.conclude(None) != "reproduced":
+        if attempt.outcome == "appeared" or self.goal or self.reference_trials.conclude(goal=None) != "reproduced":
             self.shown["reproduction"] = attempt.number
         self.reference_trials.outcomes += outcomes
         lacks_component = any(map(self.component.has_id, reference.without))
@@ -320,9 +320,9 @@ class LedgerBuilder:
         self.trials_without_component.outcomes += outcomes
         result = self.trials_without_component.conclude(self.goal)
         if result == "reproduced" and attempt.outcome == "appeared":
-            self._take_test_without_component(appears=True)
+            self._apply_test_without_component(appears=True)
         elif result == "not-reproduced" and self.state.without != "appears":
-            self._take_test_without_component(appears=False)
+            self._apply_test_without_component(appears=False)
 
     def ledger(self) -> Ledger:
         """Return the ledger for the events so far."""

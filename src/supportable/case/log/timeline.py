@@ -71,26 +71,26 @@ def effective_events(log: Sequence[Event]) -> list[DatedEvent]:
             body = {**body, "first": first}
         if event.number not in retracted:
             events.append(DatedEvent(number=event.number, when=str(body["when"]), kind=event.kind, body=body))
-    places = order_of(log)
+    sort_keys = order_of(log)
 
     def sort_key(event: DatedEvent) -> tuple[tuple[str, int], bool]:
         # The grounds that support gave for a demand go just before that demand, however late they were recorded.
         demand_number = event.body.get("demand", 0)
-        return places.get(demand_number, places[event.number]), not demand_number
+        return sort_keys.get(demand_number, sort_keys[event.number]), not demand_number
 
     return sorted(events, key=sort_key)
 
 
 def order_of(log: Sequence[Event]) -> dict[int, tuple[str, int]]:
     """Return each event's sort key, by its number: when it happened, and then that number."""
-    places = {}
+    sort_keys = {}
     latest_possible = "9999"  # After every real time.
     for event in sorted(log, key=lambda event: -event.number):
         # The writer's clock may have been fast. An event cannot have happened after a later one was written.
         latest_possible = min(latest_possible, event.at)
         when = str(event.body.get("when", event.at))
-        places[event.number] = (min(when, latest_possible), event.number)
-    return places
+        sort_keys[event.number] = (min(when, latest_possible), event.number)
+    return sort_keys
 
 
 def entries_of(log: Sequence[Event]) -> list[tuple[str, Mapping[str, Any]]]:

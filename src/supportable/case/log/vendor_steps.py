@@ -1,11 +1,11 @@
 """The steps of a support case that lead to the vendor of a third-party component, and those that end the case.
 
 The public functions mostly propose a step, or return `None` if they have none; `next_step` decides in which order they are asked.
-Once an effort (a troubleshooting step) has helped, for example, `end_case` proposes "close the case: the issue is resolved".
+Once an effort (a troubleshooting step) has helped, for example, `propose_ending` proposes "close the case: the issue is resolved".
 
 The provider is the vendor whose support handles the case. The ledger sums up the log for one component. Its `state.attribution` says
-whether that is the cause (`shown`: believed to be), and `state.without` is the result of a test without it.
-`duties` has the policy's rules for every stage of a case, and `now` those that are in effect at this stage.
+whether that is the cause (`shown`: believed to be).
+`duties` has the policy's rules for every stage of a case, and `duties_now` those that are in effect at this stage.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from supportable.case.log.proposals import Proposal, ProposedOption, offer_lette
 from supportable.facts.component import CLUSTER_SERVICE, Component
 
 
-def end_case(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:
+def end_case(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Return the last steps of a case that is resolved, or in which the provider rightly gives no help."""
     state = ledger.state
     if state.efforts == "resolved":
@@ -42,7 +42,7 @@ def end_case(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) 
     if is_the_cause(ledger) or state.went_with_removal or (is_refused and state.removal == "declined"):
         return engage_vendor(ledger)
     why = "help was refused" if is_refused else "the issue is not related to the provider's product"
-    return _meet_open_duty(state, now) or propose_closing("unresolved", why)
+    return _meet_open_duty(state, duties_now) or propose_closing("unresolved", why)
 
 
 def _is_resolved_by_removal(ledger: Ledger) -> bool:
@@ -65,8 +65,8 @@ def engage_vendor(ledger: Ledger) -> Proposal:
     step = _propose_engaging(component)
     if ledger.state.removal != "done":
         return step
-    lacking = "a cluster" if component.id == CLUSTER_SERVICE.id else f"its {component.noun}"
-    return step._replace(words=f"the system now runs without {lacking}: {step.words}, and ask how to restore {component.name}")
+    missing_part = "a cluster" if component.id == CLUSTER_SERVICE.id else f"its {component.noun}"
+    return step._replace(words=f"the system now runs without {missing_part}: {step.words}, and ask how to restore {component.name}")
 
 
 def _propose_engaging(component: Component) -> Proposal:
@@ -75,12 +75,12 @@ def _propose_engaging(component: Component) -> Proposal:
     return step._replace(options=(offer_letter("engage"), packet, ProposedOption("", step.command)))
 
 
-def return_to_provider(ledger: Ledger, now: Sequence[DutyStatus]) -> Proposal | None:
+def return_to_provider(ledger: Ledger, duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Send the customer back to the provider after the component's vendor declined the case."""
     if not ledger.awaits_return:
         return None
     words = f"{ledger.component.vendor} declined the case: ask support for assistance; then record what it does"
-    is_promised = any((duty.clause.party, duty.clause.act) == (PROVIDER, ASSIST) for duty in now)
+    is_promised = any((duty.clause.party, duty.clause.act) == (PROVIDER, ASSIST) for duty in duties_now)
     step = propose_act(PROVIDER, ASSIST, ledger.component, words) if is_promised else propose_effort(words)
     return step._replace(party=CUSTOMER, options=(offer_letter("return"),))
 
@@ -101,10 +101,10 @@ def is_the_cause(ledger: Ledger) -> bool:
     return state.attribution == "shown" and not is_in_doubt
 
 
-def _meet_open_duty(state: State, now: Sequence[DutyStatus]) -> Proposal | None:
+def _meet_open_duty(state: State, duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Return a duty that would be unmet if the case closed without a solution now. The customer's duties come first."""
     for party in (CUSTOMER, PROVIDER):
-        for duty in now:
+        for duty in duties_now:
             clause = duty.clause
             if clause.party == party and is_promise(duty, state) and not duty.done:
                 if (party, clause.act) == (CUSTOMER, "engage-vendor"):
@@ -113,12 +113,12 @@ def _meet_open_duty(state: State, now: Sequence[DutyStatus]) -> Proposal | None:
     return None
 
 
-def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:
+def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Return the step while another vendor has the case, or is to get it.
 
     `vendor` is that party. It is usually the component's vendor, but may be another, such as the hardware vendor.
     """
-    state, replied, component = ledger.state, ledger.replied, ledger.component
+    state, reply, component = ledger.state, ledger.replied, ledger.component
     vendor = _find_involved_vendor(ledger)
     if not vendor:
         return None
@@ -126,21 +126,21 @@ def work_with_vendor(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyS
     engage = engage_vendor(ledger)
     if vendor == component.party and not _is_engaged(ledger) and not is_joint_work:
         return engage  # Support referred the customer, for example, who has not contacted the vendor yet.
-    if state.is_referred and (replied is None or replied.answer == "accepted"):
+    if state.is_referred and (reply is None or reply.answer == "accepted"):
         # Referred: the case can be closed once no duty is open, such as support's to assist with the vendor.
-        open_duty = _meet_open_duty(state, now)
+        open_duty = _meet_open_duty(state, duties_now)
         if open_duty and open_duty.command == engage.command:
             # The vendor has accepted, but no entry says that the customer engaged it.
             return Proposal(PROVIDER, f"{component.vendor} has the case: is the customer in contact with them?", engage.command)
         step = open_duty or propose_closing("referred", f"{component.vendor} has taken over")
         return offer_reply(step, component, accepts=False) if vendor == component.party else step
-    if replied is None or replied.answer != "accepted":
+    if reply is None or reply.answer != "accepted":
         # The customer engaged the vendor without a referral, for example, and has no answer yet.
         step = Proposal(vendor, "confirm whether it accepts the case", ("reply", vendor, "accepted", "--number", "NUMBER"))
         return offer_reply(step, component, accepts=False) if vendor == component.party else step
     # The vendor has accepted the case, but the provider has not referred the customer to it.
     command = ("record", "effort", "what the vendor did", "--by", vendor, "--outcome", "resolved")
-    return refer(ledger, duties, now) or Proposal(vendor, "investigate the cause", command, until=replied.until)
+    return refer(ledger, duties, duties_now) or Proposal(vendor, "investigate the cause", command, until=reply.until)
 
 
 def _find_involved_vendor(ledger: Ledger) -> str:
@@ -169,14 +169,14 @@ def find_permits(ledger: Ledger, duties: Sequence[Duty], act: str, party: str = 
     ruling = ruling_on(duties, ledger.state, act, ledger.component, party)
     if not ruling.has_reason:
         return []  # It is allowed from the start, and nothing recorded speaks for it yet.
-    unused = [duty for duty in ruling.stated_permits if not duty.done]
-    return [duty for duty in unused if duty.clause.when or duty.clause.until]
+    unused_permits = [duty for duty in ruling.stated_permits if not duty.done]
+    return [duty for duty in unused_permits if duty.clause.when or duty.clause.until]
 
 
-def refer(ledger: Ledger, duties: Sequence[Duty], now: Sequence[DutyStatus]) -> Proposal | None:
+def refer(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
     """Return a referral that the policy allows now, with the suggestion of a removal where that is the other choice."""
     component = ledger.component
-    referrals = (duty.clause.act for duty in now if refers_to_vendor(duty.clause.act))
+    referrals = (duty.clause.act for duty in duties_now if refers_to_vendor(duty.clause.act))
     permit = next((permit for act in referrals for permit in find_permits(ledger, duties, act)), None)
     if permit is None:
         return None

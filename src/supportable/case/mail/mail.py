@@ -65,19 +65,21 @@ def _find_inline_forward(mail: Mail) -> Mail | None:
     if start is None:
         return None
     quoted = HeaderParser(policy=_ShortHeaders()).parsestr(mail.text[start.start() :])
-    return Mail(_header(quoted, "from"), _header(quoted, "subject") or mail.subject, _read_sent_time(quoted), str(quoted.get_payload()))
+    return Mail(
+        _read_header(quoted, "from"), _read_header(quoted, "subject") or mail.subject, _read_sent_time(quoted), str(quoted.get_payload())
+    )
 
 
 def _read_text_or_message(data: bytes, name: str) -> Mail:
-    found = decoded(data)
+    decoding = decoded(data)
     # An editor or a shell that saves a mail as Unicode converts all its parts, but not their labels.
-    is_converted = bool(found.encoding.mark) or found.encoding.codec.startswith(("utf_16", "utf_32"))
-    data = (found.text.encode() if is_converted else data).lstrip()
+    is_converted = bool(decoding.encoding.mark) or decoding.encoding.codec.startswith(("utf_16", "utf_32"))
+    data = (decoding.text.encode() if is_converted else data).lstrip()
     if b"\0" in data[:4_000] or data.startswith((b"%PDF", b"{\\rtf")):
         raise UsageError(f"`{name}` is neither a mail nor plain text", hint=SAVE_AS_TEXT)
     head = re.split(rb"\r?\n\r?\n", data[:200_000], maxsplit=1)[0]
     if not (_FIRST_HEADER.match(head) and _HEADER.search(head)):
-        return Mail("", "", None, found.text.lstrip()[:TEXT_MAX])
+        return Mail(sender="", subject="", sent=None, text=decoding.text.lstrip()[:TEXT_MAX])
     message = _parse_within_limits(data, name)
     if is_converted:
         _label_as_utf_8(message)
@@ -86,7 +88,7 @@ def _read_text_or_message(data: bytes, name: str) -> Mail:
 
 def _label_as_utf_8(message: Message) -> None:
     for part in message.walk():
-        if _header(part, "content-transfer-encoding").lower() in ("8bit", "binary"):
+        if _read_header(part, "content-transfer-encoding").lower() in ("8bit", "binary"):
             kind = part.get_content_type()
             del part["content-type"]
             part["content-type"] = f"{kind}; charset=utf-8"
@@ -96,16 +98,16 @@ def _parse_within_limits(data: bytes, name: str) -> Message:
     if data.count(b"\n") + data.count(b"\r") - data.count(b"\r\n") > LINES_MAX:
         raise UsageError(f"`{name}` has more than {LINES_MAX:,} lines", hint="save the mail without its attachments")
     # The parser is recursive, and tests each line against every open boundary, so the limits are checked before it runs.
-    too_deep = UsageError(f"`{name}` has too many parts, or parts that are nested too deeply", hint=SAVE_AS_TEXT)
+    too_many_parts = UsageError(f"`{name}` has too many parts, or parts that are nested too deeply", hint=SAVE_AS_TEXT)
     if len(_CONTAINER.findall(data)) > 3 * DEPTH_MAX or len(_BOUNDARY.findall(data)) > 50 * PARTS_MAX:
-        raise too_deep
+        raise too_many_parts
     try:
         message = BytesParser(policy=_ShortHeaders()).parsebytes(data)
         parts = list(_walk_parts(message))
     except RecursionError:
-        raise too_deep from None
+        raise too_many_parts from None
     if len(parts) > PARTS_MAX or any(depth > DEPTH_MAX for depth, _ in parts):
-        raise too_deep
+        raise too_many_parts
     return message
 
 
@@ -113,7 +115,7 @@ def _mail_of(message: Message) -> Mail:
     wrappers = [part for _, part in _walk_parts(message) if part.get_content_type() == "message/rfc822"]
     attached = [inner for wrapper in wrappers for inner in _children(wrapper)]
     forwarded = _mail_of(attached[0]) if attached else None
-    return Mail(_header(message, "from"), _header(message, "subject"), _read_sent_time(message), _text_of(message), forwarded)
+    return Mail(_read_header(message, "from"), _read_header(message, "subject"), _read_sent_time(message), _text_of(message), forwarded)
 
 
 def _walk_parts(message: Message, depth: int = 0) -> Iterator[tuple[int, Message]]:
@@ -130,12 +132,12 @@ def _children(message: Message) -> list[Message]:
 
 def _text_of(message: Message) -> str:
     """Return the texts of a mail, up to the part that takes them beyond the limit."""
-    whole = ""
+    joined_text = ""
     for text in _visible_texts(message):
-        whole += f"{text}\n\n"
-        if len(whole) > TEXT_MAX:
+        joined_text += f"{text}\n\n"
+        if len(joined_text) > TEXT_MAX:
             break
-    return whole
+    return joined_text
 
 
 def _visible_texts(message: Message) -> Iterator[str]:
@@ -148,16 +150,16 @@ def _visible_texts(message: Message) -> Iterator[str]:
     elif children:
         for part in children:
             if kind == "message/rfc822":
-                yield _header(part, "subject")
+                yield _read_header(part, "subject")
             yield from _visible_texts(part)
     elif kind in ("text/plain", "text/html") and message.get_content_disposition() != "attachment":
         payload = message.get_payload(decode=True)
-        charset = re.search(r"(?i)charset=\"?([\w-]{1,40})", _header(message, "content-type"))
+        charset = re.search(r"(?i)charset=\"?([\w-]{1,40})", _read_header(message, "content-type"))
         text = decode_as_labelled(payload, charset[1] if charset else "")[:TEXT_MAX] if isinstance(payload, bytes) else ""
         yield text_of_html(text) if kind == "text/html" else text
 
 
-def _header(message: Message, name: str) -> str:
+def _read_header(message: Message, name: str) -> str:
     """Return a header as one line of text. One with a damaged encoding is returned as it is written."""
     raw = next((str(value) for key, value in message.raw_items() if key.lower() == name), "")
     text = " ".join(decode(raw.encode("utf-8", "surrogateescape")).split())
@@ -175,7 +177,7 @@ def _header(message: Message, name: str) -> str:
 
 def _read_sent_time(message: Message) -> datetime | None:
     """Return the time in `Date`, or in the `Sent` that Outlook writes in a mail's text."""
-    header = _header(message, "date") or _header(message, "sent")
+    header = _read_header(message, "date") or _read_header(message, "sent")
     try:
         sent = parsedate_to_datetime(_TWELVE_HOURS.sub(_in_24_hours, header))
         return sent.astimezone(UTC) if sent.tzinfo else sent.replace(tzinfo=UTC)

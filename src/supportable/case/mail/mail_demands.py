@@ -45,9 +45,9 @@ def demand_made(text: str) -> Demand | None:
     >>> str(demand_made("You need not uninstall it, and we will continue to help. Please disable it."))
     'remove'
     """
-    asked = asked_part(text)
-    demand = demand_in(asked)
-    if demand in (None, Demand.REFUSE, Demand.UPDATE) and any(map(_sends_to_maker, sentences_of(asked))):
+    demand_text = asked_part(text)
+    demand = demand_in(demand_text)
+    if demand in (None, Demand.REFUSE, Demand.UPDATE) and any(map(_sends_to_maker, sentences_of(demand_text))):
         return Demand.REFER
     return demand
 
@@ -71,10 +71,10 @@ def leaves_product_open(demands: str) -> bool:
     """
     for sentence in sentences_of(demands):
         words = words_of(sentence)
-        for place in (place for place, word in enumerate(words) if takes_product(word)):
-            product_words = list(takewhile(lambda word: word not in _AFTER_OBJECT, words[place + 1 :]))
-            if words[place].endswith("ed"):
-                product_words += words[:place]  # "The agent must be removed."
+        for position in (position for position, word in enumerate(words) if takes_product(word)):
+            product_words = list(takewhile(lambda word: word not in _AFTER_OBJECT, words[position + 1 :]))
+            if words[position].endswith("ed"):
+                product_words += words[:position]  # "The agent must be removed."
             # A word that is in no list is taken to describe a particular product.
             if not all(map(lists_with, product_words)):
                 return False
@@ -133,11 +133,11 @@ def _split_at_listed_words(words: Sequence[str], lists: frozenset[str]) -> Itera
 
     Stop at a condition, in which a negation waives nothing: "if you do not remove it" demands the removal.
     """
-    for place, word in enumerate(words):
+    for position, word in enumerate(words):
         if word in ("if", "unless", "until", "why"):
             return
         if lists_with(word) & lists:
-            yield words[:place], words[place + 1 :]
+            yield words[:position], words[position + 1 :]
 
 
 def _is_waived(before: Sequence[str], after: Sequence[str]) -> bool:
@@ -178,9 +178,9 @@ def _sends_to_maker(sentence: str) -> bool:
     words = sentence.split()
     if "turn-to" not in lists_in(words_of(sentence)):
         return False
-    for place, word in enumerate(words[:-1]):
+    for position, word in enumerate(words[:-1]):
         if word.lower() in ("to", "with") or {"turn-to", "engage"} <= lists_with(word):
-            name = words[place + 1].rstrip(".,;?!")
+            name = words[position + 1].rstrip(".,;?!")
             makers = [component.maker for component in components_named(name)] if name[:1].isupper() else []
             if any(makers):
                 return True

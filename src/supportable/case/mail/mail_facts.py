@@ -35,7 +35,7 @@ from supportable.redaction.text import redact
 READ_MAX = 8_000
 """The characters of a mail's text in which names are looked for. The newest message of a thread comes first."""
 
-_WITHOUT_THE_PRODUCT = (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP, Demand.REPRODUCE)
+_DEMANDS_TO_DO_WITHOUT = (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP, Demand.REPRODUCE)
 # "Case 12345", "SR 3-1234567890", "TrackingID#2401010040001234"
 _TICKET = re.compile(
     r"(?i)\b(?:tracking ?id|ticket|case|sr|service request|support request|incident|fall|vorgang)\b(?: ?(?:id|no\.?|nr\.?|number))?"
@@ -76,7 +76,7 @@ class MailFacts(NamedTuple):
     @property
     def issue(self) -> str:
         """The subject, or "" if it may state a demand rather than what does not work."""
-        return "" if demand_made(self.subject) in (*_WITHOUT_THE_PRODUCT, Demand.REFER) else self.subject
+        return "" if demand_made(self.subject) in (*_DEMANDS_TO_DO_WITHOUT, Demand.REFER) else self.subject
 
     def plain(self) -> dict[str, Any]:
         """Return the facts as JSON values."""
@@ -112,29 +112,29 @@ class MailFacts(NamedTuple):
             yield "Not read", f"the text after the first {READ_MAX:,} characters"
 
 
-def facts_of(mail: Mail, confirmed: str = "") -> MailFacts:
+def facts_of(mail: Mail, confirmed_demand: str = "") -> MailFacts:
     """Return the date, ticket, vendor and products of a mail, and the kind of demand that its words suggest.
 
     Products in the subject or in an earlier message of the thread do not count as demanded: that demand may have been met.
-    Once the user has `confirmed` a removal, neither do those in a sentence that refers to another vendor, and vice versa.
+    Once the user has `confirmed_demand` a removal, neither do those in a sentence that refers to another vendor, and vice versa.
     """
     # Someone other than a vendor forwarded the vendor's mail.
     if mail.forwarded and not _issuer_of(mail.sender):
-        return facts_of(mail.forwarded, confirmed)
+        return facts_of(mail.forwarded, confirmed_demand)
     text = _ADDRESS.sub(" ", redact_typed(mail.text[:READ_MAX]))
     newest_message = _EARLIER_MESSAGE.split(text, maxsplit=1)[0]
     newest_sentences = _as_sentences(newest_message)
     text_and_subject = " ".join(f"{without_lab_platform(_as_sentences(text))} {redact_typed(mail.subject)}".split())
-    demand_text = _extract_demands(newest_sentences, confirmed)
+    demand_text = _extract_demands(newest_sentences, confirmed_demand)
     ticket = _TICKET.search(f"{mail.subject}\n{text}")
     components = components_named(text_and_subject)
 
     demanded = _resolve_makers(components, components_named(demand_text))
-    has_only_old_demand = not demand_text and bool(_extract_demands(text_and_subject, confirmed))
+    has_only_old_demand = not demand_text and bool(_extract_demands(text_and_subject, confirmed_demand))
     if not (demanded or has_only_old_demand):
         demanded = owners_of_drivers(newest_message)
     if not any(component.product for component in demanded):
-        demanded = _find_product_pointed_to(components, newest_sentences, confirmed) or demanded
+        demanded = _find_product_pointed_to(components, newest_sentences, confirmed_demand) or demanded
 
     unknown_products = [name for before, name in unknown_names(demand_text, text_of(demand_text)) if takes_product(before)]
     known_products = {component.product for component in components}
@@ -167,20 +167,20 @@ def _earlier_demand(text: str, newest: str) -> Demand | None:
     return None if is_waived else demand
 
 
-def _extract_demands(text: str, confirmed: str) -> str:
+def _extract_demands(text: str, confirmed_demand: str) -> str:
     """Return the sentences that make a demand, without their clauses that demand nothing."""
-    return " ".join(asked_part(sentence) for sentence in sentences_of(text) if _makes_demand(sentence, confirmed))
+    return " ".join(asked_part(sentence) for sentence in sentences_of(text) if _makes_demand(sentence, confirmed_demand))
 
 
-def _makes_demand(sentence: str, confirmed: str) -> bool:
+def _makes_demand(sentence: str, confirmed_demand: str) -> bool:
     """Whether a sentence makes a demand that may be the confirmed one. One mail can thank for a removal and refer to another vendor."""
     demand = demand_made(sentence)
-    if confirmed in _WITHOUT_THE_PRODUCT:
-        return demand in _WITHOUT_THE_PRODUCT
-    return demand is not None and not (confirmed == Demand.REFER and demand in _WITHOUT_THE_PRODUCT)
+    if confirmed_demand in _DEMANDS_TO_DO_WITHOUT:
+        return demand in _DEMANDS_TO_DO_WITHOUT
+    return demand is not None and not (confirmed_demand == Demand.REFER and demand in _DEMANDS_TO_DO_WITHOUT)
 
 
-def _find_product_pointed_to(in_mail: tuple[Component, ...], newest: str, confirmed: str) -> tuple[Component, ...]:
+def _find_product_pointed_to(in_mail: tuple[Component, ...], newest: str, confirmed_demand: str) -> tuple[Component, ...]:
     """Return a mail's only installed product, if the sentence after its name makes a demand about "it" or about its kind."""
     # A system has only one product of such a kind, as with its hypervisor.
     platforms = {kind.id for kind in component_kinds() if kind.single}
@@ -190,11 +190,11 @@ def _find_product_pointed_to(in_mail: tuple[Component, ...], newest: str, confir
         return ()
     (product,) = installed
     for previous_sentence, sentence in pairwise(sentences_of(newest)):
-        if not _makes_demand(sentence, confirmed) or product not in components_named(previous_sentence):
+        if not _makes_demand(sentence, confirmed_demand) or product not in components_named(previous_sentence):
             continue
         if denies(previous_sentence) or any(unknown_names(previous_sentence, text_of(previous_sentence))):
             continue
-        kinds = {found.kind.id for _, _, found in kinds_in(sentence, text_of(sentence))}
+        kinds = {kind_mention.kind.id for _, _, kind_mention in kinds_in(sentence, text_of(sentence))}
         if kinds <= set(product.kinds) and (kinds or points_back(sentence)):
             return (product,)
     return ()

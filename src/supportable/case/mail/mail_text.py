@@ -35,11 +35,11 @@ def text_of_html(html: str) -> str:
     """
     pieces: list[str] = []
     hidden_by = ""  # The invisible element that is open, if any.
-    place = 0
+    position = 0
     for tag in _TAG.finditer(html):
         if not hidden_by:
-            pieces.append(" ".join(re.split(r"\s+", html[place : tag.start()])))
-        is_end, element, place = bool(tag[1]), tag[2].lower(), tag.end()
+            pieces.append(" ".join(re.split(r"\s+", html[position : tag.start()])))
+        is_end, element, position = bool(tag[1]), tag[2].lower(), tag.end()
         if is_end and element == hidden_by:
             hidden_by = ""
         elif not is_end and not hidden_by and element in _INVISIBLE:
@@ -49,6 +49,6 @@ def text_of_html(html: str) -> str:
         if element == "blockquote" and not is_end:
             pieces.append("> ")
     if not hidden_by:
-        pieces.append(html[place:])
+        pieces.append(html[position:])
     # A numeric reference with thousands of digits would exceed the limit of `int`.
     return unescape(re.sub(r"&#\d{9,}", "", "".join(pieces))).strip()

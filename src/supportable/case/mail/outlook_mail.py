@@ -34,8 +34,8 @@ def read_outlook_mail(data: bytes, name: str) -> Mail:
         _check_header(data)
         with olefile.OleFileIO(BytesIO(data)) as file:
             attached = [f"{path[0]}/{_ATTACHED}/" for path in file.listdir() if path[1:] == [_ATTACHED, _PROPERTIES]]
-            forwarded = _mail_in(file, len(data), attached[0]) if attached else None
-            return _mail_in(file, len(data))._replace(forwarded=forwarded)
+            forwarded = _read_message(file, len(data), attached[0]) if attached else None
+            return _read_message(file, len(data))._replace(forwarded=forwarded)
     except Exception:  # the library reports damage with errors of many types
         raise UsageError(f"`{name}` is damaged, or is not an Outlook message", hint=SAVE_AS_TEXT) from None
 
@@ -50,7 +50,7 @@ def _check_header(data: bytes) -> None:
         raise ValueError("impossible table sizes")
 
 
-def _mail_in(file: Any, size: int, folder: str = "") -> Mail:
+def _read_message(file: Any, size: int, folder: str = "") -> Mail:
     """Read the message in an open file of `size` bytes, or the attached one in its `folder`."""
 
     def stream(name: str) -> bytes:
@@ -73,10 +73,10 @@ def _mail_in(file: Any, size: int, folder: str = "") -> Mail:
     address = line(_SENDER_SMTP_ADDRESS) or line(_SENDER_ADDRESS)
     sender = f"{line(_SENDER_NAME)} <{address}>".strip() if "@" in address else line(_SENDER_NAME)
     properties = stream(_PROPERTIES)[_ATTACHED_PROPERTIES_START if folder else _PROPERTIES_START :]
-    return Mail(sender, line(_SUBJECT), _sent(properties), text(_BODY).strip() or text_of_html(text(_HTML)))
+    return Mail(sender, line(_SUBJECT), _read_sent_time(properties), text(_BODY).strip() or text_of_html(text(_HTML)))
 
 
-def _sent(properties: bytes) -> datetime | None:
+def _read_sent_time(properties: bytes) -> datetime | None:
     """Return the time of sending. Each property takes 16 bytes: its tag, flags and value."""
     for start in range(0, len(properties) - 15, 16):
         tag, _, value = struct.unpack_from("<IIQ", properties, start)

@@ -45,9 +45,9 @@ def heading(case: CaseFile, width: int) -> Iterator[str]:
         yield from answer_lines(case.answer, case.opening["issuer"], width)
         yield from _fix_lines(case.answer, width)
     yield from component_lines(case, width)
-    known = known_so_far(case)
-    if known:
-        yield from wrap_lines(f"findings so far: {known}", width, 0, 2)
+    findings = known_so_far(case)
+    if findings:
+        yield from wrap_lines(f"findings so far: {findings}", width, 0, 2)
 
 
 def removal_lines(case: CaseFile, width: int) -> Iterator[str]:
@@ -63,13 +63,13 @@ def component_lines(case: CaseFile, width: int) -> Iterator[str]:
         yield from wrap_lines(printable(f"third party: {describe_component(case.component)}"), width, 0, 2)
     for other in case.components:
         if other.id != case.component.id:
-            cause = _CAUSES.get(case.about(other).ledger.state.attribution, "")
+            cause = _ATTRIBUTION_SUFFIXES.get(case.about(other).ledger.state.attribution, "")
             yield from wrap_lines(
                 printable(f"other component: {describe_component(other)}{cause}; use `--component {other.id}` to show it"), width, 0, 2
             )
 
 
-_CAUSES = {"unrelated": ", ruled out", "suspected": ", suspected", "shown": ", believed to be the cause"}
+_ATTRIBUTION_SUFFIXES = {"unrelated": ", ruled out", "suspected": ", suspected", "shown": ", believed to be the cause"}
 
 
 def answer_lines(stored_answer: Mapping[str, Any], issuer: str, width: int) -> Iterator[str]:
@@ -98,8 +98,8 @@ def _fix_lines(stored_answer: Mapping[str, Any], width: int) -> Iterator[str]:
             fixes.append(f"to fix: {finding['fix'] or finding['text']}")
             if finding["unless"] and status == NOT_SUPPORTED:
                 alternatives.append(f"alternatively: {finding['unless']}")
-    for way in dict.fromkeys(fixes + alternatives):
-        yield from wrap_lines(printable(way), width, 0, 2)
+    for line in dict.fromkeys(fixes + alternatives):
+        yield from wrap_lines(printable(line), width, 0, 2)
 
 
 def command_line(command: str, indent: int) -> str:
@@ -133,19 +133,19 @@ def demand_lines(case: CaseFile, width: int) -> Iterator[str]:
     yield command_line(case.component_command("act", case.opening["issuer"], act), 2)
 
 
-def now_lines(case: CaseFile, nexts: Sequence[PartyDuties], party: str, width: int) -> Iterator[str]:
+def now_lines(case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str, width: int) -> Iterator[str]:
     """Yield each party's current duties, and the number of actions that are not yet required or allowed."""
     packs, issuer = case.sources, case.opening["issuer"]
     later_count = 0
     quotes_shown = {""}  # Each quotation is shown once, and an empty one never.
     notes_on_old_texts: dict[str, None] = {}
-    for side in nexts:
-        if party not in ("", side.party):
+    for party_duties in duties_by_party:
+        if party not in ("", party_duties.party):
             continue
         # A duty is `replaced` if it comes from an older version of its document.
-        later_count += sum(not duty.replaced for duty in (*side.not_yet, *side.unclear))
-        current_duties = [duty for duty in side.now if not duty.replaced]
-        notes_on_old_texts |= {replaced_note(duty.clause, packs.get(duty.clause.id)): None for duty in side.now if duty.replaced}
+        later_count += sum(not duty.replaced for duty in (*party_duties.not_yet, *party_duties.unclear))
+        current_duties = [duty for duty in party_duties.now if not duty.replaced]
+        notes_on_old_texts |= {replaced_note(duty.clause, packs.get(duty.clause.id)): None for duty in party_duties.now if duty.replaced}
         if current_duties:
             yield ""
         # Of several duties with the same sentence, the last one that is the vendor's own words is shown.
@@ -166,7 +166,9 @@ def now_lines(case: CaseFile, nexts: Sequence[PartyDuties], party: str, width: i
     yield ""
     for note in filter(None, notes_on_old_texts):
         yield from wrap_lines(f"`--all` lists the rules of an old text: {note}", width, 0, 2)
-    is_help_owed = any((duty.clause.modality, duty.clause.act) == ("must", HELP) for side in nexts for duty in side.now)
+    is_help_owed = any(
+        (duty.clause.modality, duty.clause.act) == ("must", HELP) for party_duties in duties_by_party for duty in party_duties.now
+    )
     if case.answer is not None and case.answer["status"] == OPEN and not is_help_owed:
         yield from wrap_lines("until the missing information is provided, nothing shows that help may be refused", width, 0, 2)
     if later_count:
@@ -175,19 +177,19 @@ def now_lines(case: CaseFile, nexts: Sequence[PartyDuties], party: str, width: i
         )
 
 
-def changed(found: EvidenceComparison, issuer: str, width: int) -> Iterator[str]:
+def changed(comparison: EvidenceComparison, issuer: str, width: int) -> Iterator[str]:
     """Yield the answers before and after new evidence, and the changes to each party's duties."""
-    yield from wrap_lines(printable(f"before: {found.before}"), width, 2, 4)
-    yield from wrap_lines(printable(f"now: {found.after}"), width, 2, 4)
-    for remark in found.remarks:
+    yield from wrap_lines(printable(f"before: {comparison.before}"), width, 2, 4)
+    yield from wrap_lines(printable(f"now: {comparison.after}"), width, 2, 4)
+    for remark in comparison.remarks:
         yield from wrap_lines(printable(remark), width, 2, 4)
-    for change in found.changes:
+    for change in comparison.changes:
         party, when = provider_name(change.party, issuer, change.component), "now" if change.now else "no longer"
         yield from wrap_lines(f"{party}, {when}: {duty_words(change.clause, change.component)}", width, 2, 4)
-    if not found.changes:
+    if not comparison.changes:
         yield "  no change to what either party must or may do"
-    if found.today:
-        yield from wrap_lines(printable(f"under today's policy: {found.today}"), width, 2, 4)
+    if comparison.today:
+        yield from wrap_lines(printable(f"under today's policy: {comparison.today}"), width, 2, 4)
 
 
 def is_late(summary: Mapping[str, Any], today: str) -> bool:
@@ -217,18 +219,18 @@ def by_urgency(rows: Iterable[CaseRow], today: str) -> list[CaseRow]:
     return sorted(rows, key=urgency)
 
 
-def row_lines(case: str, summary: Mapping[str, Any], today: str, local: TimeFormatter, width: int) -> Iterator[str]:
+def row_lines(case: str, summary: Mapping[str, Any], today: str, format_time: TimeFormatter, width: int) -> Iterator[str]:
     """Yield the list entry of a case: title, next step, status and owner."""
     yield from wrap_lines(f"{case}  {printable(str(summary.get('title', '')))}", width, 0, 2)
     step = summary.get("next")
     if step:
-        since = f" since {local(step['since'])[:10]}" if step["since"] else ""
+        since = f" since {format_time(step['since'])[:10]}" if step["since"] else ""
         due = f", by {step['until']}" if step["until"] else ""
         if is_late(summary, today):
             due += " (late)"
         component = component_from(summary["component"]) if "component" in summary else CLUSTER_SERVICE
-        whom = the_party(step["party"], str(summary.get("issuer", "")), component)
-        yield from wrap_lines(printable(f"waiting for {whom}{since}: {step['words']}{due}"), width, 2, 4)
+        party = the_party(step["party"], str(summary.get("issuer", "")), component)
+        yield from wrap_lines(printable(f"waiting for {party}{since}: {step['words']}{due}"), width, 2, 4)
     details = [str(summary.get("status", "")), f"{summary.get('deployment', '')}, {status_in_words(summary)}"]
     if summary.get("owner"):
         details.append(f"owner {summary['owner']}")

@@ -90,10 +90,10 @@ def interval(decision: Decision) -> Interval:
     return Interval(*(20 + round(480 * rate) for rate in (decision.lower, decision.upper, decision.goal.rate)))
 
 
-def grouped(found: Sequence[ComplianceProblem]) -> list[tuple[str, list[tuple[str, list[ComplianceProblem]]]]]:
+def grouped(problems: Sequence[ComplianceProblem]) -> list[tuple[str, list[tuple[str, list[ComplianceProblem]]]]]:
     """Group objections by party and then by kind, preserving their order."""
     by_party: dict[str, dict[str, list[ComplianceProblem]]] = {}
-    for problem in found:
+    for problem in problems:
         by_party.setdefault(problem.objection.party, {}).setdefault(problem.objection.label, []).append(problem)
     return [(party, list(kinds.items())) for party, kinds in by_party.items()]
 
@@ -154,7 +154,7 @@ class Report:
         }
         return page(template, filters, scale=_scale, **values)
 
-    def _case(self, template: str, eyebrow: str, case: CaseFile, **values: Any) -> str:
+    def _case_page(self, template: str, eyebrow: str, case: CaseFile, **values: Any) -> str:
         """Fill a template about one case. The `eyebrow` is the small line above the heading."""
         title = f"{case.id}: {eyebrow[:1].lower()}{eyebrow[1:]}"
         return self._page(template, case.sources, case.component, eyebrow=eyebrow, title=title, case=case, **values)
@@ -166,13 +166,13 @@ class Report:
             title="Support cases",
             wide=True,
             where=where.strip("`"),
-            rows=[_row(*row) for row in rows],
+            rows=[_list_row(*row) for row in rows],
             opening=opening_command(store),
             today=today,
         )
 
     def show(self, case: CaseFile) -> str:
-        return self._case(
+        return self._case_page(
             "case/pages/show.html.jinja",
             "Support case",
             case,
@@ -184,18 +184,18 @@ class Report:
     def opened(self, case: CaseFile) -> str:
         return self.next_acts(case, case.next_acts())
 
-    def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
-        return self._case("case/pages/compared.html.jinja", "New evidence", case, found=found)
+    def compared(self, case: CaseFile, comparison: EvidenceComparison) -> str:
+        return self._case_page("case/pages/compared.html.jinja", "New evidence", case, found=comparison)
 
-    def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
-        shown = [side for side in nexts if party in ("", side.party)]
-        silent = parties_without_duties(case, nexts, party)
-        return self._case(
+    def next_acts(self, case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
+        shown_duties = [party_duties for party_duties in duties_by_party if party in ("", party_duties.party)]
+        silent_parties = parties_without_duties(case, duties_by_party, party)
+        return self._case_page(
             "case/pages/next.html.jinja",
             "Required and allowed actions",
             case,
-            nexts=shown,
-            silent=silent,
+            nexts=shown_duties,
+            silent=silent_parties,
             places=PLACES,
             wide=True,
             missing=missing_for(case.verdict),
@@ -203,14 +203,14 @@ class Report:
             removed=case.component.fill(REMOVED),
         )
 
-    def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
-        parties = {problem.objection.party for problem in found}
+    def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
+        parties = {problem.objection.party for problem in problems}
         parties_without_problems = [party for party in ("support-provider", "customer") if party not in parties]
-        return self._case(
+        return self._case_page(
             "case/pages/conduct.html.jinja",
             "Compliance with the policy",
             case,
-            groups=grouped(found),
+            groups=grouped(problems),
             in_doubt=case.in_doubt(),
             kind_words=KIND_WORDS,
             events={event.number: event for event in case.log},
@@ -219,43 +219,43 @@ class Report:
             today=today,
         )
 
-    def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
-        return self._case(
+    def recorded(self, case: CaseFile, problems: Sequence[ComplianceProblem]) -> str:
+        return self._case_page(
             "case/pages/conduct.html.jinja",
             "Recorded",
             case,
             recorded=case.log[-1],
-            groups=grouped(held),
+            groups=grouped(problems),
             in_doubt=[action for action in case.in_doubt() if action.number == case.log[-1].number],
             kind_words=KIND_WORDS,
             events={event.number: event for event in case.log},
         )
 
-    def rehearsal(self, rehearsed: RehearsalReport) -> str:
-        shown = diagram(rehearsed.rehearsal, stage=rehearsed.stage)
+    def rehearsal(self, report: RehearsalReport) -> str:
+        stage_diagram = diagram(report.rehearsal, stage=report.stage)
         return self._page(
             "case/pages/rehearsal.html.jinja",
-            sources_of(rehearsed.verdict, *rehearsed.others),
-            shown.component,
-            title=f"{rehearsed.deployment.name}: possible outcomes of a support case",
-            rehearsed=rehearsed,
-            found=rehearsed.rehearsal,
-            shown=shown,
-            map=draw(shown),
-            related=relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of),
+            sources_of(report.verdict, *report.others),
+            stage_diagram.component,
+            title=f"{report.deployment.name}: possible outcomes of a support case",
+            rehearsed=report,
+            found=report.rehearsal,
+            shown=stage_diagram,
+            map=draw(stage_diagram),
+            related=relationships(report.deployment, report.verdict, report.as_of),
             relation_tones=_RELATION_TONES,
             followed=FOLLOWED,
             gap_titles=GAP_TITLES,
         )
 
-    def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
-        return self._case("case/pages/reproduction.html.jinja", "Trial results", case, found=found, interval=interval)
+    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
+        return self._case_page("case/pages/reproduction.html.jinja", "Trial results", case, found=results, interval=interval)
 
     def plan(self, plan: Plan) -> str:
         return self._page("case/pages/plan.html.jinja", {}, title="Reproduction plan", plan=plan)
 
 
-def _row(case: str, first: str, last: str, count: int, summary: Mapping[str, Any]) -> tuple[str, str, str, int, dict[str, Any]]:
+def _list_row(case: str, first: str, last: str, count: int, summary: Mapping[str, Any]) -> tuple[str, str, str, int, dict[str, Any]]:
     texts = {name: str(summary.get(name) or "") for name in ("title", "status", "deployment", "owner", "priority", "ticket")}
     return case, first, last, count, {**texts, "answer": status_in_words(summary), "next": summary.get("next")}
 

@@ -1,6 +1,6 @@
 """The JSON reports of the `case` commands (schema `supportable/case/1`). The output is deterministic, and times are UTC.
 
-`Report` has a method for each report: `show` gives `{"schema": ..., "case": ..., "events": [...]}`. The functions named `..._of` turn one
+`Report` has a method for each report: `show` gives `{"schema": ..., "case": ..., "events": [...]}`. The other functions turn one
 object into JSON values; packets and the server use them too. A clause is one cited rule of a policy, a duty is a clause on what a party
 must or may do, and a verdict is one vendor's result for the deployment.
 """
@@ -33,7 +33,7 @@ from supportable.verdict.judge import Verdict
 SCHEMA = "supportable/case/1"
 
 
-def _document(**parts: Any) -> str:
+def _to_json_text(**parts: Any) -> str:
     return json.dumps({"schema": SCHEMA, **parts}, indent=2, ensure_ascii=False) + "\n"
 
 
@@ -149,14 +149,14 @@ def duty_status_of(duty: DutyStatus) -> dict[str, Any]:
 
 
 def duty_of(duty: DutyStatus) -> dict[str, Any]:
-    """Like `duty_status_of`, plus two fields that the packet schema lacks: whether the duty is from an old text, or only inferred."""
+    """Like `duty_status_to_json`, plus two fields that the packet schema lacks: whether the duty is from an old text, or only inferred."""
     return {**duty_status_of(duty), "replaced": duty.replaced or None, "our_reading": is_our_reading(duty.clause)}
 
 
-def party_duties_of(side: PartyDuties, convert: Callable[[DutyStatus], dict[str, Any]]) -> dict[str, Any]:
+def party_duties_of(party_duties: PartyDuties, convert: Callable[[DutyStatus], dict[str, Any]]) -> dict[str, Any]:
     """Return a party's duties by their status."""
-    by_status = {status: list(map(convert, duties)) for status, duties in side.by_status.items()}
-    return {"party": side.party, **by_status}
+    by_status = {status: list(map(convert, duties)) for status, duties in party_duties.by_status.items()}
+    return {"party": party_duties.party, **by_status}
 
 
 def doubts_of(actions: Iterable[ActionInDoubt]) -> dict[str, list[dict[str, Any]]]:
@@ -234,33 +234,38 @@ class Report:
             {"id": row.case, "first_at": row.first_at, "last_at": row.last_at, "events": row.number, "summary": dict(row.summary)}
             for row in rows
         ]
-        return _document(cases=cases)
+        return _to_json_text(cases=cases)
 
     def show(self, case: CaseFile) -> str:
-        return _document(case=case_of(case), events=[event_of(event) for event in case.log])
+        return _to_json_text(case=case_of(case), events=[event_of(event) for event in case.log])
 
     def opened(self, case: CaseFile) -> str:
         return self.next_acts(case, case.next_acts())
 
-    def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
+    def compared(self, case: CaseFile, comparison: EvidenceComparison) -> str:
         changes = [
             {"party": change.party, "now": change.now, "act": change.clause.act, **(clause_of(change.clause) or {})}
-            for change in found.changes
+            for change in comparison.changes
         ]
-        return _document(
-            case=case_of(case), before=found.before, after=found.after, changes=changes, today=found.today or None, remarks=found.remarks
+        return _to_json_text(
+            case=case_of(case),
+            before=comparison.before,
+            after=comparison.after,
+            changes=changes,
+            today=comparison.today or None,
+            remarks=comparison.remarks,
         )
 
-    def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
-        parties = [party_duties_of(side, duty_of) for side in nexts if party in ("", side.party)]
-        return _document(case=case_of(case), next=parties if case.ledger.state.is_open else [])
+    def next_acts(self, case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
+        parties = [party_duties_of(party_duties, duty_of) for party_duties in duties_by_party if party in ("", party_duties.party)]
+        return _to_json_text(case=case_of(case), next=parties if case.ledger.state.is_open else [])
 
-    def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
-        return _document(case=case_of(case), until=today, objections=list(map(objection_of, found)), **doubts_of(case.in_doubt()))
+    def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
+        return _to_json_text(case=case_of(case), until=today, objections=list(map(objection_of, problems)), **doubts_of(case.in_doubt()))
 
-    def rehearsal(self, rehearsed: RehearsalReport) -> str:
-        rehearsal, related = rehearsed.rehearsal, relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
-        other_components = [component.plain() for component in rehearsed.other_components]
+    def rehearsal(self, report: RehearsalReport) -> str:
+        rehearsal, contracts = report.rehearsal, relationships(report.deployment, report.verdict, report.as_of)
+        other_components = [component.plain() for component in report.other_components]
         requests = [
             {
                 "act": request.act,
@@ -275,13 +280,13 @@ class Report:
             {"kind": gap.kind, "why": gap.why, "course": course_of(gap.course), "clauses": list(map(clause_of, gap.clauses))}
             for gap in rehearsal.gaps
         ]
-        recommended = [{"outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in related.recommended]
-        return _document(
-            deployment=rehearsed.deployment.name,
-            as_of=rehearsed.as_of,
-            known=rehearsed.known,
-            verdict=verdict_of(rehearsed.verdict),
-            answer=rehearsed.answer,
+        recommended = [{"outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in contracts.recommended]
+        return _to_json_text(
+            deployment=report.deployment.name,
+            as_of=report.as_of,
+            known=report.known,
+            verdict=verdict_of(report.verdict),
+            answer=report.answer,
             component=rehearsal.exploration.component.plain(),
             other_components=other_components,
             states=len(rehearsal.exploration.steps),
@@ -291,7 +296,7 @@ class Report:
             worst=_worst_outcome_of(rehearsal.worst),
             worst_if_duties_are_left_undone=_worst_outcome_of(rehearsal.neglectful),
             relationships=[
-                {"party": vendor.party, "state": vendor.state, "until": vendor.until, "words": vendor.words} for vendor in related.vendors
+                {"party": vendor.party, "state": vendor.state, "until": vendor.until, "words": vendor.words} for vendor in contracts.vendors
             ],
             recommended=recommended,
             picture=[
@@ -307,11 +312,11 @@ class Report:
             ],
         )
 
-    def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
-        return _document(case=case_of(case), goal=case.ledger.goal.to_json(), environments=[decision_of(*result) for result in found])
+    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, Decision]], _statistics: bool = True) -> str:
+        return _to_json_text(case=case_of(case), goal=case.ledger.goal.to_json(), environments=[decision_of(*result) for result in results])
 
     def plan(self, plan: Plan) -> str:
-        return _document(
+        return _to_json_text(
             plan={
                 "goal": plan.goal.to_json(),
                 "fixed_trials": plan.fixed_trials,
@@ -321,30 +326,35 @@ class Report:
             }
         )
 
-    def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
+    def recorded(self, case: CaseFile, problems: Sequence[ComplianceProblem]) -> str:
         event = case.log[-1]
         doubts = doubts_of(action for action in case.in_doubt() if action.number == event.number)
-        return _document(case=case_of(case), event=event_of(event), objections=list(map(objection_of, held)), **doubts)
+        return _to_json_text(case=case_of(case), event=event_of(event), objections=list(map(objection_of, problems)), **doubts)
 
-    def verified(self, found: Verified, by_receipt: bool) -> str:
-        problems = [problem.message for problem in found.problems]
-        receipt = {"number": found.number, "digest": found.digest}
-        removed = [{"at": event.at, "events": event.body["events"], "why": event.body["text"]} for event in found.removed]
-        return _document(
-            id=found.case, whole=not problems, checked_against_receipt=by_receipt, problems=problems, receipt=receipt, removed=removed
+    def verified(self, verification: Verified, by_receipt: bool) -> str:
+        problems = [problem.message for problem in verification.problems]
+        receipt = {"number": verification.number, "digest": verification.digest}
+        removed = [{"at": event.at, "events": event.body["events"], "why": event.body["text"]} for event in verification.removed]
+        return _to_json_text(
+            id=verification.case,
+            whole=not problems,
+            checked_against_receipt=by_receipt,
+            problems=problems,
+            receipt=receipt,
+            removed=removed,
         )
 
-    def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
-        return _document(
-            lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*result) for result in found]
+    def run(self, lab: str, results: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
+        return _to_json_text(
+            lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_of(*result) for result in results]
         )
 
-    def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
+    def attribution(self, case: CaseFile, differences: Sequence[Difference], step: SearchStep) -> str:
         tried = [{"as_in_the_subject": sorted(configuration), "outcome": decision.outcome} for configuration, decision in step.tried]
         skipped = [{"as_in_the_subject": sorted(configuration), "reason": reason} for configuration, reason in step.skipped]
-        return _document(
+        return _to_json_text(
             case=case_of(case),
-            differences=[{"component": part.component, "subject": part.subject, "reference": part.reference} for part in found],
+            differences=[{"component": part.component, "subject": part.subject, "reference": part.reference} for part in differences],
             causes=step.causes,
             next=sorted(step.next) if step.next is not None else None,
             more_at_least=step.more_at_least,

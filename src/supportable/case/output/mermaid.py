@@ -1,6 +1,6 @@
 """Renders a rehearsal, which is every way in which a support case could go, as a Mermaid state diagram (`stateDiagram-v2`).
 
-It has the same stages and arrows (`ways`) as the HTML report. The group `search` is nested in the group `case`, and the ends are outside.
+It has the same stages and arrows as the HTML report. The group `search` is nested in the group `case`, and the ends are outside.
 All text is reduced to letters, digits and safe punctuation, so that it cannot end a Mermaid line or label.
 """
 
@@ -43,11 +43,11 @@ def identifier(name: str) -> str:
 class Report:
     """The Mermaid report, for rehearsals only."""
 
-    def rehearsal(self, rehearsed: RehearsalReport) -> str:
-        return "\n".join(_lines(diagram(rehearsed.rehearsal), plain(rehearsed.deployment.name), rehearsed.verdict.issuer)) + "\n"
+    def rehearsal(self, report: RehearsalReport) -> str:
+        return "\n".join(_diagram_lines(diagram(report.rehearsal), plain(report.deployment.name), report.verdict.issuer)) + "\n"
 
 
-def _lines(chart: Diagram, name: str, issuer: str) -> Iterator[str]:
+def _diagram_lines(chart: Diagram, name: str, issuer: str) -> Iterator[str]:
     yield "stateDiagram-v2"
     yield f"    %% every path that the policy allows for {name}"
     yield "    direction TB"
@@ -57,14 +57,14 @@ def _lines(chart: Diagram, name: str, issuer: str) -> Iterator[str]:
             yield f"    {_declare_state(stage, chart)}"
     yield f"    [*] --> {identifier(chart.stages[0])}"
     entries = {entry.number: entry for entry in chart.entries}
-    for way in chart.ways:
+    for arrow in chart.ways:
         labels = []
-        for number in way.numbers:
+        for number in arrow.numbers:
             entry = entries[number]
             who = f"{party_name(entry.party, issuer, chart.component)} - " if entry.kind == "act" else ""
             clause = f" ({entry.clause})" if entry.clause else ""
             labels.append(plain(f"{number} {who}{entry.words}{clause}"))
-        yield f"    {identifier(way.origin)} --> {identifier(way.target)} : {' / '.join(labels)}"
+        yield f"    {identifier(arrow.origin)} --> {identifier(arrow.target)} : {' / '.join(labels)}"
     for stage in chart.stages:
         if stage in ENDS:
             yield f"    {identifier(stage)} --> [*]"

@@ -29,43 +29,43 @@ class CaseReport(Protocol):
     def opened(self, case: CaseFile) -> str:
         """A new case: its answer, what is known, and the next question."""
 
-    def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", full: bool = True, /) -> str:
+    def next_acts(self, case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "", full: bool = True, /) -> str:
         """Each party's current duties. With `full`, also the future and ended ones."""
 
-    def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
+    def compared(self, case: CaseFile, comparison: EvidenceComparison) -> str:
         """What new evidence changed."""
 
-    def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
+    def recorded(self, case: CaseFile, problems: Sequence[ComplianceProblem]) -> str:
         """The latest entry."""
 
-    def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
+    def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
         """The compliance problems."""
 
-    def rehearsal(self, rehearsed: RehearsalReport) -> str:
+    def rehearsal(self, report: RehearsalReport) -> str:
         """The possible outcomes of a case."""
 
-    def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]], statistics: bool = True, /) -> str:
+    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, Decision]], statistics: bool = True, /) -> str:
         """The trial results. Without `statistics`, text has them only where they decide."""
 
     def plan(self, plan: Plan) -> str:
         """How many trials a goal needs."""
 
-    def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
+    def run(self, lab: str, results: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
         """The results of a lab run."""
 
-    def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
+    def attribution(self, case: CaseFile, differences: Sequence[Difference], step: SearchStep) -> str:
         """Which component makes the issue appear, or what to try next."""
 
-    def verified(self, found: Verified, by_receipt: bool) -> str:
+    def verified(self, verification: Verified, by_receipt: bool) -> str:
         """The result of verifying a case."""
 
 
-def reporter(form: str, width: int, local: Callable[[str], str]) -> CaseReport:
-    """Return the reports in a format: text, json, html, or mermaid (rehearsals only); `local` writes a UTC time in the reader's zone."""
+def reporter(form: str, width: int, format_time: Callable[[str], str]) -> CaseReport:
+    """Return the reports in a format: text, json, html, or mermaid (rehearsals only). `format_time` shows a UTC time as local time."""
     if form == "text":
         from supportable.case.output import text
 
-        return text.Report(width, local)
+        return text.Report(width, format_time)
     if form == "json":
         from supportable.case.output import json
 
@@ -74,7 +74,7 @@ def reporter(form: str, width: int, local: Callable[[str], str]) -> CaseReport:
     if form == "html":
         from supportable.case.output import html
 
-        return cast("CaseReport", html.Report(width, local))
+        return cast("CaseReport", html.Report(width, format_time))
     if form == "mermaid":
         from supportable.case.output import mermaid
 

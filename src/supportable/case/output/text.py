@@ -55,20 +55,20 @@ from supportable.trials.decision import Decision, Plan
 
 
 def _status_lines(case: CaseFile, width: int) -> Iterator[str]:
-    for what, text, event in status_rows(case):
+    for label, text, event in status_rows(case):
         where = f" (event {event})" if event else ""
-        yield from wrap_lines(f"{what}: {text}{where}", width, 2, 4)
+        yield from wrap_lines(f"{label}: {text}{where}", width, 2, 4)
 
 
 def _ticket_lines(case: CaseFile, width: int) -> Iterator[str]:
-    about, replied = case.ledger.about, case.ledger.replied
-    for what, text in (("owner", about.owner), ("priority", about.priority), ("ticket", about.ticket)):
+    details, reply = case.ledger.about, case.ledger.replied
+    for label, text in (("owner", details.owner), ("priority", details.priority), ("ticket", details.ticket)):
         if text and text != "normal":
-            yield from wrap_lines(f"{what}: {printable(text)}", width, 2, 4)
-    if replied is not None and replied.number:
-        yield from wrap_lines(f"ticket at {the_party(replied.party, '', case.component)}: {printable(replied.number)}", width, 2, 4)
-    if replied is not None and replied.engineer:
-        yield from wrap_lines(f"their engineer: {printable(replied.engineer)}", width, 2, 4)
+            yield from wrap_lines(f"{label}: {printable(text)}", width, 2, 4)
+    if reply is not None and reply.number:
+        yield from wrap_lines(f"ticket at {the_party(reply.party, '', case.component)}: {printable(reply.number)}", width, 2, 4)
+    if reply is not None and reply.engineer:
+        yield from wrap_lines(f"their engineer: {printable(reply.engineer)}", width, 2, 4)
 
 
 def _warn_of_repeated_action(case: CaseFile, event: Event, width: int) -> Iterator[str]:
@@ -196,9 +196,9 @@ class Report:
         lines = [*brief.heading(case, self.width), *brief.demand_lines(case, self.width), *brief.step_lines(case, self.width)]
         return "\n".join(lines) + "\n"
 
-    def compared(self, case: CaseFile, found: EvidenceComparison) -> str:
+    def compared(self, case: CaseFile, comparison: EvidenceComparison) -> str:
         lines = wrap_lines(f"{case.id}: event {case.log[-1].number}: checked again with the new evidence", self.width, 0, 2)
-        lines += [*brief.changed(found, case.opening["issuer"], self.width), *brief.step_lines(case, self.width, 2)]
+        lines += [*brief.changed(comparison, case.opening["issuer"], self.width), *brief.step_lines(case, self.width, 2)]
         return "\n".join(lines) + "\n"
 
     def show(self, case: CaseFile) -> str:
@@ -211,10 +211,10 @@ class Report:
         lines += ["receipt (store it elsewhere):", f"  {case.log[-1].number}:{case.log[-1].digest}"]
         return "\n".join(lines) + "\n"
 
-    def next_acts(self, case: CaseFile, nexts: Sequence[PartyDuties], party: str = "", full: bool = True) -> str:
+    def next_acts(self, case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "", full: bool = True) -> str:
         local, width = self.local, self.width
         if not full and case.ledger.state.is_open:
-            lines = [*brief.heading(case, width), *brief.now_lines(case, nexts, party, width)]
+            lines = [*brief.heading(case, width), *brief.now_lines(case, duties_by_party, party, width)]
             lines += [*brief.demand_lines(case, width), *brief.step_lines(case, width)]
             return "\n".join(lines) + "\n"
         issuer, component = case.opening["issuer"], case.component
@@ -222,19 +222,19 @@ class Report:
         if not case.ledger.state.is_open:
             lines += ["", *wrap_lines("the case is closed: no further actions are required or allowed", width, 0, 2)]
             return "\n".join(lines) + "\n"
-        for side in nexts:
-            if party in ("", side.party):
-                lines += ["", party_name(side.party, issuer, component), *_duty_lines(case, side, width)]
+        for party_duties in duties_by_party:
+            if party in ("", party_duties.party):
+                lines += ["", party_name(party_duties.party, issuer, component), *_duty_lines(case, party_duties, width)]
         if case.ledger.state.removal == "done":
             lines += ["", *wrap_lines(printable(component.fill(REMOVED)), width, 0, 2)]
             lines.append(brief.command_line(case.command("evidence", "PATH"), 2))
             return "\n".join(lines) + "\n"
-        for name in parties_without_duties(case, nexts, party):
-            lines += ["", party_name(name, "", component)]
+        for name in parties_without_duties(case, duties_by_party, party):
+            lines += ["", party_name(name, component=component)]
             lines += wrap_lines(f"no known policy gives {the_party(name, issuer, component)} any duties", width, 2, 2)
         return "\n".join(lines) + "\n"
 
-    def conduct(self, case: CaseFile, found: Sequence[ComplianceProblem], today: str) -> str:
+    def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
         local, width = self.local, self.width
         issuer = case.opening["issuer"]
         lines = [*full_heading(case, local, width), ""]
@@ -243,11 +243,11 @@ class Report:
         for action in case.in_doubt():
             lines += wrap_lines(f"event {action.number}, {local(action.when)}: {event_words(events[action.number])}", width, 0, 2)
             lines += [*wrap_lines(doubt_words(action, issuer), width, 2, 4), ""]
-        if not found:
+        if not problems:
             lines += wrap_lines(f"{counted(action_count, 'action')} checked up to {today}: no compliance problems found", width, 0, 2)
             return "\n".join(lines) + "\n"
         previous_number = None
-        for problem in found:
+        for problem in problems:
             number, when, objection = problem
             # The problems of one event share a heading. A duty that was not met has no event, and gets its own.
             if number != previous_number or not number:
@@ -263,18 +263,18 @@ class Report:
         lines.append("")
         if any(due.asks_about_test(case) for due in letters_due(case)):
             lines += [*trial_hint(case), ""]
-        parties = {problem.objection.party for problem in found}
+        parties = {problem.objection.party for problem in problems}
         parties_without_problems = [party_name(party, issuer) for party in ("support-provider", "customer") if party not in parties]
         for party in parties_without_problems:
             lines += wrap_lines(f"{party}: no compliance problems", width, 0, 2)
         lines += wrap_lines(f"{counted(action_count, 'action')} checked up to {today}", width, 0, 2)
         return "\n".join(lines) + "\n"
 
-    def recorded(self, case: CaseFile, held: Sequence[ComplianceProblem]) -> str:
+    def recorded(self, case: CaseFile, problems: Sequence[ComplianceProblem]) -> str:
         width = self.width
         event = case.log[-1]
         lines = wrap_lines(f"{case.id}: recorded as event {event.number}: {event_words(event)}", width, 0, 2)
-        for problem in held:
+        for problem in problems:
             lines += _objection_lines(case, problem, width)
         for action in case.in_doubt():
             if action.number == event.number:
@@ -286,34 +286,34 @@ class Report:
         lines += brief.step_lines(case, width, 2)
         return "\n".join(lines) + "\n"
 
-    def rehearsal(self, rehearsed: RehearsalReport) -> str:
-        return text_rehearsal.render_rehearsal(rehearsed, self.width)
+    def rehearsal(self, report: RehearsalReport) -> str:
+        return text_rehearsal.render_rehearsal(report, self.width)
 
-    def reproduction(self, case: CaseFile, found: Sequence[tuple[Environment, Decision]], statistics: bool = True) -> str:
-        return text_trials.render_results(case, found, statistics, self.local, self.width)
+    def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, Decision]], statistics: bool = True) -> str:
+        return text_trials.render_results(case, results, statistics, self.local, self.width)
 
     def plan(self, plan: Plan) -> str:
         return text_trials.render_plan(plan, self.width)
 
-    def verified(self, found: Verified, by_receipt: bool) -> str:
+    def verified(self, verification: Verified, by_receipt: bool) -> str:
         width = self.width
         lines: list[str] = []
-        for problem in found.problems:
+        for problem in verification.problems:
             lines += wrap_lines(str(problem), width, 0, 2)
         if not lines:
             checked = "none changed, removed or inserted; all stored files are present; the verdict is unchanged"
-            lines += wrap_lines(f"{found.case}: {counted(found.number, 'event')}: {checked}", width, 0, 2)
+            lines += wrap_lines(f"{verification.case}: {counted(verification.number, 'event')}: {checked}", width, 0, 2)
             if not by_receipt:
                 lines += wrap_lines("without a receipt, a completely replaced log cannot be detected", width, 2, 2)
-        for event in found.removed:
-            what = ", ".join(str(number) for number in event.body["events"])
+        for event in verification.removed:
+            event_numbers = ", ".join(str(number) for number in event.body["events"])
             why = printable(event.body["text"])
-            lines += wrap_lines(f"{event.at[:10]}: names and free text were removed: {why} (events {what})", width, 2, 4)
-        lines += ["receipt:", f"  {found.number}:{found.digest}"]
+            lines += wrap_lines(f"{event.at[:10]}: names and free text were removed: {why} (events {event_numbers})", width, 2, 4)
+        lines += ["receipt:", f"  {verification.number}:{verification.digest}"]
         return "\n".join(lines) + "\n"
 
-    def run(self, lab: str, found: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
-        return text_trials.render_run(lab, found, folder, case, recorded, self.width)
+    def run(self, lab: str, results: Sequence[tuple[Environment, Decision]], folder: str, case: str, recorded: int) -> str:
+        return text_trials.render_run(lab, results, folder, case, recorded, self.width)
 
-    def attribution(self, case: CaseFile, found: Sequence[Difference], step: SearchStep) -> str:
-        return text_trials.render_attribution(case, found, step, self.local, self.width)
+    def attribution(self, case: CaseFile, differences: Sequence[Difference], step: SearchStep) -> str:
+        return text_trials.render_attribution(case, differences, step, self.local, self.width)

@@ -23,12 +23,16 @@ def quotation_lines(clause: Clause, packs: Mapping[str, Pack], width: int, inden
         yield from wrap_lines(f"{place}; {clause.id}", width, indent, indent + 2)
 
 
-def full_heading(case: CaseFile, local: TimeFormatter, width: int) -> Iterator[str]:
+def full_heading(case: CaseFile, format_time: TimeFormatter, width: int) -> Iterator[str]:
     """Yield the title of a case, whether it is open, the support status of its deployment, and its third-party products."""
     opening, state = case.opening, case.ledger.state
     yield from wrap_lines(f"{case.id}: {printable(opening['title'])}", width, 0, 2)
-    end = closed_by(case.log)
-    status = f"closed as {state.end} on {local(end.body['when'])}" if end is not None else f"open since {local(opening['when'])}"
+    closing = closed_by(case.log)
+    status = (
+        f"closed as {state.end} on {format_time(closing.body['when'])}"
+        if closing is not None
+        else f"open since {format_time(opening['when'])}"
+    )
     yield from wrap_lines(f"{status}; {printable(opening['deployment']['name'])}, as of {opening['as_of']}", width, 0, 2)
     if case.answer is not None:
         yield from brief.answer_lines(case.answer, opening["issuer"], width)

@@ -25,22 +25,22 @@ from supportable.policy.engine.clauses import Pack
 from supportable.verdict.words import answer
 
 
-def render_rehearsal(rehearsed: RehearsalReport, width: int) -> str:
+def render_rehearsal(report: RehearsalReport, width: int) -> str:
     """Render the possible outcomes of a case."""
-    packs, issuer = sources_of(rehearsed.verdict, *rehearsed.others), rehearsed.verdict.issuer
-    rehearsal = rehearsed.rehearsal
+    packs, issuer = sources_of(report.verdict, *report.others), report.verdict.issuer
+    rehearsal = report.rehearsal
     component = rehearsal.exploration.component
-    title = f"{printable(rehearsed.deployment.name)}: possible outcomes of a support case on {day_in_words(rehearsed.as_of)}"
-    lines = [*wrap_lines(title, width, 0, 2), *wrap_lines(f"policies known on {day_in_words(rehearsed.known)}", width, 0, 2)]
-    if rehearsed.answer is not None:
-        lines += brief.answer_lines(rehearsed.answer, issuer, width)
+    title = f"{printable(report.deployment.name)}: possible outcomes of a support case on {day_in_words(report.as_of)}"
+    lines = [*wrap_lines(title, width, 0, 2), *wrap_lines(f"policies known on {day_in_words(report.known)}", width, 0, 2)]
+    if report.answer is not None:
+        lines += brief.answer_lines(report.answer, issuer, width)
     else:
-        lines += wrap_lines(f"{issuer_name(issuer)}: {answer(rehearsed.verdict)} ({rehearsed.verdict.label})", width, 0, 2)
+        lines += wrap_lines(f"{issuer_name(issuer)}: {answer(report.verdict)} ({report.verdict.label})", width, 0, 2)
     if component != CLUSTER_SERVICE:
         lines += wrap_lines(printable(f"third party: {describe_component(component)}"), width, 0, 2)
-    for other in rehearsed.other_components:
+    for other in report.other_components:
         lines += wrap_lines(printable(f"other component: {describe_component(other)}; use `--component {other.id}`"), width, 0, 2)
-    lines += ["", "What the vendor may ask for", *_request_lines(rehearsed, packs, width)]
+    lines += ["", "What the vendor may ask for", *_request_lines(report, packs, width)]
     lines += ["", "Possible outcomes (best first)"]
     for end, course in rehearsal.ends:
         lines += wrap_lines(f"{end}, after {counted(len(course), 'step')}", width, 2, 4)
@@ -54,12 +54,12 @@ def render_rehearsal(rehearsed: RehearsalReport, width: int) -> str:
             lines += quotation_lines(clause, packs, width, 4)
     if not rehearsal.gaps:
         lines.append("  none")
-    lines += ["", "Support contracts", *_contract_lines(rehearsed, width)]
+    lines += ["", "Support contracts", *_contract_lines(report, width)]
     return "\n".join(lines) + "\n"
 
 
-def _request_lines(rehearsed: RehearsalReport, packs: Mapping[str, Pack], width: int) -> Iterator[str]:
-    requests, component = rehearsed.rehearsal.requests, rehearsed.rehearsal.exploration.component
+def _request_lines(report: RehearsalReport, packs: Mapping[str, Pack], width: int) -> Iterator[str]:
+    requests, component = report.rehearsal.requests, report.rehearsal.exploration.component
     for request in requests:
         action = printable(act_words(request.act, component))
         if request.course is None:
@@ -77,7 +77,7 @@ def course_lines(course: Sequence[Transition], width: int, indent: int, componen
     """Yield a path as numbered steps."""
     for number, step in enumerate(course, 1):
         move = step.move
-        who = "" if move.kind != "act" else f"{party_name(move.party, '', component)}: "
+        who = "" if move.kind != "act" else f"{party_name(move.party, component=component)}: "
         clause = f" ({move.clause.id})" if move.clause is not None else ""
         yield from wrap_lines(printable(f"{number}. {who}{move.words}{clause}"), width, indent, indent + 3)
 
@@ -91,13 +91,13 @@ def _worst_outcome_lines(worst: WorstOutcome | None, condition: str, component: 
         yield from course_lines(worst.course, width, 2, component)
 
 
-def _contract_lines(rehearsed: RehearsalReport, width: int) -> Iterator[str]:
-    related = relationships(rehearsed.deployment, rehearsed.verdict, rehearsed.as_of)
-    packs = sources_of(rehearsed.verdict, *rehearsed.others)
-    for vendor in related.vendors:
+def _contract_lines(report: RehearsalReport, width: int) -> Iterator[str]:
+    contracts = relationships(report.deployment, report.verdict, report.as_of)
+    packs = sources_of(report.verdict, *report.others)
+    for vendor in contracts.vendors:
         yield from wrap_lines(f"{party_name(vendor.party)}: {vendor.words}", width, 2, 4)
-    for finding in related.recommended:
+    for finding in contracts.recommended:
         yield from wrap_lines(f"recommended: {finding.clause.says} ({FOLLOWED.get(finding.outcome, finding.outcome)})", width, 2, 4)
         yield from quotation_lines(finding.clause, packs, width, 4)
-    if not related.recommended:
+    if not contracts.recommended:
         yield "  no rule recommends a support contract"

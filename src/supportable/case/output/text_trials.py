@@ -1,6 +1,6 @@
 """The text reports on trials, the attempts to reproduce an issue.
 
-Trials run in an environment. The `subject` is like the customer's system, and the `reference` is a fully supported one. A `Decision` is
+Trials run in an environment. The `subject` is like the customer's system, and the `reference` is a fully supported one. A decision is
 what the trials of one environment show, such as "not reproduced", and the goal says how sure that must be. `trial_words` has the sentences.
 """
 
@@ -21,11 +21,11 @@ from supportable.trials.decision import Decision, Plan
 
 
 def render_results(
-    case: CaseFile, results: Sequence[tuple[Environment, Decision]], statistics: bool, local: TimeFormatter, width: int
+    case: CaseFile, results: Sequence[tuple[Environment, Decision]], statistics: bool, format_time: TimeFormatter, width: int
 ) -> str:
     """Render the trial result for each environment."""
     ledger = case.ledger
-    lines = list(full_heading(case, local, width))
+    lines = list(full_heading(case, format_time, width))
     if statistics:
         lines += wrap_lines(f"goal: {goal_words(ledger.goal)}", width, 0, 2)
         lines += wrap_lines(compare_environments(results), width, 0, 2)
@@ -64,9 +64,9 @@ def render_run(lab: str, results: Sequence[tuple[Environment, Decision]], folder
     return "\n".join(lines) + "\n"
 
 
-def render_attribution(case: CaseFile, differences: Sequence[Difference], step: SearchStep, local: TimeFormatter, width: int) -> str:
+def render_attribution(case: CaseFile, differences: Sequence[Difference], step: SearchStep, format_time: TimeFormatter, width: int) -> str:
     """Return which component makes the issue appear, or what to try next."""
-    lines = [*full_heading(case, local, width), "", "The environments differ in"]
+    lines = [*full_heading(case, format_time, width), "", "The environments differ in"]
     for difference in differences:
         subject, reference = printable(difference.subject), printable(difference.reference)
         lines += wrap_lines(f"{difference.component}: {subject} in the subject, {reference} in the reference", width, 2, 4)

@@ -40,21 +40,21 @@ def _description(case: CaseFile) -> str:
     entries = [f"- {event.body['when'][:10]}: {event_words(event)}" for event in in_order(case.log) if event.number not in omitted]
     head = within("\n".join(line for line in lines if line), 4 * _ENTRY_MAX)
     room = _DESCRIPTION_BYTES_MAX - len(f"{head}\n{_LEFT_OUT}".encode())
-    included = []
+    included_lines = []
     for line in (within(entry, _ENTRY_MAX) for entry in reversed(entries)):
         room -= len(line.encode()) + 1
         if room < 0:
-            included.append(_LEFT_OUT)
+            included_lines.append(_LEFT_OUT)
             break
-        included.append(line)
-    return "\n".join([head, *reversed(included)])
+        included_lines.append(line)
+    return "\n".join([head, *reversed(included_lines)])
 
 
 def _other_vendors_ticket(case: CaseFile) -> str:
     return one_line(case.ledger.replied.number) if case.ledger.replied is not None else ""
 
 
-def _service_now(case: CaseFile, _own: SiteValues) -> dict[str, Any]:
+def _service_now_fields(case: CaseFile, _own: SiteValues) -> dict[str, Any]:
     step = case.next_step()
     if step is None:
         state, reason = "Closed", ""
@@ -73,17 +73,19 @@ def _service_now(case: CaseFile, _own: SiteValues) -> dict[str, Any]:
     }
 
 
-def _zammad(case: CaseFile, own: SiteValues) -> dict[str, Any]:
+def _zammad_fields(case: CaseFile, site_values: SiteValues) -> dict[str, Any]:
     step, number, title = case.next_step(), _other_vendors_ticket(case), _title(case, 250)
     # A reminder needs a date.
     waits = step is not None and step.party != "support-provider" and step.until
     open_state = "pending reminder" if waits else "open"
     pending_time = f"{step.until}T08:00:00Z" if step is not None and waits else None
     # `customer` must name a user who exists; with `guess:` Zammad finds or creates the user of an address.
-    customer = {"customer_id": f"guess:{own['customer']}"} if "@" in own["customer"] else {"customer": own["customer"]}
+    customer = (
+        {"customer_id": f"guess:{site_values['customer']}"} if "@" in site_values["customer"] else {"customer": site_values["customer"]}
+    )
     return {
         "title": title,
-        "group": own["group"],
+        "group": site_values["group"],
         **customer,
         "state": "closed" if step is None else open_state,
         "pending_time": pending_time,
@@ -92,10 +94,10 @@ def _zammad(case: CaseFile, own: SiteValues) -> dict[str, Any]:
     }
 
 
-def _jira(case: CaseFile, own: SiteValues) -> dict[str, Any]:
+def _jira_fields(case: CaseFile, site_values: SiteValues) -> dict[str, Any]:
     # Some versions want "less than 255 characters".
     values = {"summary": _title(case, 254), "description": _description(case)}
-    return {"serviceDeskId": own["desk"], "requestTypeId": own["request_type"], "requestFieldValues": values}
+    return {"serviceDeskId": site_values["desk"], "requestTypeId": site_values["request_type"], "requestFieldValues": values}
 
 
 class System(NamedTuple):
@@ -107,17 +109,22 @@ class System(NamedTuple):
 
 
 SYSTEMS = {
-    "servicenow": System("ServiceNow", _service_now),
-    "jira": System("Jira", _jira, {"desk": "the id of your service desk", "request_type": "the id of the request type"}),
-    "zammad": System("Zammad", _zammad, {"group": "the group of the ticket", "customer": "the customer's email address or login"}),
+    "servicenow": System("ServiceNow", _service_now_fields),
+    "jira": System("Jira", _jira_fields, {"desk": "the id of your service desk", "request_type": "the id of the request type"}),
+    "zammad": System("Zammad", _zammad_fields, {"group": "the group of the ticket", "customer": "the customer's email address or login"}),
 }
 
 
-def document(case: CaseFile, system: str, own: SiteValues) -> str:
-    """Return the fields for a system as JSON. Required values that are missing from `own` are left empty."""
-    chosen = SYSTEMS[system]
+def document(case: CaseFile, system: str, site_values: SiteValues) -> str:
+    """Return the fields for a system as JSON. Required values that are missing from `site_values` are left empty."""
+    ticket_system = SYSTEMS[system]
     for other in SYSTEMS.values():
-        for name, what in other.needs.items():
-            if own.get(name) and other is not chosen:
-                raise UsageError(f"{what} is for {other.name}, not for {chosen.name}", hint="omit it")
-    return json.dumps(chosen.fields(case, {name: own.get(name, "") for name in chosen.needs}), indent=2, ensure_ascii=False) + "\n"
+        for name, description in other.needs.items():
+            if site_values.get(name) and other is not ticket_system:
+                raise UsageError(f"{description} is for {other.name}, not for {ticket_system.name}", hint="omit it")
+    return (
+        json.dumps(
+            ticket_system.fields(case, {name: site_values.get(name, "") for name in ticket_system.needs}), indent=2, ensure_ascii=False
+        )
+        + "\n"
+    )

@@ -1,7 +1,7 @@
 """The sentences on the results of trials, which are attempts to reproduce an issue: "0 of 3 trials showed the issue".
 
 Trials run in an environment. The `subject` is like the customer's system; a `reference` is meant to be fully supported, and counts only if
-it is. A `Decision` is the statistical result for one environment, under a goal: the rate to detect, and the accepted risk `alpha`.
+it is. A `TrialDecision` is the statistical result for one environment, under a goal: the rate to detect, and the accepted risk `alpha`.
 """
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ def describe_trial_result(environment: Environment, decision: Decision) -> Itera
 
 MAX_ASSUMPTIONS = 3
 """The maximum number of assumptions shown. `check` lists them all."""
-_WAYS_OUT = "(describe the lab again, or record who vouches for it)"
+_LAB_HINT = "(describe the lab again, or record who vouches for it)"
 
 
 def describe_reference(environment: Environment) -> Iterator[str]:
@@ -91,10 +91,10 @@ def describe_reference(environment: Environment) -> Iterator[str]:
         yield "counts as fully supported because a person vouches for it"
     elif not environment.is_reference:
         reason = f"its support level is {environment.level_in_words}" if level else "it is not known to be fully supported"
-        hint = "" if environment.missing or level in ("limited", "unsupported") else f" {_WAYS_OUT}"
+        hint = "" if environment.missing or level in ("limited", "unsupported") else f" {_LAB_HINT}"
         yield f"does not count as a reference: {reason}{hint}"
     if environment.missing and not environment.vouched:
-        yield f"more information needed: {'; '.join(map(printable, environment.missing))} {_WAYS_OUT}"
+        yield f"more information needed: {'; '.join(map(printable, environment.missing))} {_LAB_HINT}"
     if environment.supposed and not lacking:
         rest = ["and more"] if len(environment.supposed) > MAX_ASSUMPTIONS else []
         details = [*map(printable, environment.supposed[:MAX_ASSUMPTIONS]), *rest]

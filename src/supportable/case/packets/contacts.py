@@ -55,13 +55,13 @@ def find_addresses(text: str) -> Iterator[tuple[int, int]]:
     [(1, 9), (17, 26)]
     """
     end = 0
-    for found in _CANDIDATE.finditer(text):
-        if found.start() < end:
+    for match in _CANDIDATE.finditer(text):
+        if match.start() < end:
             continue
-        address = _read_ipv6(found["v6"]) if found["v6"] else _read_ipv4(found)
+        address = _read_ipv6(match["v6"]) if match["v6"] else _read_ipv4(match)
         if address:
-            end = found.start() + len(address)
-            yield found.start(), end
+            end = match.start() + len(address)
+            yield match.start(), end
 
 
 def _read_ipv6(candidate: str) -> str:
@@ -76,21 +76,21 @@ def _read_ipv6(candidate: str) -> str:
     return ""
 
 
-def _read_ipv4(found: re.Match[str]) -> str:
+def _read_ipv4(match: re.Match[str]) -> str:
     """Return four numbers if they are an address, and no version."""
-    numbers = [int(number) for number in found[0].split(".")]
+    numbers = [int(number) for number in match[0].split(".")]
     try:
         address = IPv4Address(bytes(numbers))
     except ValueError:
         return ""
-    before = _text_before(found)
-    if _PORT_OR_PREFIX.match(found.string, found.end()) or numbers[0] > 99:
-        return found[0]
+    before = _text_before(match)
+    if _PORT_OR_PREFIX.match(match.string, match.end()) or numbers[0] > 99:
+        return match[0]
     if _VERSION_WORD.search(before):
         return ""
     # People also call a server by its product: "cannot reach vCenter 10.1.2.30".
     may_be_version = address.is_global and numbers[0] <= _MAJOR_VERSION_MAX
-    return "" if may_be_version and _ends_with_product(before.rstrip(" :-")) else found[0]
+    return "" if may_be_version and _ends_with_product(before.rstrip(" :-")) else match[0]
 
 
 def _ends_with_product(text: str) -> bool:
@@ -106,11 +106,11 @@ def hide_phone_numbers(text: str) -> str:
     >>> hide_phone_numbers("+49 40 5550123 or (415) 555-0142 on 05.01.2027 14:30, ticket 4155550142")
     '[phone number] or [phone number] on 05.01.2027 14:30, ticket 4155550142'
     """
-    return _NUMBER.sub(lambda found: PHONE if _is_phone_number(found) else found[0], text)
+    return _NUMBER.sub(lambda match: PHONE if _is_phone_number(match) else match[0], text)
 
 
-def _is_phone_number(found: re.Match[str]) -> bool:
-    number, before = found["phone"], _text_before(found)
+def _is_phone_number(match: re.Match[str]) -> bool:
+    number, before = match["phone"], _text_before(match)
     if not number:
         return False
     digits = sum(map(str.isdigit, number))
@@ -130,5 +130,5 @@ def follows_code_word(before: str) -> bool:
     return bool(_CODE_WORD.search(before[-_LOOK_BEHIND:]))
 
 
-def _text_before(found: re.Match[str]) -> str:
-    return found.string[max(found.start() - _LOOK_BEHIND, 0) : found.start()]
+def _text_before(match: re.Match[str]) -> str:
+    return match.string[max(match.start() - _LOOK_BEHIND, 0) : match.start()]

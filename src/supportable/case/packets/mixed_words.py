@@ -40,12 +40,12 @@ def hide_mixed_words(text: str, mask_names: Callable[[str], str]) -> str:
     'as admin with [hidden], ORA-00600 in /u01/alert.log'
     """
 
-    def hide(found: re.Match[str]) -> str:
-        word = found[0].strip(_PUNCTUATION)
-        is_code = re.fullmatch(r"#?[\w-]+", word) and follows_code_word(text[max(found.start() - 40, 0) : found.start()])
-        if is_code or _may_stay(mask_names(found[0]).strip(_PUNCTUATION)):
-            return found[0]
-        return found[0].replace(word, HIDDEN)
+    def hide(match: re.Match[str]) -> str:
+        word = match[0].strip(_PUNCTUATION)
+        is_code = re.fullmatch(r"#?[\w-]+", word) and follows_code_word(text[max(match.start() - 40, 0) : match.start()])
+        if is_code or _may_stay(mask_names(match[0]).strip(_PUNCTUATION)):
+            return match[0]
+        return match[0].replace(word, HIDDEN)
 
     return _WORD.sub(hide, text)
 

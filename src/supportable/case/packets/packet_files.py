@@ -54,8 +54,8 @@ def members(packet: Packet, events: Sequence[Event]) -> Iterator[tuple[str, byte
     documents = [
         ("packet.html", pages.summary(packet, ordered_events)),
         ("details.html", pages.details(packet, ordered_events)),
-        ("packet.json", _document(packet_of(packet, ordered_events))),
-        ("tsanet.json", _document(request_of(packet, ordered_events))),
+        ("packet.json", _to_json_text(packet_of(packet, ordered_events))),
+        ("tsanet.json", _to_json_text(request_of(packet, ordered_events))),
     ]
     files = [(name, text.encode()) for name, text in documents]
     yield from files
@@ -69,10 +69,10 @@ def members(packet: Packet, events: Sequence[Event]) -> Iterator[tuple[str, byte
         "receipt": receipt_of(packet),
         "members": manifest_entries,
     }
-    yield "MANIFEST.json", _document(manifest).encode()
+    yield "MANIFEST.json", _to_json_text(manifest).encode()
 
 
-def _document(value: object) -> str:
+def _to_json_text(value: object) -> str:
     return json.dumps(value, indent=2, ensure_ascii=False) + "\n"
 
 
@@ -88,7 +88,7 @@ def utc(at: str) -> str:
 def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     """Return a TSANet Connect collaboration request. Fields that the case does not know are empty, for the sender to complete."""
     case = packet.case
-    stored_answer, replied = latest_evidence(case.log).get("answer"), case.ledger.replied
+    stored_answer, reply = latest_evidence(case.log).get("answer"), case.ledger.replied
     level = stored_answer["status"].replace("-", " ").upper() if stored_answer else answer(case.verdict)
     summary = f"{case.opening['title']} ({case.opening['issuer']}: {level})"
     lines = [f"Issue: {case.opening['title']}"]
@@ -103,7 +103,7 @@ def request_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
     lines.append("History:")
     lines += [f"- {utc(event.body['when'])}: {event_words(event)}" for event in events]
     lines.append("Facts, trials and duties: packet.html and packet.json.")
-    recipients_ticket = replied.number if replied is not None and replied.party == packet.recipient else ""
+    recipients_ticket = reply.number if reply is not None and reply.party == packet.recipient else ""
     return {
         "documentId": "",
         "internalCaseNumber": case.ledger.about.ticket or case.id,
@@ -134,14 +134,14 @@ def _list_fields_to_fill(packet: Packet) -> list[str]:
     return [name for name in TO_FILL if not request.get(name)]
 
 
-def cut(text: str, most: int) -> str:
-    """Truncate text to `most` UTF-16 code units, which is how services count length, ending it with three dots.
+def cut(text: str, limit: int) -> str:
+    """Truncate text to `limit` UTF-16 code units, which is how services count length, ending it with three dots.
 
     >>> cut("abcdef", 5), cut("abcde", 5)
     ('ab...', 'abcde')
     """
     units = text.encode("utf-16-le")
-    return text if len(units) <= 2 * most else units[: 2 * (most - 3)].decode("utf-16-le", "ignore") + "..."
+    return text if len(units) <= 2 * limit else units[: 2 * (limit - 3)].decode("utf-16-le", "ignore") + "..."
 
 
 class _Pages(Report):
@@ -149,7 +149,7 @@ class _Pages(Report):
 
     def _packet_page(self, template: str, heading: str, packet: Packet, **values: object) -> str:
         case = packet.case
-        return self._case(
+        return self._case_page(
             template,
             f"{heading} {_recipient(packet)}",
             case,
@@ -205,8 +205,15 @@ def _cited_duties(packet: Packet) -> Iterator[DutyStatus]:
         yield from referral.clauses
     if not packet.referrals:
         yield from packet.possible
-    for side in list_duties(packet):
-        yield from (*side.now, *side.not_yet, *side.unclear, *side.done, *side.ended, *side.always)
+    for party_duties in list_duties(packet):
+        yield from (
+            *party_duties.now,
+            *party_duties.not_yet,
+            *party_duties.unclear,
+            *party_duties.done,
+            *party_duties.ended,
+            *party_duties.always,
+        )
 
 
 def describe(packet: Packet, output: str, form: str) -> str:
@@ -215,16 +222,16 @@ def describe(packet: Packet, output: str, form: str) -> str:
     if form == "json":
         parts = {"events": packet.events_left_out, "facts": left_out, "fields": dict(packet.left_out)}
         summary = {"packet": output, "recipient": packet.recipient, "left_out": parts, "names_replaced": dict(sorted(names.items()))}
-        return _document(
+        return _to_json_text(
             {"schema": "supportable/packet-summary/1", "case": packet.case.id, **summary, "to_fill": _list_fields_to_fill(packet)}
         )
-    replaced = ", ".join(counted(count, kind) for kind, count in sorted(names.items()))
-    typed = ", ".join(shortened(packet.typed_names, _NAMES_SHOWN))
+    replaced_counts = ", ".join(counted(count, kind) for kind, count in sorted(names.items()))
+    typed_names = ", ".join(shortened(packet.typed_names, _NAMES_SHOWN))
     lines = [
         f"{output}: case {packet.case.id} for {_recipient(packet)}",
         "  redaction did not change the verdict",
-        f"  names replaced: {replaced or 'none'}",
-        *([f"  taken for names in your text: {typed}"] if typed else []),
+        f"  names replaced: {replaced_counts or 'none'}",
+        *([f"  taken for names in your text: {typed_names}"] if typed_names else []),
         f"  omitted: {counted(left_out, 'fact')} that no rule or trial uses, {counted(packet.events_left_out, 'event')} about others",
         f"  fields to complete in tsanet.json: {', '.join(_list_fields_to_fill(packet))}",
         f"  typed text: {counted(len(packet.typed_text), 'item') if packet.typed_text else 'none'}",

@@ -53,7 +53,7 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
             "recorded": list(map(_referral_of, packet.referrals)),
             "possible": list(map(duty_status_of, packet.possible)),
         },
-        "duties": [party_duties_of(side, duty_status_of) for side in list_duties(packet)],
+        "duties": [party_duties_of(party_duties, duty_status_of) for party_duties in list_duties(packet)],
         "events": list(map(_event_of, events)),
         "trials": trials,
         "deployment": _deployment_of(case.deployment),
@@ -90,7 +90,7 @@ def list_duties(packet: Packet) -> list[PartyDuties]:
     case = packet.case
     if not case.ledger.state.is_open:
         return []
-    return [side for side in next_acts(case.ledger.state, case.duties) if side.party in packet.sides]
+    return [party_duties for party_duties in next_acts(case.ledger.state, case.duties) if party_duties.party in packet.sides]
 
 
 _INTERNAL_ENVIRONMENT_FIELDS = ("digest", "supposed", "missing", "vouched", "without", "apart_from_end", "lacks")

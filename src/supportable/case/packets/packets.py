@@ -113,7 +113,7 @@ def _list_typed_text(events: Sequence[Event], redaction: Redaction) -> tuple[str
     return tuple(text for text in texts if text in redaction.free_texts)
 
 
-_HINT = "this is a bug in supportable; `--keep-names` may work around it"
+_BUG_HINT = "this is a bug in supportable; `--keep-names` may work around it"
 
 
 def _collect_rules(case: CaseFile) -> Rules:
@@ -163,7 +163,7 @@ def _replay_redacted(case: CaseFile, log: tuple[Event, ...], component: Componen
         duties = duties_after_removal(case.duties, duties)
     redacted_case = CaseFile(redaction.text(case.id), log, redacted.deployment, verdict, duties, ledger_of(log, component), case.policy)
     if redacted_case.ledger.state != case.ledger.state or _without_sentences(redacted_case.duties) != _without_sentences(case.duties):
-        raise CaseError("redaction would change the state of the case; nothing was written", hint=_HINT)
+        raise CaseError("redaction would change the state of the case; nothing was written", hint=_BUG_HINT)
     return redacted_case
 
 
@@ -172,7 +172,7 @@ def _choose_events(log: Sequence[Event], component: Component, recipient: str, s
     retracted = retracted_events(log)
     events = [event for event in log if event.number not in retracted]
     about_component = [event for event in events if _is_about(event, component, recipient)]
-    return tuple(event for event in about_component if _concerns_sides(event.kind, event.body, sides))
+    return tuple(event for event in about_component if _concerns_parties(event.kind, event.body, sides))
 
 
 def _drop_other_components(event: Event, component: Component) -> Event:
@@ -180,7 +180,7 @@ def _drop_other_components(event: Event, component: Component) -> Event:
     if "third_party" not in event.body:
         return event
     body = {name: value for name, value in event.body.items() if name != "suspects"}
-    return event._replace(body={**body, "third_party": [plain for plain in body["third_party"] if component.has_id(plain["id"])]})
+    return event._replace(body={**body, "third_party": [stored for stored in body["third_party"] if component.has_id(stored["id"])]})
 
 
 def _is_about(event: Event, component: Component, recipient: str) -> bool:
@@ -188,10 +188,10 @@ def _is_about(event: Event, component: Component, recipient: str) -> bool:
     return recipient == "customer" or is_about(event.kind, event.body, component)
 
 
-def same_findings(first: Verdict, other: Verdict) -> bool:
+def same_findings(first: Verdict, second: Verdict) -> bool:
     """Whether two verdicts have the same level, bounds and label, and the same outcome for every clause."""
-    levels = [(verdict.level, verdict.worst, verdict.best, verdict.label, verdict.applies) for verdict in (first, other)]
-    codes = [[(finding.clause.id, finding.code) for finding in verdict.findings] for verdict in (first, other)]
+    levels = [(verdict.level, verdict.worst, verdict.best, verdict.label, verdict.applies) for verdict in (first, second)]
+    codes = [[(finding.clause.id, finding.code) for finding in verdict.findings] for verdict in (first, second)]
     return levels[0] == levels[1] and codes[0] == codes[1]
 
 
@@ -208,10 +208,10 @@ def _redact_keeping_verdict(case: CaseFile, redaction: Redaction, included: froz
         redacted = redact_deployment(case.verdict.deployment, redaction, included, parties)
         if same_findings(case.verdict, by_policy(redacted.deployment, case.policy)):
             return redacted
-    raise CaseError("redaction would change the verdict; nothing was written", hint=_HINT)
+    raise CaseError("redaction would change the verdict; nothing was written", hint=_BUG_HINT)
 
 
-def _concerns_sides(kind: str, body: Mapping[str, object], sides: frozenset[str]) -> bool:
+def _concerns_parties(kind: str, body: Mapping[str, object], sides: frozenset[str]) -> bool:
     """Whether an event concerns these parties. Efforts and trials concern everyone."""
     if kind in ("corrected", "removed") or body.get("what") in ("owner", "priority", "ticket"):
         return False
@@ -260,11 +260,11 @@ def _list_possible_referrals(case: CaseFile, recipient: str) -> tuple[DutyStatus
     return tuple(duty for duty in on_referral if "not" not in duty.clause.modality and duty.is_quoted)
 
 
-def save(made: Packet, output: Path, mapping: Path | None, replace: bool) -> None:
+def save(packet: Packet, output: Path, mapping: Path | None, replace: bool) -> None:
     """Write the packet and the optional pseudonym mapping: both files or neither."""
-    files = [(output, archive(made.members))]
+    files = [(output, archive(packet.members))]
     if mapping is not None:
-        names = [{"kind": name.kind, "name": name.name, "pseudonym": name.pseudonym} for name in made.renamed]
-        document = {"schema": "supportable/packet-names/1", "case": made.stored_id, "case_in_packet": made.case.id, "names": names}
+        names = [{"kind": name.kind, "name": name.name, "pseudonym": name.pseudonym} for name in packet.renamed]
+        document = {"schema": "supportable/packet-names/1", "case": packet.stored_id, "case_in_packet": packet.case.id, "names": names}
         files.append((mapping, (json.dumps(document, indent=2, ensure_ascii=False) + "\n").encode()))
     save_files(files, replace)

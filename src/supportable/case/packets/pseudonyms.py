@@ -3,7 +3,7 @@
 The node `EXN1.contoso.example` gives `node-1` for `EXN1`, and `domain-1` for both `contoso.example` and `contoso`.
 `redaction.py` then replaces them. A deployment is all facts about a system, and a label is a part of a domain between dots.
 
-The first meaning of a name stays, and numbers are given in the order of finding. So the order of `names_of` matters:
+The first meaning of a name stays, and numbers are given in the order of finding. So the order of the search matters:
 
 1. names in facts: the deployment, its nodes, cluster, domains, sites and contracts;
 2. domains that follow these nodes in texts, the labels of all domains, and IP addresses;
@@ -44,7 +44,7 @@ from supportable.facts.fields import FIELDS
 from supportable.language.words import is_plain, word_list
 
 
-class _Name(NamedTuple):
+class _FoundName(NamedTuple):
     """A name that was found. All names of one `thing` get the same pseudonym."""
 
     kind: str
@@ -53,10 +53,10 @@ class _Name(NamedTuple):
     is_guess: bool = False
 
 
-def _name(kind: str, text: str, *, of: str | None = None) -> _Name:
+def _found_name(kind: str, text: str, *, of: str | None = None) -> _FoundName:
     """Return a name that was found. With `of`, it is a second name for that thing, and shares its pseudonym."""
     thing = text if of is None else of
-    return _Name(kind, text, thing.casefold())
+    return _FoundName(kind, text, thing.casefold())
 
 
 _PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
@@ -64,22 +64,22 @@ _PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
 
 
 def names_of(
-    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules, guessed: Iterable[Named] = ()
+    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules, guessed_names: Iterable[Named] = ()
 ) -> tuple[Renamed, ...]:
-    """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed` names.
+    """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed_names` names.
 
     Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
     """
     all_texts = list(texts)
     names = _names_in_facts(deployments, recipient, rules)
     hosts = [name.text for name in names.values() if name.kind == "node"]
-    _add_names(names, [_name("domain", domain) for domain in _domains_in(all_texts, hosts)])
+    _add_names(names, [_found_name("domain", domain) for domain in _domains_in(all_texts, hosts)])
     for name in list(names.values()):
         if name.kind == "domain":
             labels = [label for label in _labels_of(name.text) if label.casefold() not in word_list("host_labels")]
             _add_names(names, [name._replace(text=label) for label in labels])
     for text in all_texts:
-        _add_names(names, [_name("address", text[start:end]) for start, end in find_addresses(text)])
+        _add_names(names, [_found_name("address", text[start:end]) for start, end in find_addresses(text)])
 
     # These come last, so that the names above have the same pseudonyms as in packets of earlier versions.
     other_names = [named for deployment in deployments for named in deployment.other_names]
@@ -93,7 +93,7 @@ def names_of(
     full_domains = [domain for domain in domains if "." in domain]
     _add_other_names(names, _machines_in(all_texts, full_domains))
     certain_names = set(names)
-    _add_other_names(names, guessed)
+    _add_other_names(names, guessed_names)
     for text in names.keys() - certain_names:
         names[text] = names[text]._replace(is_guess=True)
 
@@ -102,10 +102,10 @@ def names_of(
     return tuple(entry for entry in renamed if not _PLACEHOLDER.fullmatch(entry.name))
 
 
-def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: Rules) -> dict[str, _Name]:
+def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: Rules) -> dict[str, _FoundName]:
     literals = literals_of(rules)
     public = {kind: literals.get(field, ()) for field, kind in NAMING.items()}
-    names: dict[str, _Name] = {}
+    names: dict[str, _FoundName] = {}
     for deployment in deployments:
         for name in _names_in_deployment(deployment, recipient):
             if name.text.strip() and name.text not in public.get(name.kind, ()):
@@ -113,9 +113,9 @@ def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: Ru
     return names
 
 
-def _add_names(names: dict[str, _Name], found: Iterable[_Name]) -> None:
+def _add_names(names: dict[str, _FoundName], new_names: Iterable[_FoundName]) -> None:
     """Add names by their text in lower case. The first meaning of a text stays."""
-    for name in found:
+    for name in new_names:
         names.setdefault(name.text.casefold(), name)
 
 
@@ -134,26 +134,26 @@ def guess_names(events: Iterable[Event]) -> list[Named]:
     return sorted(dict.fromkeys(names), key=lambda named: named[0] == "domain" and "." not in named[1])
 
 
-def _add_other_names(names: dict[str, _Name], others: Iterable[Named]) -> None:
+def _add_other_names(names: dict[str, _FoundName], others: Iterable[Named]) -> None:
     """Add names that no fact has. A machine's full name gives its domain too, and a domain its labels."""
     for kind, text in others:
         host, _, domain = text.partition(".")
         if IP_ADDRESS.fullmatch(text):
-            found = [_name("address", text)]
+            new_names = [_found_name("address", text)]
         elif kind == "domain":
-            found = _names_of_domain(text)
+            new_names = _names_of_domain(text)
         elif kind == "node" and domain:
-            found = [_name(kind, host), *_names_of_domain(domain)]
+            new_names = [_found_name(kind, host), *_names_of_domain(domain)]
         else:
-            found = [_name(kind, text)]
-        _add_names(names, [name for name in found if not _is_ordinary(name.text)])
+            new_names = [_found_name(kind, text)]
+        _add_names(names, [name for name in new_names if not _is_ordinary(name.text)])
 
 
-def _names_of_domain(domain: str) -> list[_Name]:
+def _names_of_domain(domain: str) -> list[_FoundName]:
     labels = _labels_of(domain)
     if "." in domain and all(map(_is_ordinary, labels)):
         return []
-    return [_name("domain", text, of=domain) for text in (domain, *labels)]
+    return [_found_name("domain", text, of=domain) for text in (domain, *labels)]
 
 
 def _is_ordinary(name: str) -> bool:
@@ -179,12 +179,12 @@ def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[Named
             yield "node", host
 
 
-def _with_pseudonyms(found: list[_Name]) -> tuple[Renamed, ...]:
+def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[Renamed, ...]:
     """Number the things of each kind, skipping pseudonyms that collide with a real name."""
-    taken = {name.text.casefold() for name in found}
+    taken = {name.text.casefold() for name in new_names}
     pseudonyms: dict[tuple[str, str], str] = {}
     numbers: Counter[str] = Counter()
-    for name in found:
+    for name in new_names:
         if (name.kind, name.thing) in pseudonyms:
             continue
         # A word that only looks like a host may be a database, so it must not read as one more node.
@@ -193,33 +193,33 @@ def _with_pseudonyms(found: list[_Name]) -> tuple[Renamed, ...]:
         while f"{stem}-{numbers[stem]}" in taken:
             numbers[stem] += 1
         pseudonyms[name.kind, name.thing] = f"{stem}-{numbers[stem]}"
-    return tuple(Renamed(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in found)
+    return tuple(Renamed(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in new_names)
 
 
-def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_Name]:
+def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_FoundName]:
     """Yield each name in a deployment."""
     slug = re.sub(r"[^a-z0-9]+", "-", deployment.name.lower()).strip("-")
-    yield _name("deployment", deployment.name)
-    yield _name("deployment", slug, of=deployment.name)
+    yield _found_name("deployment", deployment.name)
+    yield _found_name("deployment", slug, of=deployment.name)
     nodes = [item.name for item in deployment.nodes]
     # Unattributed facts belong to no known machine, but may still name one.
     node_facts = [fact for fact in deployment.unattributed if fact.field.partition(".")[0] == "nodes"]
     nodes += [fact.item for fact in node_facts if fact.item]
     for name in nodes:
         host = host_of(name)
-        yield _name("node", host)
+        yield _found_name("node", host)
         if host != name:
-            yield _name("domain", name.partition(".")[2])
+            yield _found_name("domain", name.partition(".")[2])
     for field, fact in _every_fact(deployment):
         if field in NAMING:
             for name in _reported_values(fact):
-                yield _name(NAMING[field], name)
-    for loose in deployment.unattributed:
-        if loose.field in NAMING and isinstance(loose.value, str):
-            yield _name(NAMING[loose.field], loose.value)
+                yield _found_name(NAMING[field], name)
+    for unattributed in deployment.unattributed:
+        if unattributed.field in NAMING and isinstance(unattributed.value, str):
+            yield _found_name(NAMING[unattributed.field], unattributed.value)
     for item in deployment.listing("contracts").items:
         if party_of(item) != recipient:
-            yield _name("contract", item.name)
+            yield _found_name("contract", item.name)
 
 
 def _every_fact(deployment: Deployment) -> Iterator[tuple[str, Fact]]:

@@ -86,15 +86,15 @@ def without_secrets(text: str) -> str:
     return _ADDRESS_WITH_NAME.sub(ADDRESS, text)
 
 
-def _hide_windows_account(found: re.Match[str]) -> str:
-    domain, user = found.groups()
+def _hide_windows_account(match: re.Match[str]) -> str:
+    domain, user = match.groups()
     _, dot, ending = user.rpartition(".")
     is_file = bool(dot) and ending.casefold() in word_list("file_endings")
-    return found[0] if is_file or _NO_DOMAIN.fullmatch(domain) else f"{domain}\\{SECRET}"
+    return match[0] if is_file or _NO_DOMAIN.fullmatch(domain) else f"{domain}\\{SECRET}"
 
 
-def _hide_account(found: re.Match[str]) -> str:
-    return found[0] if _UNIT_OR_VERSION.fullmatch(found[0]) else ADDRESS
+def _hide_account(match: re.Match[str]) -> str:
+    return match[0] if _UNIT_OR_VERSION.fullmatch(match[0]) else ADDRESS
 
 
 def host_of(name: str) -> str:
@@ -124,9 +124,9 @@ def whole_words(names: Sequence[str], after: str = "") -> re.Pattern[str] | None
     """
     if not names:
         return None
-    behind = after or r"(?![^\W_])"
+    following = after or r"(?![^\W_])"
     any_name = "|".join(f"({re.escape(name)})" for name in names)
-    return re.compile(rf"(?<![^\W_])(?:{any_name}){behind}", re.IGNORECASE)
+    return re.compile(rf"(?<![^\W_])(?:{any_name}){following}", re.IGNORECASE)
 
 
 def literals_of(rules: Rules) -> dict[str, frozenset[Value | Absence]]:
@@ -147,13 +147,13 @@ def literals_of(rules: Rules) -> dict[str, frozenset[Value | Absence]]:
 
 def fields_to_include(rules: Rules, components: Iterable[str]) -> frozenset[str]:
     """Return the fields and listings that a clause reads, and those that are components of trials."""
-    read = {name for clause, matrices in rules for name in fields_read(clause, matrices)}
+    clause_fields = {name for clause, matrices in rules for name in fields_read(clause, matrices)}
     wanted = set(components)
     # A component may be a group of fields.
     prefixes = tuple(f"{name}." for name in wanted)
     candidates = in_order({*FIELDS, *wanted})
-    of_trials = {name for name in candidates if name in wanted or name.startswith(prefixes)}
-    return frozenset(read | of_trials)
+    trial_fields = {name for name in candidates if name in wanted or name.startswith(prefixes)}
+    return frozenset(clause_fields | trial_fields)
 
 
 class Redaction:
@@ -180,21 +180,21 @@ class Redaction:
         self._pattern = whole_words([name.name for name in longest_first])
         self._redacted_texts: dict[str, str] = {}
         self._replacements: dict[str, dict[str, str]] = {}
-        self._taken: dict[str, set[str]] = {}
+        self._used_replacements: dict[str, set[str]] = {}
 
     def text(self, text: str) -> str:
         """Redact secrets, phone numbers, IP addresses and names in text. Field names are not changed."""
         if text in FIELDS or text in LISTINGS:
             return text
         if text not in self._redacted_texts:
-            self._redacted_texts[text] = self._replace(without_secrets(text), self._address, self._without_names)
+            self._redacted_texts[text] = self._replace_around_addresses(without_secrets(text), self._replace_address, self._without_names)
         return self._redacted_texts[text]
 
     def typed(self, text: str) -> str:
         """Redact what somebody typed, in which any mixed word may be a password."""
         # Phone numbers come first, because a mixed word may have half of one: `Tel.040 5550123`.
-        plain = self._replace(without_secrets(text), str, hide_phone_numbers)
-        return self.label(hide_mixed_words(plain, self._mask_names))
+        without_phones = self._replace_around_addresses(without_secrets(text), str, hide_phone_numbers)
+        return self.label(hide_mixed_words(without_phones, self._mask_names))
 
     def label(self, text: str) -> str:
         """Redact or leave out free text, such as the name that somebody gave to a file or a lab."""
@@ -209,7 +209,7 @@ class Redaction:
         """Redact the number of a ticket, which may look like a phone number."""
         return number if number.isdigit() else self.text(number)
 
-    def _replace(self, text: str, for_address: Callable[[str], str], for_rest: Callable[[str], str]) -> str:
+    def _replace_around_addresses(self, text: str, for_address: Callable[[str], str], for_rest: Callable[[str], str]) -> str:
         """Change the IP addresses of a text and the rest separately, so that a node called `101` does not break `192.0.2.101`."""
         parts, position = [], 0
         for start, end in find_addresses(text):
@@ -217,7 +217,7 @@ class Redaction:
             position = end
         return "".join([*parts, for_rest(text[position:])])
 
-    def _address(self, address: str) -> str:
+    def _replace_address(self, address: str) -> str:
         return self._pseudonym_by_address.get(address.casefold(), "[IP address]")
 
     def _without_names(self, text: str) -> str:
@@ -228,7 +228,7 @@ class Redaction:
 
     def _mask_names(self, word: str) -> str:
         """Put `node` in place of each address and name, and of what is already hidden."""
-        word = self._replace(word, lambda _: SECRET, str)
+        word = self._replace_around_addresses(word, lambda _: SECRET, str)
         word = _HIDDEN_PART.sub("node", word)
         return word if self._pattern is None else self._pattern.sub("node", word)
 
@@ -243,11 +243,11 @@ class Redaction:
         """Return the redacted text, with a numeric suffix if another original of this kind has the same replacement."""
         replacements = self._replacements.setdefault(kind, {})
         if original not in replacements:
-            taken = self._taken.setdefault(kind, {str(literal) for literal in self._literals.get(kind, ())})
-            first = self.text(original) if replaced is None else replaced
-            candidate, number = first, 2
+            taken = self._used_replacements.setdefault(kind, {str(literal) for literal in self._literals.get(kind, ())})
+            replacement = self.text(original) if replaced is None else replaced
+            candidate, number = replacement, 2
             while candidate in taken:
-                candidate, number = f"{first} ({number})", number + 1
+                candidate, number = f"{replacement} ({number})", number + 1
             taken.add(candidate)
             replacements[original] = candidate
         return replacements[original]
@@ -308,15 +308,15 @@ def redact_deployment(
 
 
 def _redact_doubt(record: Unsettled, redaction: Redaction, included: frozenset[str]) -> Unsettled:
-    """Redact the record of something that the evidence leaves unsettled. `might` has the values that it could mean."""
-    might = []
+    """Redact the record of an unclear input, including the values that it could mean."""
+    possible_values = []
     for field, value in record.might:
         if field in included:
-            might.append((field, value if isinstance(value, Absence) else redaction.value(field, value)))
+            possible_values.append((field, value if isinstance(value, Absence) else redaction.value(field, value)))
     return record._replace(
         reason=redaction.text(record.reason),
         source=redaction.source(record.source),
-        might=tuple(might),
+        might=tuple(possible_values),
         words=redaction.text(record.words),
         remedy=redaction.text(record.remedy),
         item=record.item and redaction.item("nodes", record.item),

@@ -32,8 +32,8 @@ ITEMS_MAX = 6
 WORDS_MAX = 30
 BASIS_WORDS_MAX = 120
 
-_APPLICATION = (PRODUCT, RELEASE, "workload.edition", "workload.service_pack", "workload.cumulative_update")
-_NODE = (SYSTEM, "nodes.os.minor_release", "nodes.os.edition", "nodes.os.service_pack")
+_APPLICATION_FIELDS = (PRODUCT, RELEASE, "workload.edition", "workload.service_pack", "workload.cumulative_update")
+_NODE_FIELDS = (SYSTEM, "nodes.os.minor_release", "nodes.os.edition", "nodes.os.service_pack")
 _OUTCOMES = {"resolved": "resolved the issue", "not-resolved": "did not resolve it", "pending": "awaiting a result"}
 
 
@@ -103,9 +103,9 @@ def _find_basis(events: Sequence[Event], component: Component) -> tuple[Event | 
 
 
 def _find_ticket(packet: Packet, events: Sequence[Event]) -> str:
-    replied = packet.case.ledger.replied
-    if replied is not None and replied.party == packet.recipient and replied.number:
-        return replied.number
+    reply = packet.case.ledger.replied
+    if reply is not None and reply.party == packet.recipient and reply.number:
+        return reply.number
     if packet.recipient != packet.case.component.party:
         return ""
     for event in reversed(events):
@@ -134,32 +134,32 @@ def list_documents(case: CaseFile, rules: Iterable[Clause]) -> tuple[Document, .
 
 def _describe_system(case: CaseFile) -> Iterator[tuple[str, str]]:
     deployment, component = case.deployment, case.component
-    yield "Application", "; ".join(dict.fromkeys(_describe(view, _APPLICATION) for view in deployment.member_views()))
+    yield "Application", "; ".join(dict.fromkeys(_describe_fields(view, _APPLICATION_FIELDS) for view in deployment.member_views()))
     yield "Operating system", _describe_nodes(deployment)
     if component.id != CLUSTER_SERVICE.id or not component.product:
-        yield "Cluster software", _describe(deployment.values, (SERVICE,))
+        yield "Cluster software", _describe_fields(deployment.values, (SERVICE,))
     if component != CLUSTER_SERVICE:
         yield "Third party", describe_component(component)
     yield f"Version of {component.name}", find_version(deployment, component)
 
 
 def _describe_lab(lab: Deployment) -> str:
-    parts = (_describe(lab.values, _APPLICATION), _describe_nodes(lab), _describe(lab.values, (SERVICE,)))
+    parts = (_describe_fields(lab.values, _APPLICATION_FIELDS), _describe_nodes(lab), _describe_fields(lab.values, (SERVICE,)))
     return "; ".join(filter(None, parts))
 
 
 def _describe_nodes(deployment: Deployment) -> str:
-    systems = Counter(filter(None, (_describe(node.values, _NODE) for node in deployment.nodes)))
-    kinds = list(systems)
+    node_count_by_os = Counter(filter(None, (_describe_fields(node.values, _NODE_FIELDS) for node in deployment.nodes)))
+    kinds = list(node_count_by_os)
     # A count would mislead if some nodes are not known.
     if deployment.node_list.complete:
-        kinds = [f"{system} ({counted(count, 'node')})" for system, count in systems.items()]
+        kinds = [f"{os_name} ({counted(count, 'node')})" for os_name, count in node_count_by_os.items()]
     return "; ".join(shortened(kinds, ITEMS_MAX))
 
 
-def _describe(values: Values, fields: Sequence[str]) -> str:
-    named = [field for field in fields if values.get(field, ABSENT) not in (ABSENT, "other")]
-    return describe_values({field: values[field] for field in named})
+def _describe_fields(values: Values, fields: Sequence[str]) -> str:
+    known_fields = [field for field in fields if values.get(field, ABSENT) not in (ABSENT, "other")]
+    return describe_values({field: values[field] for field in known_fields})
 
 
 def _select_rules(packet: Packet) -> Iterator[Clause]:

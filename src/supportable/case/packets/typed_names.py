@@ -41,13 +41,13 @@ def find_names(text: str) -> Iterator[Named]:
     """
     text = _WITH_ODD_SIGN.sub("", text)
     previous_word = ""
-    for found in _WORD.finditer(text):
-        word = found[0][:_DNS_NAME_MAX]
+    for match in _WORD.finditer(text):
+        word = match[0][:_DNS_NAME_MAX]
         if "." in word:
             yield from _read_dotted(word, previous_word)
         elif hosts := [part for part in word.split("_") if _is_host(part, previous_word)]:
             yield from (("node", host) for host in hosts)
-        elif text.startswith(f"\\{SECRET}", found.end()):
+        elif text.startswith(f"\\{SECRET}", match.end()):
             # The domain of a Windows account whose user is hidden: `CONTOSO\[secret]`.
             yield "domain", word
         previous_word = word.casefold()

@@ -4,7 +4,7 @@ The policy is a list of duties: rules (clauses) on what each party must or may d
 (the "provider") and other vendors act only as these allow. The customer may take any action, and efforts and trials may have any result.
 Under Microsoft's KB 810986, one path is: an effort fails, support suspects the cluster software, support requests its removal.
 
-States are `rules.State` values, reached with the same functions that real cases use, so the results also hold for real cases.
+States are `rules.CaseState` values, reached with the same functions that real cases use, so the results also hold for real cases.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ class Transition(NamedTuple):
 
 
 class Exploration(NamedTuple):
-    """All reachable states. `steps` has the transitions out of each, and `before` the state and move that lead to it on a shortest path."""
+    """All reachable states. `steps` has the transitions out of each, and `predecessors` the last step of a shortest path to it."""
 
     start: State
     steps: dict[State, tuple[Transition, ...]]
@@ -62,27 +62,27 @@ class Exploration(NamedTuple):
             state = earlier
         return tuple(reversed(transitions))
 
-    def first(self, wanted: Callable[[State], bool]) -> State | None:
+    def first(self, matches: Callable[[State], bool]) -> State | None:
         """Return the nearest matching state, or `None`. States are in breadth-first order."""
-        return next((state for state in self.steps if wanted(state)), None)
+        return next((state for state in self.steps if matches(state)), None)
 
 
 def explore(duties: Sequence[Duty], start: State | None = None) -> Exploration:
     """Return every state reachable from `start`, by default a new case whose issue is related to the application."""
-    first = start or State(related="yes")
+    initial_state = start or State(related="yes")
     component = _component_of(duties)
     duties = [duty for duty in duties if duty.applies is not FALSE]
     steps: dict[State, tuple[Transition, ...]] = {}
-    before: dict[State, tuple[State, Move]] = {}
-    waiting = deque([first])
-    while waiting:
-        state = waiting.popleft()
+    predecessors: dict[State, tuple[State, Move]] = {}
+    queue = deque([initial_state])
+    while queue:
+        state = queue.popleft()
         steps[state] = tuple(moves(state, duties))
         for move, after in steps[state]:
-            if after != first and after not in before:
-                before[after] = (state, move)
-                waiting.append(after)
-    return Exploration(first, steps, before, component)
+            if after != initial_state and after not in predecessors:
+                predecessors[after] = (state, move)
+                queue.append(after)
+    return Exploration(initial_state, steps, predecessors, component)
 
 
 def _component_of(duties: Sequence[Duty]) -> Component:
@@ -102,24 +102,24 @@ def moves(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
 def _list_actions(state: State, duties: Sequence[Duty]) -> Iterator[Transition]:
     component = _component_of(duties)
     statuses = duty_statuses(duties, state)
-    possible: dict[tuple[str, str], None] = {}
+    possible_acts: dict[tuple[str, str], None] = {}
     for duty in statuses:
         clause = duty.clause
         if duty.truth is not TRUE or clause.modality not in DOABLE_MODALITIES:
             continue
         # Ongoing actions do not change the state, and a duty without conditions is no step in the course of a case.
         if clause.act not in ONGOING and (clause.when or clause.until):
-            possible[clause.party, clause.act] = None
-    for party, act in possible:
+            possible_acts[clause.party, clause.act] = None
+    for party, act in possible_acts:
         if after_act(state, party, act) != state:
             for permit in ruling_on(duties, state, act, component, party).stated_permits:
                 yield from _take_action(state, party, act, permit.clause, component)
     # The customer needs no rule to act.
     if state.removal in ("suggested", "requested"):
         for act in (act_for("remove-component", component), "decline-removal"):
-            yield from _take_action(state, CUSTOMER, act, None, component)
+            yield from _take_action(state, CUSTOMER, act, clause=None, component=component)
     if any("information-requested" in duty.clause.when for duty in statuses):
-        yield from _take_action(state, CUSTOMER, "ask-for-information", None, component)
+        yield from _take_action(state, CUSTOMER, "ask-for-information", clause=None, component=component)
 
 
 def _take_action(state: State, party: str, act: str, clause: Clause | None, component: Component) -> Iterator[Transition]:

@@ -48,7 +48,7 @@ def support_gaps(exploration: Exploration, duties: Sequence[Duty]) -> tuple[Gap,
     return tuple(gap for gap in gaps if gap is not None)
 
 
-_POINTING = ("engage-vendor", "contact-hardware-vendor", "refer-to-support-provider")
+_REDIRECTING_ACTS = ("engage-vendor", "contact-hardware-vendor", "refer-to-support-provider")
 """Actions other than vendor referrals that send the customer to another party."""
 
 
@@ -67,30 +67,30 @@ def _find_no_troubleshooter(exploration: Exploration, duties: Sequence[Duty], st
 def _describe_lack_of_help(promises: tuple[Clause, ...], in_effect: Sequence[Clause], course: tuple[Transition, ...]) -> Gap:
     """Return the gap for a state in which none of the `promises` of help is in effect."""
     doable = [clause for clause in in_effect if clause.modality in DOABLE_MODALITIES]
-    pointing = tuple(clause for clause in doable if clause.act in _POINTING or refers_to_vendor(clause.act))
+    redirections = tuple(clause for clause in doable if clause.act in _REDIRECTING_ACTS or refers_to_vendor(clause.act))
     if promises:
         why = "no policy requires any party to troubleshoot the issue" + (" any longer" if course else "")
-    elif pointing:
+    elif redirections:
         why = "no policy requires any party to troubleshoot the issue, and the rules in effect point to another party"
     else:
         why = "no policy states who troubleshoots the issue (for a fully supported deployment this may go without saying)"
-    return Gap(kind="no one troubleshoots", why=why, course=course, clauses=promises or pointing)
+    return Gap(kind="no one troubleshoots", why=why, course=course, clauses=promises or redirections)
 
 
 def _find_no_liaison(exploration: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Gap | None:
     for state in states:
         in_effect = [duty for duty in duty_statuses(duties, state) if duty.truth is TRUE]
         liaison = [duty for duty in in_effect if duty.clause.act == "act-as-primary-liaison"]
-        refusing = tuple(duty.clause for duty in liaison if duty.clause.modality in ("must-not", "should-not"))
-        if refusing and len(refusing) == len(liaison):
+        disclaimers = tuple(duty.clause for duty in liaison if duty.clause.modality in ("must-not", "should-not"))
+        if disclaimers and len(disclaimers) == len(liaison):
             why = "another vendor is involved, and no policy makes any party the primary liaison"
-            return Gap(kind="no primary liaison", why=why, course=exploration.course(state), clauses=refusing)
+            return Gap(kind="no primary liaison", why=why, course=exploration.course(state), clauses=disclaimers)
     return None
 
 
 def _find_referral_gaps(exploration: Exploration, duties: Sequence[Duty], states: Sequence[State]) -> Iterator[Gap]:
     component = exploration.component
-    to_vendor, back = component.referral, "refer-to-support-provider"
+    to_vendor, back_to_provider = component.referral, "refer-to-support-provider"
     referred_states = [state for state in states if _has_done(state, to_vendor)]
     if not referred_states:
         return
@@ -99,12 +99,12 @@ def _find_referral_gaps(exploration: Exploration, duties: Sequence[Duty], states
     if not any(clause.party == component.party for clause in clauses):
         why = f"the customer is referred to {component.vendor}, whose support policy is not in the packs"
         yield Gap(kind="silent vendor", why=why, course=exploration.course(referred_states[0]), clauses=referrals)
-    sent_back = next((state for state in referred_states if _has_done(state, back)), None)
+    sent_back = next((state for state in referred_states if _has_done(state, back_to_provider)), None)
     if sent_back is not None:
-        referrals_back = tuple(clause for clause in clauses if clause.act == back)
+        referrals_back = tuple(clause for clause in clauses if clause.act == back_to_provider)
         why = "each party's policy refers the customer to the other"
         yield Gap(kind="circle", why=why, course=exploration.course(sent_back), clauses=(*referrals, *referrals_back))
 
 
 def _has_done(state: State, act: str) -> bool:
-    return any(done == act for _, done in state.done)
+    return any(done_act == act for _, done_act in state.done)

@@ -58,17 +58,19 @@ def rehearse_evidence(
     policy, verdict = select_policy(deployment, question, issuer, compiled)
     answer = vendor_answer(verdict, question, policy.others, every=compiled, waivers=reading.waivers)
     components = components_of(deployment, policy.issuer) or (CLUSTER_SERVICE,)
-    about = components[0]
+    selected = components[0]
     if component:
         suspect_id = suspect_ids(deployment, policy.issuer, [component])[0]
-        about = find_component(components, suspect_id) or about
-    duties = duties_of(verdict, deployment, policy._replace(others=()), answer, about, question.as_of)
+        selected = find_component(components, suspect_id) or selected
+    duties = duties_of(verdict, deployment, policy._replace(others=()), answer, selected, question.as_of)
 
-    other_packs = tuple(each for each in compiled if each.pack.issuer != verdict.issuer)
+    other_packs = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer != verdict.issuer)
     others = judge_deployment(verdict.deployment, other_packs)
     for other in others:
-        other_policy = Policy(other.issuer, tuple(each for each in other_packs if each.pack.issuer == other.issuer))
-        other_duties = duties_of(other, verdict.deployment, other_policy, answer=None, component=about)
+        other_policy = Policy(
+            other.issuer, tuple(compiled_pack for compiled_pack in other_packs if compiled_pack.pack.issuer == other.issuer)
+        )
+        other_duties = duties_of(other, verdict.deployment, other_policy, answer=None, component=selected)
         # From another vendor's packs, use only the duties of vendors. Its own customers and support are not parties to this case.
         duties += tuple(duty for duty in other_duties if duty.clause.party in VENDORS)
     return RehearsalReport(
@@ -80,7 +82,7 @@ def rehearse_evidence(
         known=question.known,
         others=others,
         answer=answer,
-        other_components=tuple(component for component in components if component != about),
+        other_components=tuple(component for component in components if component != selected),
     )
 
 

@@ -64,15 +64,15 @@ def picture(exploration: Exploration) -> tuple[Edge, ...]:
     Backward edges are omitted, unless one is the only way to reach a stage.
     """
     edges = _list_edges(exploration)
-    onward = [edge for edge in edges if STAGES.index(edge.origin) < STAGES.index(edge.target)]
+    forward_edges = [edge for edge in edges if STAGES.index(edge.origin) < STAGES.index(edge.target)]
     reached = {stage_of(exploration.start)}
     # Sorted by origin, a forward edge always follows the edges that lead to its origin.
-    for edge in sorted(onward, key=lambda edge: STAGES.index(edge.origin)):
+    for edge in sorted(forward_edges, key=lambda edge: STAGES.index(edge.origin)):
         if edge.origin in reached:
             reached.add(edge.target)
     between_stages = [edge for edge in edges if edge.origin != edge.target]
     to_unreached = [edge for edge in between_stages if edge.target not in reached]
-    selected = {*onward, *to_unreached}
+    selected = {*forward_edges, *to_unreached}
     return tuple(edge for edge in edges if edge in selected)
 
 

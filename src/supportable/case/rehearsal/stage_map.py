@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.case.rehearsal.stages import ENDS, TONES, Connection, Diagram, members
 
 # In pixels: the size of a box, the size of a cell of the grid, and the centre of the top left cell.
-_WIDE, _HIGH = 136.0, 44.0
+_BOX_WIDTH, _BOX_HEIGHT = 136.0, 44.0
 _COLUMN, _ROW = 160.0, 96.0
 _LEFT, _TOP = 89.0, 66.0
 _OUTCOME_ROW = 7
@@ -27,7 +27,7 @@ _GRID = {
 }  # fmt: skip
 """Column and row of each stage."""
 
-_HALF_WIDE, _HALF_HIGH = _WIDE / 2 / _COLUMN, _HIGH / 2 / _ROW
+_HALF_WIDE, _HALF_HIGH = _BOX_WIDTH / 2 / _COLUMN, _BOX_HEIGHT / 2 / _ROW
 """Half the size of a box, in columns and rows."""
 Point = tuple[float, float]
 _Rectangle = tuple[float, float, float, float]
@@ -104,8 +104,8 @@ class Drawing(NamedTuple):
     frames: tuple[Frame, ...]
     boxes: tuple[Box, ...]
     arrows: tuple[Arrow, ...]
-    half_wide: float = _WIDE / 2
-    half_high: float = _HIGH / 2
+    half_wide: float = _BOX_WIDTH / 2
+    half_high: float = _BOX_HEIGHT / 2
 
 
 class _Grid:
@@ -131,29 +131,29 @@ class _Grid:
         column, row = _GRID[stage]
         return self.left + column * _COLUMN, self.y(row)
 
-    def corners(self, way: Connection, frames: dict[str, Frame]) -> list[Point]:
+    def corners(self, arrow: Connection, frames: dict[str, Frame]) -> list[Point]:
         """Return the corners of an arrow."""
-        x, y = self.middle(way.target)
-        if way.origin in frames:
-            frame = frames[way.origin]
-            return [(x, frame.y + frame.height), (x, y - _HIGH / 2)]
-        route = _ROUTES.get((way.origin, way.target))
-        column, row = _GRID[way.origin]
+        x, y = self.middle(arrow.target)
+        if arrow.origin in frames:
+            frame = frames[arrow.origin]
+            return [(x, frame.y + frame.height), (x, y - _BOX_HEIGHT / 2)]
+        route = _ROUTES.get((arrow.origin, arrow.target))
+        column, row = _GRID[arrow.origin]
         if route is None:
-            return _route_directly(self.middle(way.origin), (x, y))
+            return _route_directly(self.middle(arrow.origin), (x, y))
         points = [(self.left + (column + across) * _COLUMN, self.y(row + down)) for across, down in route]
         # Snap both ends to their boxes, because collapsed rows distort the offsets.
-        return [_snap_to_box(points[0], self.middle(way.origin)), *points[1:-1], _snap_to_box(points[-1], (x, y))]
+        return [_snap_to_box(points[0], self.middle(arrow.origin)), *points[1:-1], _snap_to_box(points[-1], (x, y))]
 
 
 def _snap_to_box(point: Point, middle: Point) -> Point:
     """Move the end of an arrow onto the border of the box around `middle`."""
     (x, y), (box_x, box_y) = point, middle
-    is_at_side = abs(x - box_x) >= _WIDE / 2 - 1
+    is_at_side = abs(x - box_x) >= _BOX_WIDTH / 2 - 1
     if is_at_side:
-        side_x = box_x + _WIDE / 2 if x > box_x else box_x - _WIDE / 2
-        return side_x, min(max(y, box_y - _HIGH / 4), box_y + _HIGH / 4)
-    border_y = box_y + _HIGH / 2 if y > box_y else box_y - _HIGH / 2
+        side_x = box_x + _BOX_WIDTH / 2 if x > box_x else box_x - _BOX_WIDTH / 2
+        return side_x, min(max(y, box_y - _BOX_HEIGHT / 4), box_y + _BOX_HEIGHT / 4)
+    border_y = box_y + _BOX_HEIGHT / 2 if y > box_y else box_y - _BOX_HEIGHT / 2
     return x, border_y
 
 
@@ -162,9 +162,9 @@ def _route_directly(origin: Point, target: Point) -> list[Point]:
     (from_x, from_y), (to_x, to_y) = origin, target
     is_same_row = abs(from_y - to_y) < 1
     if is_same_row:
-        to_side = _WIDE / 2 if to_x > from_x else -_WIDE / 2
+        to_side = _BOX_WIDTH / 2 if to_x > from_x else -_BOX_WIDTH / 2
         return [(from_x + to_side, from_y), (to_x - to_side, to_y)]
-    to_border = _HIGH / 2 if to_y > from_y else -_HIGH / 2
+    to_border = _BOX_HEIGHT / 2 if to_y > from_y else -_BOX_HEIGHT / 2
     off_centre = 36
     start_x, end_x = from_x + off_centre, to_x + off_centre
     end_y = to_y - to_border
@@ -178,31 +178,31 @@ def draw(diagram: Diagram) -> Drawing:
     frames = _make_frames(diagram, grid)
     boxes = tuple(_make_box(stage, grid, diagram) for stage in diagram.stages)
     # A label must cover neither a box nor an earlier label.
-    taken = [(box.x - _WIDE / 2, box.y - _HIGH / 2, box.x + _WIDE / 2, box.y + _HIGH / 2) for box in boxes]
+    occupied = [(box.x - _BOX_WIDTH / 2, box.y - _BOX_HEIGHT / 2, box.x + _BOX_WIDTH / 2, box.y + _BOX_HEIGHT / 2) for box in boxes]
     arrows = []
-    for way in diagram.ways:
-        corners = grid.corners(way, frames)
-        label = ", ".join(map(str, way.numbers))
-        x, y = _place_label(corners, half_width=9 + 4.0 * len(label), taken=taken)
-        taken.append((x - 11, y - 11, x + 11, y + 11))
-        arrows.append(Arrow(path=_write_path(corners), label=label, x=x, y=y, by_clause=way.by_clause, marked=way.marked))
-    height = max(box.y for box in boxes) + _HIGH / 2 + 28
+    for arrow in diagram.ways:
+        corners = grid.corners(arrow, frames)
+        label = ", ".join(map(str, arrow.numbers))
+        x, y = _place_label(corners, half_width=9 + 4.0 * len(label), occupied=occupied)
+        occupied.append((x - 11, y - 11, x + 11, y + 11))
+        arrows.append(Arrow(path=_write_path(corners), label=label, x=x, y=y, by_clause=arrow.by_clause, marked=arrow.marked))
+    height = max(box.y for box in boxes) + _BOX_HEIGHT / 2 + 28
     # Draw highlighted arrows on top.
     ordered = sorted(arrows, key=lambda arrow: arrow.marked)
-    width = max([box.x + _WIDE / 2 for box in boxes] + [frame.x + frame.width for frame in frames.values()]) + 8
+    width = max([box.x + _BOX_WIDTH / 2 for box in boxes] + [frame.x + frame.width for frame in frames.values()]) + 8
     return Drawing(width=width, height=height, frames=tuple(frames.values()), boxes=boxes, arrows=tuple(ordered))
 
 
 def _make_box(stage: str, grid: _Grid, diagram: Diagram) -> Box:
     x, y = grid.middle(stage)
-    tone = below = ""
+    tone = caption = ""
     if stage in ENDS:
         rank = ENDS.index(stage)
         tone = TONES[rank]
         captions = {0: "best outcome", len(ENDS) - 1: "withdrawn"}
-        below = captions.get(rank, f"outcome {rank + 1} of {len(ENDS)}")
+        caption = captions.get(rank, f"outcome {rank + 1} of {len(ENDS)}")
     lines = tuple(wrap(diagram.label(stage), 20))
-    return Box(stage=stage, x=x, y=y, lines=lines, tone=tone, below=below, marked=stage in diagram.marked)
+    return Box(stage=stage, x=x, y=y, lines=lines, tone=tone, below=caption, marked=stage in diagram.marked)
 
 
 def _make_frames(diagram: Diagram, grid: _Grid) -> dict[str, Frame]:
@@ -212,7 +212,7 @@ def _make_frames(diagram: Diagram, grid: _Grid) -> dict[str, Frame]:
     frames = {"case": _frame_around(diagram.label("case"), outer, exits=[], padding=(13, 38, 32))}
     if inner != outer:
         # An arrow leaves a frame directly above its target, so the frame has to reach that far.
-        targets = [grid.middle(way.target) for way in diagram.ways if way.origin == "search"]
+        targets = [grid.middle(arrow.target) for arrow in diagram.ways if arrow.origin == "search"]
         frames["search"] = _frame_around(diagram.label("search"), inner, exits=[x for x, _ in targets], padding=(6, 18, 27))
     return frames
 
@@ -221,18 +221,18 @@ def _frame_around(title: str, centres: list[Point], exits: list[float], padding:
     """Return a frame around the boxes at `centres`, which reaches right as far as the x positions in `exits`."""
     pad_sides, pad_top, pad_bottom = padding
     xs, ys = [x for x, _ in centres], [y for _, y in centres]
-    margin = pad_sides + _WIDE / 2
+    margin = pad_sides + _BOX_WIDTH / 2
     left, right = min(xs) - margin, max(xs + exits) + margin
-    top, bottom = min(ys) - _HIGH / 2 - pad_top, max(ys) + _HIGH / 2 + pad_bottom
+    top, bottom = min(ys) - _BOX_HEIGHT / 2 - pad_top, max(ys) + _BOX_HEIGHT / 2 + pad_bottom
     return Frame(title=title, x=left, y=top, width=right - left, height=bottom - top)
 
 
-def _place_label(corners: list[Point], half_width: float, taken: list[_Rectangle]) -> Point:
+def _place_label(corners: list[Point], half_width: float, occupied: list[_Rectangle]) -> Point:
     """Return the free spot that is nearest to about a third of the way along an arrow, or its middle if none is free."""
     spots = [spot for start, end in pairwise(corners) for spot in _list_spots(start, end)]
     preferred = len(spots) * 0.35
     for index in sorted(range(len(spots)), key=lambda index: abs(index - preferred)):
-        if not any(_would_overlap(spots[index], half_width, area) for area in taken):
+        if not any(_would_overlap(spots[index], half_width, area) for area in occupied):
             return spots[index]
     return spots[len(spots) // 2]
 

@@ -70,10 +70,7 @@ class Entry(NamedTuple):
 
 
 class Diagram(NamedTuple):
-    """The reachable `stages`, the arrows (`ways`) and the legend (`entries`).
-
-    `inside` are the events that have no arrow, and `marked` the highlighted stages.
-    """
+    """The reachable stages, the arrows between them, and the legend (`entries`). `marked` are the highlighted stages."""
 
     stages: tuple[str, ...]
     ways: tuple[Connection, ...]
@@ -127,15 +124,15 @@ def _make_legend(edges: Iterable[Edge], stages: tuple[str, ...]) -> tuple[Entry,
 
 def _make_arrows(entries: Iterable[Entry], stages: tuple[str, ...], marked: tuple[str, ...]) -> tuple[Connection, ...]:
     """Return one arrow for each origin and target, with the numbers of all events between them."""
-    entries_by_way: dict[tuple[str, str], list[Entry]] = {}
+    entries_by_pair: dict[tuple[str, str], list[Entry]] = {}
     for entry in entries:
-        for way in entry.ways:
-            entries_by_way.setdefault(way, []).append(entry)
+        for stage_pair in entry.ways:
+            entries_by_pair.setdefault(stage_pair, []).append(entry)
     marked_steps = set(pairwise(marked))
     arrows = []
-    for (origin, target), way_entries in entries_by_way.items():
-        numbers = tuple(entry.number for entry in way_entries)
-        by_clause = any(entry.clause for entry in way_entries)
+    for (origin, target), pair_entries in entries_by_pair.items():
+        numbers = tuple(entry.number for entry in pair_entries)
+        by_clause = any(entry.clause for entry in pair_entries)
         is_marked = any((member, target) in marked_steps for member in members(origin, stages))
         arrows.append(Connection(origin, target, numbers, by_clause, is_marked))
     return tuple(arrows)

@@ -22,7 +22,7 @@ from supportable.errors import CaseFileError, ErrorDetail, EventError, Place, Un
 FORMAT, VERSION = "supportable case", 2
 """Version 2 has texts stored apart from events, or erased events; a case with neither is written as version 1."""
 
-_HEADER: dict[str, type] = {"format": str, "version": int, "case": str, "events": int, "head": str, "contents": list}
+_HEADER_TYPES: dict[str, type] = {"format": str, "version": int, "case": str, "events": int, "head": str, "contents": list}
 
 
 class Imported(NamedTuple):
@@ -34,7 +34,7 @@ class Imported(NamedTuple):
     before: int = 0
 
 
-class _Lines:
+class _ParsedFile:
     """The parsed lines of a file, and every problem found in them."""
 
     def __init__(self, place: Place) -> None:
@@ -89,12 +89,12 @@ def import_case(
         stored = store.events(case)
     except UnknownCase:
         stored = ()
-    common = _count_common_events(stored, events)
-    if common < len(stored):
-        overlap = f"both begin with the same {common} events" if common else "no event is the same"
-        what = f"the store has a case `{case}` with other events: {len(stored)} there, {len(events)} here; {overlap}"
+    common_count = _count_common_events(stored, events)
+    if common_count < len(stored):
+        overlap = f"both begin with the same {common_count} events" if common_count else "no event is the same"
+        problem = f"the store has a case `{case}` with other events: {len(stored)} there, {len(events)} here; {overlap}"
         hint = "nothing was changed; export that case, and import one of the two into another store"
-        raise CaseFileError([ErrorDetail(what, parsed.at(1), hint)])
+        raise CaseFileError([ErrorDetail(problem, parsed.at(1), hint)])
     if len(stored) == len(events):
         return Imported(case, len(events), was_there=True)
     summary = summarise(events, parsed.contents) if summarise else None
@@ -127,8 +127,8 @@ def _find_removal(stored: Sequence[Event], events: Sequence[Event]) -> Removal:
     return Removal(texts=tuple(texts), bodies=tuple(bodies), contents=files_only_of((*stored, *new), texts))
 
 
-def _parse_lines(lines: Iterable[str], place: Place) -> _Lines:
-    parsed = _Lines(place)
+def _parse_lines(lines: Iterable[str], place: Place) -> _ParsedFile:
+    parsed = _ParsedFile(place)
     line_number = 0
     for line_number, line in enumerate(lines, start=1):
         if not line.strip():
@@ -163,12 +163,12 @@ def _check_header(value: Any) -> dict[str, Any]:
             f"format version {value['version']} of an exported case, this program knows versions up to {VERSION}",
             hint="use the later version of supportable that wrote it",
         )
-    if value.keys() != _HEADER.keys() or any(type(value[name]) is not kind for name, kind in _HEADER.items()):
-        raise EventError(f"the first line of an exported case has these fields: {', '.join(f'`{name}`' for name in _HEADER)}")
+    if value.keys() != _HEADER_TYPES.keys() or any(type(value[name]) is not kind for name, kind in _HEADER_TYPES.items()):
+        raise EventError(f"the first line of an exported case has these fields: {', '.join(f'`{name}`' for name in _HEADER_TYPES)}")
     return value
 
 
-def _take_content(parsed: _Lines, value: dict[str, Any]) -> None:
+def _take_content(parsed: _ParsedFile, value: dict[str, Any]) -> None:
     digest, encoded = value["content"], value.get("base64")
     if value.keys() != {"content", "base64"} or not isinstance(digest, str) or not isinstance(encoded, str):
         raise EventError("a content has the fields `content` and `base64`, both strings")
@@ -183,7 +183,7 @@ def _take_content(parsed: _Lines, value: dict[str, Any]) -> None:
     parsed.contents[digest] = data
 
 
-def _check_complete(parsed: _Lines) -> None:
+def _check_complete(parsed: _ParsedFile) -> None:
     """Compare events and contents with the header, and check the hash chain."""
     header = parsed.header
     if not parsed.events:
@@ -195,9 +195,9 @@ def _check_complete(parsed: _Lines) -> None:
         parsed.report(1, f"the header names the case `{header['case']}`, but the events belong to `{parsed.events[0].case}`")
     if parsed.events[-1].digest != header["head"]:
         parsed.report(1, f"the last event does not match the header: its digest is not `{header['head']}`")
-    listed = {digest for digest in header["contents"] if isinstance(digest, str)}
-    for digest in sorted(listed - parsed.contents.keys()):
+    listed_digests = {digest for digest in header["contents"] if isinstance(digest, str)}
+    for digest in sorted(listed_digests - parsed.contents.keys()):
         parsed.report(1, f"the content `{digest}` is listed in the header, but missing")
-    for digest in sorted(parsed.contents.keys() - listed):
+    for digest in sorted(parsed.contents.keys() - listed_digests):
         parsed.report(1, f"the content `{digest}` is not listed in the header")
     parsed.problems.extend(check_log(parsed.events, places=parsed.places))

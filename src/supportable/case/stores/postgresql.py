@@ -88,8 +88,8 @@ _MIGRATION_LOCK = 0x737570706F7274
 """The advisory lock for creating or migrating the schema ("support" in ASCII)."""
 
 _IN_OUR_SCHEMA = f"SET LOCAL search_path = {SCHEMA}"
-_READING = f"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; {_IN_OUR_SCHEMA}"
-_WRITING = f"BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE; {_IN_OUR_SCHEMA}"
+_BEGIN_READ = f"BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; {_IN_OUR_SCHEMA}"
+_BEGIN_WRITE = f"BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE; {_IN_OUR_SCHEMA}"
 
 _OUTCOME_UNKNOWN = "check the case: the last entry was saved completely or not at all"
 _MESSAGES = {
@@ -101,7 +101,7 @@ _MESSAGES = {
     "57014": ("the operation was cancelled", f"{NOTHING_SAVED}; try again"),
 }
 """By SQLSTATE (PostgreSQL manual, appendix A)."""
-_DAMAGED = ("XX", "42", "22")
+_DAMAGE_STATE_CLASSES = ("XX", "42", "22")
 """The SQLSTATE classes for corrupt pages, tables that differ from the schema, and invalid values."""
 
 
@@ -145,7 +145,7 @@ class PostgresqlStore(SqlStore):
         self._parameters = parameters_of_url(url, "the store")
         self._where = server_shown(self._parameters)
         self._busy_s, self._pool = busy_s, pool
-        self._open: Connection[Any] | None = None
+        self._open_connection: Connection[Any] | None = None
         if pool is not None:
             return
         try:
@@ -156,20 +156,20 @@ class PostgresqlStore(SqlStore):
             raise
 
     def close(self) -> None:
-        if self._open is not None:
-            self._open.close()
-            self._give_back()
-            self._open = None
+        if self._open_connection is not None:
+            self._open_connection.close()
+            self._release_to_pool()
+            self._open_connection = None
 
-    def _give_back(self) -> None:
+    def _release_to_pool(self) -> None:
         """Return a borrowed connection to the pool. Without a pool, the store keeps its connection."""
-        if self._pool is not None and self._open is not None:
-            self._pool.release_connection(self._open)
-            self._open = None
+        if self._pool is not None and self._open_connection is not None:
+            self._pool.release_connection(self._open_connection)
+            self._open_connection = None
 
     @contextmanager
     def _reading(self) -> Iterator[Transaction | None]:
-        with self._explain_errors(), self._transaction(_READING) as connection:
+        with self._explain_errors(), self._transaction(_BEGIN_READ) as connection:
             transaction = _Transaction(connection, self._where)
             yield transaction if transaction.schema_version() else None
 
@@ -178,7 +178,7 @@ class PostgresqlStore(SqlStore):
         with self._explain_errors():
             if _schema_version(self._connection(), self._where) < len(MIGRATIONS):
                 self._migrate(self._connection())
-            with self._transaction(_WRITING) as connection:
+            with self._transaction(_BEGIN_WRITE) as connection:
                 yield _Transaction(connection, self._where)
 
     def _migrate(self, connection: Connection[Any]) -> None:
@@ -189,7 +189,7 @@ class PostgresqlStore(SqlStore):
         """
         try:
             connection.execute("SELECT pg_advisory_lock(%s)", (_MIGRATION_LOCK,))
-            with self._transaction(_WRITING):
+            with self._transaction(_BEGIN_WRITE):
                 migrate(connection, self._where)
             connection.execute("SELECT pg_advisory_unlock(%s)", (_MIGRATION_LOCK,))
         except (StoreError, self._psycopg.errors.UniqueViolation, self._psycopg.errors.DeadlockDetected):
@@ -223,7 +223,12 @@ class PostgresqlStore(SqlStore):
             ) from None
         except (self._psycopg.OperationalError, self._psycopg.DatabaseError) as error:
             # The codes 57P.. say that the server ended the session, for example at its shutdown.
-            is_connection_lost = self._open is None or self._open.broken or self._open.closed or (error.sqlstate or "").startswith("57P")
+            is_connection_lost = (
+                self._open_connection is None
+                or self._open_connection.broken
+                or self._open_connection.closed
+                or (error.sqlstate or "").startswith("57P")
+            )
             self.close()
             if error.sqlstate in _MESSAGES:
                 what, hint = _MESSAGES[error.sqlstate]
@@ -232,29 +237,29 @@ class PostgresqlStore(SqlStore):
             if is_connection_lost:
                 raise StoreError(f"{self._where}: the connection to the server was lost", hint=_OUTCOME_UNKNOWN) from None
             reason = error.diag.message_primary or type(error).__name__
-            if (error.sqlstate or "")[:2] in _DAMAGED:
+            if (error.sqlstate or "")[:2] in _DAMAGE_STATE_CLASSES:
                 raise damaged(self._where, f"is damaged, or not a case store: {reason}") from None
             raise StoreError(f"{self._where}: the server reported an error: {reason}", hint=_OUTCOME_UNKNOWN) from None
         finally:
-            self._give_back()
+            self._release_to_pool()
 
     def _connection(self) -> Connection[Any]:
         """Return the connection; connect if there is none or the last one failed."""
-        if self._open is not None and not self._open.closed:
-            return self._open
+        if self._open_connection is not None and not self._open_connection.closed:
+            return self._open_connection
         self.close()
         try:
-            self._open = self._pool.take() if self._pool else connect(self._parameters, self._busy_s)
+            self._open_connection = self._pool.take() if self._pool else connect(self._parameters, self._busy_s)
         except self._psycopg.Error as error:
-            self._open = None
+            self._open_connection = None
             reason = safe_reason(str(error), self._parameters)
             raise StoreError(
                 f"{self._where}: cannot be reached{reason}",
                 hint=f"check that the server is running and the URL is correct: `{URL_FORM}`, with the password in PGPASSWORD",
             ) from None
         if self._pool is None:
-            configure_session(self._open, self._busy_s)
-        return self._open
+            configure_session(self._open_connection, self._busy_s)
+        return self._open_connection
 
 
 def _schema_version(connection: Connection[Any], where: str) -> int:

@@ -95,17 +95,17 @@ class SqlStore(ABC):
         contents: Mapping[str, bytes] | None = None,
         removal: Removal = NOTHING,
     ) -> None:
-        added = _make_rows(events, summary, contents)
+        new_rows = _make_rows(events, summary, contents)
         with self._writing() as transaction:
-            heads = transaction.locked_rows("SELECT number, digest FROM cases WHERE id = ?", added.case)
+            heads = transaction.locked_rows("SELECT number, digest FROM cases WHERE id = ?", new_rows.case)
             head = heads[0] if heads else None
-            _check_follows_head(added, head)
+            _check_follows_head(new_rows, head)
             if head is not None:
                 number, digest = head
-                if transaction.rows("SELECT digest FROM events WHERE case_id = ? AND number = ?", added.case, number) != [(digest,)]:
-                    raise damaged(self._where, f"event {number} of case `{added.case}` is no longer the one that was acknowledged")
-            _write(transaction, added, is_new=head is None)
-            _remove(transaction, added.case, removal)
+                if transaction.rows("SELECT digest FROM events WHERE case_id = ? AND number = ?", new_rows.case, number) != [(digest,)]:
+                    raise damaged(self._where, f"event {number} of case `{new_rows.case}` is no longer the one that was acknowledged")
+            _write(transaction, new_rows, is_new=head is None)
+            _remove(transaction, new_rows.case, removal)
 
     def events(self, case: str) -> tuple[Event, ...]:
         with self._reading() as transaction:
@@ -151,24 +151,24 @@ class SqlStore(ABC):
         raise UnknownCase(f"{self._where}: unknown case `{case}`", hint=hint)
 
 
-def _write(transaction: Transaction, added: _NewRows, *, is_new: bool) -> None:
-    case, first, last = added.case, added.events[0], added.events[-1]
+def _write(transaction: Transaction, new_rows: _NewRows, *, is_new: bool) -> None:
+    case, first, last = new_rows.case, new_rows.events[0], new_rows.events[-1]
     if is_new:
-        summary = added.summary or "{}"
+        summary = new_rows.summary or "{}"
         transaction.write("INSERT INTO cases VALUES (?, ?, ?, ?, ?, ?)", [(case, first.at, last.at, last.number, last.digest, summary)])
     else:
         transaction.write(
             "UPDATE cases SET last_at = ?, number = ?, digest = ?, summary = coalesce(?, summary) WHERE id = ?",
-            [(last.at, last.number, last.digest, added.summary, case)],
+            [(last.at, last.number, last.digest, new_rows.summary, case)],
         )
-    transaction.write("INSERT INTO events VALUES (?, ?, ?, ?, ?, ?, ?)", added.rows)
-    transaction.write("INSERT INTO texts VALUES (?, ?, ?, ?)", added.texts)
-    for digest, compressed in added.contents:
+    transaction.write("INSERT INTO events VALUES (?, ?, ?, ?, ?, ?, ?)", new_rows.rows)
+    transaction.write("INSERT INTO texts VALUES (?, ?, ?, ?)", new_rows.texts)
+    for digest, compressed in new_rows.contents:
         transaction.add_content(digest, compressed)
     transaction.write(
         "INSERT INTO case_contents SELECT ?, digest FROM contents WHERE digest = ?"
         " AND NOT EXISTS (SELECT 1 FROM case_contents WHERE case_id = ? AND digest = contents.digest)",
-        [(case, digest, case) for digest in added.digests],
+        [(case, digest, case) for digest in new_rows.digests],
     )
 
 
@@ -200,7 +200,7 @@ def _make_rows(events: Sequence[Event], summary: Mapping[str, Any] | None, conte
             raise StoreError(f"the content `{digest}` cannot be saved: the data has a different digest")
     texts = [(event, canonical(texts_of(event))) for event in events if event.salt]
     all_json = [*bodies, *(text for _, text in texts)]
-    mentioned = {digest.decode() for text in all_json for digest in _DIGEST.findall(text)}
+    mentioned_digests = {digest.decode() for text in all_json for digest in _DIGEST.findall(text)}
     rows = tuple(
         (event.case, event.number, event.at, event.kind, body.decode(), event.previous, event.digest)
         for event, body in zip(events, bodies, strict=True)
@@ -214,14 +214,14 @@ def _make_rows(events: Sequence[Event], summary: Mapping[str, Any] | None, conte
         texts=text_rows,
         summary=summary_json,
         contents=tuple((digest, zlib.compress(data)) for digest, data in sorted_contents.items()),
-        digests=tuple(sorted(mentioned | sorted_contents.keys())),
+        digests=tuple(sorted(mentioned_digests | sorted_contents.keys())),
     )
 
 
-def _check_follows_head(added: _NewRows, head: tuple[int, str] | None) -> None:
+def _check_follows_head(new_rows: _NewRows, head: tuple[int, str] | None) -> None:
     """Raise `CaseConflict` unless the first new event follows the current head of the case, which is `None` for a new case."""
     number, digest = head or (0, "")
-    first = added.events[0]
+    first = new_rows.events[0]
     if (first.number, first.previous) == (number + 1, digest):
         return
     if first.number > number + 1:

@@ -144,8 +144,8 @@ class SqliteStore(SqlStore):
     def __init__(self, path: Path, busy_s: float = BUSY_S) -> None:
         self._path, self._busy_s = path, busy_s
         self._where = str(path)
-        self._open: sqlite3.Connection | None = None
-        self._file: tuple[int, int] | None = None
+        self._open_connection: sqlite3.Connection | None = None
+        self._file_identity: tuple[int, int] | None = None
         if os.path.isdir(path):  # noqa: PTH112 - unlike `Path.is_dir`, it does not raise for a folder that we cannot read
             raise StoreError(f"{self._where}: is a directory, not a case store", hint=f"specify a file, such as `{path / 'cases.sqlite'}`")
         try:
@@ -161,9 +161,9 @@ class SqliteStore(SqlStore):
             pass
 
     def close(self) -> None:
-        if self._open is not None:
-            self._open.close()
-            self._open = None
+        if self._open_connection is not None:
+            self._open_connection.close()
+            self._open_connection = None
 
     @contextmanager
     def _reading(self) -> Iterator[Transaction | None]:
@@ -215,26 +215,26 @@ class SqliteStore(SqlStore):
         try:
             self.close()
         except sqlite3.Error:
-            self._open = None
+            self._open_connection = None
 
     def _connect_if_created(self) -> sqlite3.Connection | None:
         """Return the connection, or `None` while there is no file, or only an empty one."""
-        file = self._identity()
-        if self._open is not None and file != self._file:
+        file = self._read_file_identity()
+        if self._open_connection is not None and file != self._file_identity:
             self._disconnect()  # the file was moved or replaced: writes to the old one would be lost
-        if self._open is None and file is not None:
+        if self._open_connection is None and file is not None:
             # mode=rw: SQLite itself never creates the file, which it would do with the permissions of the umask.
             address = f"file:{quote(str(self._path.absolute()))}?mode=rw"
-            self._open = sqlite3.connect(address, uri=True, timeout=self._busy_s, isolation_level=None)
-            self._file = file
+            self._open_connection = sqlite3.connect(address, uri=True, timeout=self._busy_s, isolation_level=None)
+            self._file_identity = file
             for pragma in _PRAGMAS:
-                self._open.execute(pragma)
-            self._check_not_truncated(self._open)
-        if self._open is None or not _schema_version(self._open, self._where):
+                self._open_connection.execute(pragma)
+            self._check_not_truncated(self._open_connection)
+        if self._open_connection is None or not _schema_version(self._open_connection, self._where):
             return None
-        return self._open
+        return self._open_connection
 
-    def _identity(self) -> tuple[int, int] | None:
+    def _read_file_identity(self) -> tuple[int, int] | None:
         """Return the device and inode of the file, or `None` if it does not exist."""
         try:
             status = self._path.stat()
@@ -251,9 +251,9 @@ class SqliteStore(SqlStore):
         except FileExistsError:
             pass  # it was empty, or another writer was first, which the transaction resolves
         self._connect_if_created()
-        if self._open is None:
+        if self._open_connection is None:
             raise StoreError(f"{self._where}: was removed while it was being opened")
-        return self._open
+        return self._open_connection
 
     def _check_not_truncated(self, connection: sqlite3.Connection) -> None:
         """Refuse a file that is shorter than its header states; SQLite would notice only when it reads the missing page."""
@@ -300,17 +300,17 @@ def _migrate(connection: sqlite3.Connection, version: int) -> None:
     """Migrate a store to the current schema in the open transaction."""
     for step in MIGRATIONS[version:]:
         # `executescript` would commit first.
-        for statement in _statements(step):
+        for statement in _split_statements(step):
             connection.execute(statement)
     if version < len(MIGRATIONS):
         connection.execute("UPDATE supportable_store SET version = ?", (len(MIGRATIONS),))
 
 
-def _statements(script: str) -> Iterator[str]:
+def _split_statements(script: str) -> Iterator[str]:
     """Split a script into statements. Semicolons would not do: a trigger contains them."""
-    collected = ""
+    statement = ""
     for line in script.splitlines(keepends=True):
-        collected += line
-        if sqlite3.complete_statement(collected):
-            yield collected
-            collected = ""
+        statement += line
+        if sqlite3.complete_statement(statement):
+            yield statement
+            statement = ""

@@ -105,12 +105,12 @@ def damaged(where: str, what: str) -> StoreError:
 
 def files_only_of(log: Sequence[Event], numbers: Collection[int]) -> tuple[str, ...]:
     """Return the digests of the files that only these events refer to."""
-    theirs: set[str] = set()
-    others: set[str] = set()
+    own_digests: set[str] = set()
+    other_digests: set[str] = set()
     for event in log:
         digests = {digest for _, digest in event.body.get("files", ())}
         if event.number in numbers:
-            theirs |= digests
+            own_digests |= digests
         else:
-            others |= digests
-    return tuple(sorted(theirs - others))
+            other_digests |= digests
+    return tuple(sorted(own_digests - other_digests))

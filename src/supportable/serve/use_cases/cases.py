@@ -222,7 +222,7 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
             # The case's own facts change, so it is judged again. What that changed is stored for `consequences`.
             today = call.console.question()
             case, compared = evidence.judge_again(
-                store, case, reading, at=at, when=when, by=by, today=today, beside=beside, contents=contents
+                store, case, reading, at=at, when=when, by=by, today=today, entry_details=beside, contents=contents
             )
             lines = [line.strip() for line in brief.changed(compared, case.opening["issuer"], 10_000)]
             replies.save_notice(call.database, case.id, receipt=receipt_of(case), lines=lines)
