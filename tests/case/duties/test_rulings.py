@@ -24,6 +24,10 @@ REFER, REMOVE, SUGGEST, CONDITION = "refer-to-cluster-vendor", "request-removal"
 GROUNDS = ("less-drastic-efforts-failed", "reasonable-basis")
 
 
+def with_findings(state, value_by_key):
+    return State(*(state.by_key() | value_by_key).values())
+
+
 def duty(modality: str, act: str, *when: str, until: tuple[str, ...] = ()) -> Duty:
     clause = strategies.clause(1, "duty", All(()), None, None)
     clause = clause._replace(party=PROVIDER, modality=modality, act=act, when=when, until=until)
@@ -174,7 +178,7 @@ def test_the_ruling_in_a_new_case(rules, act, allowed, is_objected):
     ],
 )
 def test_a_demand_without_a_point_is_no_yes_and_gets_no_objection(findings, act, moot):
-    ruling = ruling_on([duty("may", act)._replace(when_removed=TRUE)], NEW._replace(**findings), act, CLUSTER_SERVICE)
+    ruling = ruling_on([duty("may", act)._replace(when_removed=TRUE)], with_findings(NEW, findings), act, CLUSTER_SERVICE)
 
     assert (ruling.moot, ruling.objections) == (moot, ())
     assert bool(ruling.allowed) == bool(ruling.permits) == (moot is None)
@@ -203,7 +207,7 @@ def test_a_promise_of_help_is_about_the_vendors_own_product():
     ],
 )
 def test_an_unrecorded_fact_is_unknown_and_an_unrecorded_action_did_not_happen(condition, part, truths):
-    assert {value: CONDITION_OF[condition](State(**{part: value})) for value in truths} == truths
+    assert {value: CONDITION_OF[condition](with_findings(State(), {part: value})) for value in truths} == truths
 
 
 @pytest.mark.parametrize(
@@ -298,7 +302,7 @@ FINDINGS = {
 def test_the_findings_of_a_log(entries, findings):
     state = ledger_after(entries).state
 
-    assert {name: getattr(state, name) for name in findings} == findings
+    assert {name: state.by_key()[name] for name in findings} == findings
 
 
 @pytest.mark.parametrize(
