@@ -2,7 +2,7 @@
 
 `open_case` checks a system and writes the first event of a log. A case for the system `mail` is named `mail-1`, the next `mail-2`.
 It also stores the system's facts (the deployment) and copies of the vendor's rules (packs), so that the case keeps its policy for good.
-`add_entry` then records what happens, one event for each command. In all functions, `at` is the time of writing, `entry_details` has the
+`record_entry` then records what happens, one event for each command. In all functions, `at` is the time of writing, `entry_details` has the
 author and attachments, and `contents` has the bytes that it refers to, by their SHA-256 digest.
 """
 
