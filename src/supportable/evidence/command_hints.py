@@ -13,18 +13,18 @@ from supportable.evidence.readers.formats import FORMATS
 from supportable.facts.fields import FIELDS
 
 
-def reader_of_hint(how: str) -> str:
+def reader_of_hint(hint_text: str) -> str:
     """Return the reader that reads all commands and files in a hint, or an empty string. Once it has run, the hint is pointless.
 
     >>> reader_of_hint("`cibadmin --query` (have-watchdog)"), reader_of_hint("`uname -a`")
     ('pacemaker-cib', '')
     """
-    named = set(re.findall("`([^`]+)`", how))
-    for form in FORMATS:
-        if named and form.shows_all:
-            command_lines = [command.line for command in form.commands]
-            if named <= {*form.files, *command_lines}:
-                return form.name.replace("_", "-")
+    quoted_commands = set(re.findall("`([^`]+)`", hint_text))
+    for reader_format in FORMATS:
+        if quoted_commands and reader_format.shows_all:
+            command_lines = [command.line for command in reader_format.commands]
+            if quoted_commands <= {*reader_format.files, *command_lines}:
+                return reader_format.name.replace("_", "-")
     return ""
 
 
@@ -41,9 +41,9 @@ def field_hint(commands: Iterable[str]) -> str:
         words = command.split()
         for name, field in FIELDS.items():
             suggestions = re.findall("`([^`]+)`", field.collect)
-            named = next((suggestion for suggestion in suggestions if _matches_command(suggestion.split(), words)), None)
-            if named is not None:
-                hints.append(f"`{named}` shows `{name}`")
+            matching_command = next((suggestion for suggestion in suggestions if _matches_command(suggestion.split(), words)), None)
+            if matching_command is not None:
+                hints.append(f"`{matching_command}` shows `{name}`")
                 break
     return f"; {', '.join(hints[:3])}: add the value to a deployment file" if hints else ""
 

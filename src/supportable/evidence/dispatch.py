@@ -12,7 +12,7 @@ A file is read in the first of these ways that fits:
 4. as a whole.
 
 Pasting damages text. So it is then read again with ASCII punctuation, and again without double spacing, and a better result is kept.
-If nothing is recognised even then, output is looked for further down. Findings always cite the line numbers of the original file.
+If nothing is recognised even then, output is looked for further down. Records always cite the line numbers of the original file.
 
 Imports inside functions keep the startup fast: a deployment file needs none of them.
 """
@@ -96,13 +96,13 @@ def _read_with_retries(evidence: Evidence) -> FileResult:
 def read_generated(evidence: Evidence, file: str, lines_before: int) -> FileResult:
     """Read a file or section that a tool collected, citing `file`. It is never taken for something that the user wrote."""
     try:
-        reader_names, findings, reason = read_file(evidence)
+        reader_names, records, reason = read_file(evidence)
     except WrittenEvidenceError:
         return FileResult((), [], None)
     if not set(reader_names).isdisjoint(NEVER_QUOTED):
         return FileResult((), [], None)
     reason = reason and _CITED_LINE.sub(lambda cited: f"line {int(cited[1]) + lines_before}: ", reason)
-    return FileResult(reader_names, [move_source(entry, file, lines_before) for entry in findings], reason)
+    return FileResult(reader_names, [move_source(entry, file, lines_before) for entry in records], reason)
 
 
 def read_oversized(beginning: Evidence, reason: str) -> FileResult:
@@ -111,8 +111,8 @@ def read_oversized(beginning: Evidence, reason: str) -> FileResult:
     reader = find_reader(whole_lines) if whole_lines.text else None
     if reader is None or not reader.by_beginning:
         return FileResult((), [], reason)
-    findings, _ = run_reader(reader, whole_lines)
-    return FileResult((reader.name,), findings, f"only the beginning, which contains the facts, was read: {reason} in full")
+    records, _ = run_reader(reader, whole_lines)
+    return FileResult((reader.name,), records, f"only the beginning, which contains the facts, was read: {reason} in full")
 
 
 def is_written(evidence: Evidence) -> bool:
@@ -134,13 +134,13 @@ def _read_once(evidence: Evidence) -> FileResult:
     if stripped is evidence:
         return _read_text(evidence)
     # A reader for a log format needs the timestamps.
-    untimed, timed = _read_once(unwrapped(stripped)), _read_text(evidence)
-    return timed if len(timed.found) > len(untimed.found) else untimed
+    without_timestamps, with_timestamps = _read_once(unwrapped(stripped)), _read_text(evidence)
+    return with_timestamps if len(with_timestamps.found) > len(without_timestamps.found) else without_timestamps
 
 
 def _read_sections(file: str, sections: Sequence[Part]) -> FileResult:
     reader_names: list[str] = []
-    findings: list[Found] = []
+    all_records: list[Found] = []
     reasons: list[str] = []
     for section in sections:
         text = Evidence(section.name, section.text)
@@ -148,13 +148,13 @@ def _read_sections(file: str, sections: Sequence[Part]) -> FileResult:
         if reader is None or reader.name in ("deployment-file", "waiver-file"):
             continue
         reader_names.append(reader.name)
-        found, reason = run_reader(reader, text)
-        findings.extend(move_source(entry, file, section.lines_before) for entry in found)
+        section_records, reason = run_reader(reader, text)
+        all_records.extend(move_source(entry, file, section.lines_before) for entry in section_records)
         if reason is not None:
             reasons.append(f"{section.shown}: {reason}")
     if not reader_names:
         return FileResult((), [], "none of its sections has a recognised format")
-    return FileResult(tuple(dict.fromkeys(reader_names)), findings, "; ".join(reasons) or None)
+    return FileResult(tuple(dict.fromkeys(reader_names)), all_records, "; ".join(reasons) or None)
 
 
 def _read_text(evidence: Evidence) -> FileResult:
@@ -165,8 +165,8 @@ def _read_text(evidence: Evidence) -> FileResult:
             return result
     if reader is None:
         return FileResult((), [], _explain_unknown_format(evidence))
-    findings, reason = run_reader(reader, evidence)
-    return FileResult((reader.name,), findings, reason)
+    records, reason = run_reader(reader, evidence)
+    return FileResult((reader.name,), records, reason)
 
 
 def _may_be_split(evidence: Evidence, reader: Reader | None) -> bool:
@@ -277,12 +277,12 @@ def _retry_single_spaced(evidence: Evidence, first: FileResult) -> FileResult:
     def original(line: int) -> int:
         return original_numbers[min(line, len(original_numbers)) - 1]
 
-    findings = []
+    records = []
     for entry in retry.found:
         line = entry.source.line
-        findings.append(move_source(entry, evidence.name, original(line) - line) if line else entry)
+        records.append(move_source(entry, evidence.name, original(line) - line) if line else entry)
     reason = retry.reason and _CITED_LINE.sub(lambda cited: f"line {original(int(cited[1]))}: ", retry.reason)
-    return FileResult(retry.known, findings, reason)
+    return FileResult(retry.known, records, reason)
 
 
 def _read_later_output(evidence: Evidence) -> FileResult | None:
@@ -293,16 +293,16 @@ def _read_later_output(evidence: Evidence) -> FileResult | None:
     log_lines = lines_of_log(text)
     offsets = () if _is_deep_in_archive(evidence) else range(_SEARCH_STEP, len(text) - _SEARCH_STEP, _SEARCH_STEP)
     lines_to_skip = [log_lines, *(text.count("\n", 0, offset) for offset in offsets)]
-    for skipped in lines_to_skip:
-        if skipped == 0:
+    for skipped_lines in lines_to_skip:
+        if skipped_lines == 0:
             continue  # The text was already tried from its first line.
-        rest = unwrapped(Evidence(evidence.name, text.split("\n", skipped)[-1]))
+        rest = unwrapped(Evidence(evidence.name, text.split("\n", skipped_lines)[-1]))
         reader = find_reader(rest)
         if reader is None or reader.name in NEVER_QUOTED:
             continue
         # Any other start is an arbitrary line, perhaps in the middle of an output.
-        is_end_of_log = skipped == log_lines
+        is_end_of_log = skipped_lines == log_lines
         if is_end_of_log or reads_whole_output(reader):
-            findings, reason = run_reader(reader, rest, skipped)
-            return FileResult((reader.name,), [move_source(entry, evidence.name, skipped) for entry in findings], reason)
+            records, reason = run_reader(reader, rest, skipped_lines)
+            return FileResult((reader.name,), [move_source(entry, evidence.name, skipped_lines) for entry in records], reason)
     return None

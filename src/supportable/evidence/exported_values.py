@@ -26,10 +26,10 @@ def values_from(deployment: Deployment) -> dict[str, object]:
     >>> values_from(deployment_from({"cluster": {"stonith": False}, "nodes": [{"name": "a", "hypervisor": "none"}]}))["cluster"]
     {'fencing_enabled': False}
     """
-    certain = _drop_doubted(deployment)
+    certain_deployment = _drop_doubted(deployment)
     values: dict[str, object] = {"deployment": deployment.name}
-    _store_nested(values, "", certain.values)
-    for name, listing in certain.listings.items():
+    _store_nested(values, "", certain_deployment.values)
+    for name, listing in certain_deployment.listings.items():
         items: list[dict[str, object]] = [{"name": member.name} for member in listing.items]
         for item, member in zip(items, listing.items, strict=True):
             _store_nested(item, f"{name}.", member.values)
@@ -52,9 +52,9 @@ def write_program(program: Program) -> dict[str, str]:
 def _write_unclear(deployment: Deployment) -> Iterator[Mapping[str, object]]:
     for clause in deployment.unchecked:
         yield {"words": clause}
-    for words in deployment.words:
-        if words.is_unread and not words.disputed:
-            yield _write_unread(words)
+    for phrase in deployment.words:
+        if phrase.is_unread and not phrase.disputed:
+            yield _write_unread(phrase)
     for doubt in list_unsettled(deployment):
         yield _write_doubt(doubt, deployment)
     for loss in find_losses(deployment):
@@ -72,9 +72,9 @@ def _drop_doubted(deployment: Deployment) -> Deployment:
     return derive_again(deployment.without(fields), newer=fields, before=deployment) if fields else deployment
 
 
-def _write_unread(words: Interpretation) -> Mapping[str, object]:
+def _write_unread(phrase: Interpretation) -> Mapping[str, object]:
     """Return the item of `unclear` for unread words. In their own field they would break its schema."""
-    return {"unknown": words.words, "field": words.field} if words.field in FIELDS else {"unknown": words.words}
+    return {"unknown": phrase.words, "field": phrase.field} if phrase.field in FIELDS else {"unknown": phrase.words}
 
 
 def _write_doubt(doubt: Unsettled, deployment: Deployment) -> Mapping[str, object]:
@@ -100,16 +100,16 @@ def _write_disputes(deployment: Deployment) -> Iterator[Mapping[str, object]]:
 
 def spell_values(values: Values) -> dict[str, Value]:
     """Return values as a file has them. An absence without a spelling is left out."""
-    written = {field: absent_text(field) if isinstance(value, Absence) else value for field, value in values.items()}
-    return {field: value for field, value in written.items() if value is not None}
+    file_values = {field: absent_text(field) if isinstance(value, Absence) else value for field, value in values.items()}
+    return {field: value for field, value in file_values.items() if value is not None}
 
 
-def _store_nested(into: dict[str, object], prefix: str, values: Values) -> None:
+def _store_nested(target: dict[str, object], prefix: str, values: Values) -> None:
     """Store each value in nested dictionaries, following the segments of its field name."""
-    written = spell_values(values)
-    for field in in_order(written):
+    file_values = spell_values(values)
+    for field in in_order(file_values):
         *groups, last = field.removeprefix(prefix).split(".")
-        table: dict[str, object] = into
+        table: dict[str, object] = target
         for group in groups:
             table = table.setdefault(group, {})  # type: ignore[assignment]
-        table[last] = written[field]
+        table[last] = file_values[field]

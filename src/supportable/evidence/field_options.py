@@ -19,10 +19,10 @@ def resolve_field(text: str, accepted: Collection[str]) -> str:
     if text in accepted:
         return text
     group, dot, key = text.rpartition(".")
-    called = field_called(group + dot, key) or ""
-    field = MAIN_FIELD.get(called, called)
+    full_name = field_called(group + dot, key) or ""
+    field = MAIN_FIELD.get(full_name, full_name)
     if field in accepted:
         return field
-    near = nearest(text, accepted)
-    suggestion = f"did you mean `{near}`? " if near else ""
+    closest = nearest(text, accepted)
+    suggestion = f"did you mean `{closest}`? " if closest else ""
     raise UsageError(f"unknown field `{text}`", hint=f"{suggestion}All fields: `supportable facts --fields`")

@@ -13,7 +13,7 @@ from supportable.evidence.readers.reader import CUT, Evidence
 from supportable.files.decoding import decoded
 
 # An XML declaration, or without one, the section `all` of EXPRESSCLUSTER's `clp.conf`.
-_STATED = re.compile(
+_DECLARED_ENCODING = re.compile(
     rb"""\s*<\?xml[^>]{0,200}\bencoding\s*=\s*["']([\w.-]{1,40})["']|\s*<(?s:.{0,8192}?)<(?:encode|charset)>([\w.-]{1,40})</"""
 )
 # For the East Asian names, the codecs are the supersets that Windows writes.
@@ -34,11 +34,11 @@ def as_evidence(name: str, data: bytes) -> Evidence:
 
 def text_of(data: bytes) -> str:
     """Return the text of a whole file, in the code page that it states, if it does."""
-    found = decoded(data)
-    stated = _STATED.match(data)
-    codec = _CODECS.get((stated[1] or stated[2]).decode().lower()) if stated else None
+    decoding = decoded(data)
+    declaration = _DECLARED_ENCODING.match(data)
+    codec = _CODECS.get((declaration[1] or declaration[2]).decode().lower()) if declaration else None
     # Pasting converts a text to UTF-8, and leaves its declaration as it is.
-    return data.decode(codec, "replace") if codec and found.encoding.codec != "utf_8" else found.text
+    return data.decode(codec, "replace") if codec and decoding.encoding.codec != "utf_8" else decoding.text
 
 
 def text_of_beginning(data: bytes) -> str:

@@ -1,12 +1,12 @@
 """Holds what the readers found in all files of a system, and answers questions about it.
 
-A *finding* is one small record from a reader, with the file and line that it is from. The common kinds are:
+A *record* is one small result from a reader, with the file and line that it is from. The common kinds are:
 
 - `Observation`: a field has a value. Its `item` is the node, or `THIS_MACHINE` if the file does not say which machine it is from.
-- `Hint`: the same, but it counts only if other evidence fits, as with a package that is installed.
-- `Listed`: the complete list of something, such as the nodes.
-- `Collected`: a folder or an archive was collected on one machine.
-- `Unsettled`: the input speaks of a field, but leaves its value open.
+- `ConditionalObservation`: the same, but it counts only if other evidence fits, as with a package that is installed.
+- `NameList`: the complete list of something, such as the nodes.
+- `NodeReport`: a folder or an archive was collected on one machine.
+- `UnclearInput`: the input speaks of a field, but leaves its value open.
 """
 
 from __future__ import annotations
@@ -28,7 +28,7 @@ _AboutField = TypeVar("_AboutField", Observation, Hint, Unsettled, Interpretatio
 
 
 class Findings:
-    """Findings in the order in which they were read. They never change: a conclusion returns new ones.
+    """Records in the order in which they were read. They never change: a conclusion returns new ones.
 
     >>> from supportable.facts.fact import Source
     >>> found = Findings([Observation("cluster.name", "web", Source("a")), Listed("nodes", ("n1", "n2"), Source("b"))])
@@ -54,17 +54,17 @@ class Findings:
     @overload
     def of(self, *kinds: type[Found]) -> Sequence[Found]: ...
     def of(self, *kinds: type[Any]) -> Sequence[Any]:
-        """Return the findings of these kinds."""
+        """Return the records of these kinds."""
         if len(kinds) == 1:
             return self._by_kind.get(kinds[0], ())
         return [entry for entry in self._entries if type(entry) in kinds]
 
     def has(self, *kinds: type[Found]) -> bool:
-        """Return whether there is a finding of any of these kinds."""
+        """Return whether there is a record of any of these kinds."""
         return any(kind in self._by_kind for kind in kinds)
 
     def about(self, field: str, kind: type[_AboutField]) -> list[_AboutField]:
-        """Return the findings of one kind about one field."""
+        """Return the records of one kind about one field."""
         return [entry for entry in self.of(kind) if entry.field == field]
 
     def showing(self, *fields: str) -> list[Observation | Hint]:
@@ -76,11 +76,11 @@ class Findings:
         return {entry.value for entry in self.about(field, Observation)}
 
     def files(self) -> set[str]:
-        """Return the files that gave a finding."""
+        """Return the files that gave a record."""
         return {entry.source.file for entry in self._entries}
 
     def to_assemble(self) -> list[Observation | Listed | Collected | Interpretation | Program]:
-        """Return the findings from which a deployment is assembled."""
+        """Return the records from which a deployment is assembled."""
         kinds = (Observation, Listed, Collected, Interpretation, Program)
         return [entry for entry in self._entries if isinstance(entry, kinds)]
 
@@ -103,14 +103,14 @@ class Findings:
         return pairs
 
     def assign_to_nodes(self, observations: Iterable[Observation]) -> list[Observation]:
-        """Return observations with the node in place of `THIS_MACHINE`. Those whose node these findings leave open are omitted."""
+        """Return observations with the node in place of `THIS_MACHINE`. Those whose node these records leave open are omitted."""
         assigned, _ = attributed(list(observations), self.member_lists(), self.of(Collected))
         return assigned
 
     def machine_of(self, entry: Observation | Hint | Unsettled) -> str:
-        """Return the machine that a finding is about, in lower case and without its domain.
+        """Return the machine that a record is about, in lower case and without its domain.
 
-        If neither the finding nor another file names the machine, return the folder of the finding's file.
+        If neither the record nor another file names the machine, return the folder of the record's file.
         """
         file = entry.source.file
         folder = file.rpartition("/")[0]
@@ -130,17 +130,17 @@ class Findings:
     # Changed copies.
 
     def plus(self, added: Iterable[Found]) -> Findings:
-        """Return these findings, followed by further ones."""
-        further = tuple(added)
-        return Findings(self._entries + further) if further else self
+        """Return these records, followed by further ones."""
+        added_entries = tuple(added)
+        return Findings(self._entries + added_entries) if added_entries else self
 
     def without(self, dropped: Iterable[Found]) -> Findings:
-        """Return the other findings. They are compared by identity, so an equal copy of a dropped one stays."""
+        """Return the other records. They are compared by identity, so an equal copy of a dropped one stays."""
         return self.replace((entry, ()) for entry in dropped)
 
     def replace(self, replacements: Iterable[tuple[Found, Iterable[Found]]]) -> Findings:
-        """Return a copy in which, for each pair `(old, new)`, the findings `new` stand in the place of the finding `old`."""
-        # The old finding is kept here, because an id is unique only while its object lives.
+        """Return a copy in which, for each pair `(old, new)`, the records `new` stand in the place of the record `old`."""
+        # The old record is kept here, because an id is unique only while its object lives.
         by_id = {id(old): (old, tuple(new)) for old, new in replacements}
         if not by_id:
             return self
@@ -154,7 +154,7 @@ class Findings:
         return Findings(entries)
 
     def where(self, is_kept: Callable[[Found], bool]) -> Findings:
-        """Return the findings that pass a test."""
+        """Return the records that pass a test."""
         kept = tuple(filter(is_kept, self._entries))
         return self if len(kept) == len(self._entries) else Findings(kept)
 

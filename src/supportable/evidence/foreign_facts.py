@@ -1,7 +1,7 @@
 """Adapts evidence that was read earlier to an `Advisor` that has fewer packs.
 
 A *pack* holds one vendor's rules, and may add fields and values. Outside an advisor, evidence is read with every pack that the process
-has loaded (`PROCESS`). A fact is *foreign* if its field or value comes from a pack that the active advisor lacks, and *own* otherwise.
+has loaded (`PROCESS`). A fact is *foreign* if its field or value comes from a pack that the active advisor lacks.
 Foreign facts are removed, and listed as words that were not recognised.
 """
 
@@ -24,29 +24,29 @@ def without_foreign_facts(reading: Reading) -> Reading:
         return reading
     # Which facts were derived shows only where all the rules are known.
     stated = PROCESS.run(reading.deployment.keeping, _is_stated)
-    own = stated.keeping(_is_own_fact)
-    for listing in own.listings:
-        own = own.map_items(listing, partial(Item.keeping, is_kept=_is_own_fact))
-    own = own.with_words(dict.fromkeys(_list_words(stated)))
-    unsettled = [doubt for doubt in own.unsettled if _are_own_values(doubt.might)]
-    own = own._replace(unattributed=_keep_own(own.unattributed), unsettled=tuple(unsettled))
-    asides = reading.asides._replace(outsiders=_keep_own(reading.asides.outsiders))
-    return reading._replace(deployment=derive(own), asides=asides)
+    filtered = stated.keeping(_advisor_knows_fact)
+    for listing in filtered.listings:
+        filtered = filtered.map_items(listing, partial(Item.keeping, is_kept=_advisor_knows_fact))
+    filtered = filtered.with_words(dict.fromkeys(_list_phrases(stated)))
+    unsettled = [doubt for doubt in filtered.unsettled if _advisor_knows_all(doubt.might)]
+    filtered = filtered._replace(unattributed=_drop_foreign(filtered.unattributed), unsettled=tuple(unsettled))
+    asides = reading.asides._replace(outsiders=_drop_foreign(reading.asides.outsiders))
+    return reading._replace(deployment=derive(filtered), asides=asides)
 
 
 def _is_stated(field: str, fact: Fact) -> bool:
     return not is_derived(field, fact)
 
 
-def _is_own_fact(field: str, fact: Fact) -> bool:
-    return _is_own_value(field, fact.value if isinstance(fact, Known) else ABSENT)
+def _advisor_knows_fact(field: str, fact: Fact) -> bool:
+    return _advisor_knows_value(field, fact.value if isinstance(fact, Known) else ABSENT)
 
 
-def _are_own_values(values: Iterable[tuple[str, Value | Absence]]) -> bool:
-    return all(_is_own_value(field, value) for field, value in values)
+def _advisor_knows_all(values: Iterable[tuple[str, Value | Absence]]) -> bool:
+    return all(_advisor_knows_value(field, value) for field, value in values)
 
 
-def _is_own_value(field: str, value: Value | Absence) -> bool:
+def _advisor_knows_value(field: str, value: Value | Absence) -> bool:
     in_advisor, in_process = FIELDS.get(field), PROCESS.run(FIELDS.get, field)
     if in_process is None:
         return True  # No pack defines it: it is a listing, for example.
@@ -55,19 +55,19 @@ def _is_own_value(field: str, value: Value | Absence) -> bool:
     return value in in_advisor.values or value not in in_process.values
 
 
-def _keep_own(observations: tuple[Observation, ...]) -> tuple[Observation, ...]:
-    return tuple(entry for entry in observations if _is_own_value(entry.field, entry.value))
+def _drop_foreign(observations: tuple[Observation, ...]) -> tuple[Observation, ...]:
+    return tuple(entry for entry in observations if _advisor_knows_value(entry.field, entry.value))
 
 
-def _list_words(deployment: Deployment) -> Iterator[Interpretation]:
+def _list_phrases(deployment: Deployment) -> Iterator[Interpretation]:
     """Yield the words that are still understood, and an unrecognised word for each foreign fact."""
-    for words in deployment.words:
-        if _are_own_values(words.fields):
-            yield words
+    for phrase in deployment.words:
+        if _advisor_knows_all(phrase.fields):
+            yield phrase
     items = [item for listing in deployment.listings.values() for item in listing.items]
     for facts in (deployment.facts, *(item.facts for item in items)):
         for field, fact in facts.items():
-            if not _is_own_fact(field, fact):
+            if not _advisor_knows_fact(field, fact):
                 yield _mark_unrecognised(field, fact)
 
 

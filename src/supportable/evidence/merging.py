@@ -29,18 +29,18 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
     """Return one deployment with the facts of all. Where they contradict each other, the fact is unknown and cites each of them."""
     if len(parts) == 1:
         return parts[0]
-    found = Findings(entry for part in without_older_validations(parts) for entry in _list_findings(part))
-    words = [phrase for part in parts for phrase in part.words]
+    records = Findings(entry for part in without_older_validations(parts) for entry in _list_records(part))
+    phrases = [phrase for part in parts for phrase in part.words]
     programs = [program for part in parts for program in part.programs]
 
-    # These steps compare findings, so they can conclude more from all parts than they did from each.
-    if side_applications := find_side_applications(found.of(Observation)):
-        kept = Findings(set_aside([*found.of(Observation, Listed), *words], side_applications))
-        found, words = Findings(kept.of(Observation, Listed)), list(kept.of(Interpretation))
+    # These steps compare records, so they can conclude more from all parts than they did from each.
+    if side_applications := find_side_applications(records.of(Observation)):
+        kept = Findings(set_aside([*records.of(Observation, Listed), *phrases], side_applications))
+        records, phrases = Findings(kept.of(Observation, Listed)), list(kept.of(Interpretation))
         programs += kept.of(Program)
-    if comparisons := list(compare_servers(found, outsiders=())):
-        found = Findings(resolve_hints(found.plus(comparisons)).of(Observation, Listed))
-    whole = assemble("", move_versions_to_nodes(found, written=()).to_assemble())
+    if comparisons := list(compare_servers(records, outsiders=())):
+        records = Findings(resolve_hints(records.plus(comparisons)).of(Observation, Listed))
+    whole = assemble("", move_versions_to_nodes(records, written_files=()).to_assemble())
 
     for part in parts:
         whole = _with_unknown_facts_of(part, whole)
@@ -48,15 +48,15 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
     unattributed = tuple(observation for part in parts for observation in part.unattributed)
     unsettled = tuple(record for part in parts for record in part.unsettled)
     collected = tuple(record for part in parts for record in part.collected)
-    return derived_again._replace(unattributed=unattributed, unsettled=unsettled, words=tuple(words), collected=collected)
+    return derived_again._replace(unattributed=unattributed, unsettled=unsettled, words=tuple(phrases), collected=collected)
 
 
-def _list_findings(deployment: Deployment) -> Iterator[Observation | Listed]:
+def _list_records(deployment: Deployment) -> Iterator[Observation | Listed]:
     """Yield observations from which `assemble` makes the known facts and the lists of a deployment."""
-    reporting = list(list_reporting_nodes(deployment).values())
+    reporting_nodes = list(list_reporting_nodes(deployment).values())
     for entry in _as_observations(deployment.facts, None):
-        is_version_of_one_node = entry.field in VERSION_ON_NODE and len(reporting) == 1
-        yield entry._replace(seen_on=reporting[0]) if is_version_of_one_node else entry
+        is_version_of_one_node = entry.field in VERSION_ON_NODE and len(reporting_nodes) == 1
+        yield entry._replace(seen_on=reporting_nodes[0]) if is_version_of_one_node else entry
     for name, listing in deployment.listings.items():
         for item in listing.items:
             yield Observation(name, item.name, Source(""), item.name)
@@ -81,10 +81,10 @@ def _with_unknown_facts_of(part: Deployment, whole: Deployment) -> Deployment:
     """Keep a field unknown in the merged deployment if this part disputes it, even if another part has a value."""
     result = whole.with_own_facts({**whole.facts, **_pick_unknown_facts(part.facts)})
     for name, listing in whole.listings.items():
-        of_part = part.listing(name)
-        unknown_by_item = {item_key(name, item.name): _pick_unknown_facts(item.facts) for item in of_part.items}
+        part_listing = part.listing(name)
+        unknown_by_item = {item_key(name, item.name): _pick_unknown_facts(item.facts) for item in part_listing.items}
         items = tuple(item.with_facts(unknown_by_item.get(item_key(name, item.name), {})) for item in listing.items)
-        is_list_disputed = bool(of_part.sources) and not of_part.complete
-        kept_listing = of_part if is_list_disputed else listing
+        is_list_disputed = bool(part_listing.sources) and not part_listing.complete
+        kept_listing = part_listing if is_list_disputed else listing
         result = result.with_listing(name, kept_listing._replace(items=items))
     return result

@@ -52,16 +52,16 @@ def deployment_from(values: Mapping[str, object], *, name: str = "my cluster") -
     name = as_optional_text("name", name)
     tree = _build_tree(_without_empty(values))
     reader = open_reader("deployment_file")
-    written = reader.with_usual_keys(tree)
+    rewritten = reader.with_usual_keys(tree)
 
     own_name = values.get("deployment")
     if own_name is None or isinstance(own_name, Mapping):
-        own_name = reader.name_in(written)
+        own_name = reader.name_in(rewritten)
     if isinstance(own_name, str) and own_name:
         name = own_name
     entries = _read_tree(tree, is_strict=False)
-    deployment = assemble(name, [*entries, *reader.infer_unstated(written, entries)])
-    return with_other_names(deployment, written.names)
+    deployment = assemble(name, [*entries, *reader.infer_unstated(rewritten, entries)])
+    return with_other_names(deployment, rewritten.names)
 
 
 def check_values(values: Mapping[str, object]) -> None:
@@ -110,34 +110,34 @@ def with_answers(deployment: Deployment, answers: Answers, *, about: Deployment 
     if not nodes.items and any(field.startswith("nodes.") for field in values):
         nodes = nodes._replace(items=tuple(item_of(name, {}) for name in UNNAMED_NODES))
     entries = _read_answers(values, nodes)
-    answered = {entry.field for entry in entries if isinstance(entry, Observation)}
+    answered_fields = {entry.field for entry in entries if isinstance(entry, Observation)}
 
     changed = deployment.with_listing(NODES, nodes) if nodes.items else deployment
     changed = _set_facts(changed, entries)
-    if NODE_RELEASE in answered:
+    if NODE_RELEASE in answered_fields:
         # A release of the cluster that was derived from the nodes' old releases is out of date.
         changed = changed.keeping(lambda field, fact: field != RELEASE or not is_derived(field, fact))
     if not deployment.nodes or (deployment.nodes[0].facts and not says_no_cluster(deployment.values)):
         # A caller that passes only the nodes' names may know that they differ.
         changed = drop_second_node(changed)
-    merged = without_outdated(changed.with_accepted(list_accepted(entries)), newer=answered, before=deployment)
+    merged = without_outdated(changed.with_accepted(list_accepted(entries)), newer=answered_fields, before=deployment)
 
     merged = merged.with_programs((*merged.programs, *(entry for entry in entries if isinstance(entry, Program))))
-    new_words = tuple(entry for entry in entries if isinstance(entry, Interpretation))
+    new_phrases = tuple(entry for entry in entries if isinstance(entry, Interpretation))
     # The nodes' names are read along with the answers, but a doubt that such a name raises is not new.
     doubts = [entry for entry in entries if isinstance(entry, Unsettled)]
     new_doubts = tuple(doubt for doubt in doubts if doubt.words != doubt.item)
     return derive(merged)._replace(
-        unsettled=doubts_left(deployment, answered) + new_doubts, words=words_left(deployment, answered) + new_words
+        unsettled=doubts_left(deployment, answered_fields) + new_doubts, words=words_left(deployment, answered_fields) + new_phrases
     )
 
 
 def _read_answers(answers: Mapping[str, Value], nodes: Listing) -> list[Entry]:
     """Read answers as a deployment file in which every node has the answers about nodes."""
-    of_nodes = {field.removeprefix("nodes."): value for field, value in answers.items() if field.startswith("nodes.")}
+    node_answers = {field.removeprefix("nodes."): value for field, value in answers.items() if field.startswith("nodes.")}
     values: dict[str, object] = {field: value for field, value in answers.items() if not field.startswith("nodes.")}
-    if of_nodes:
-        values[NODES] = {"partial": True, "items": [{"name": node.name, **of_nodes} for node in nodes.items]}
+    if node_answers:
+        values[NODES] = {"partial": True, "items": [{"name": node.name, **node_answers} for node in nodes.items]}
     try:
         return _read_tree(_build_tree(values), is_strict=True)
     except DeploymentFileError as error:
@@ -148,9 +148,9 @@ def _read_answers(answers: Mapping[str, Value], nodes: Listing) -> list[Entry]:
 def _set_facts(deployment: Deployment, entries: Sequence[Entry]) -> Deployment:
     """Set the answered facts on the deployment and its nodes, and empty each list for which the answer is `none`."""
     facts = _facts_by_node(entries)
-    answered_nodes = (item_of(key, of_node) for key, of_node in facts.items() if key is not None)
+    answered_nodes = (item_of(key, node_facts) for key, node_facts in facts.items() if key is not None)
     changed = make_room(deployment, deployment_of("", facts.get(None, {})).with_nodes(answered_nodes))
-    changed = _with_own_answers(changed, facts.get(None, {}))
+    changed = _with_cluster_answers(changed, facts.get(None, {}))
     changed = changed.map_nodes(lambda node: node.with_facts(facts.get(item_key(NODES, node.name), {})))
     for entry in entries:
         if isinstance(entry, Listed) and entry.listing != NODES and not entry.names:
@@ -166,7 +166,7 @@ def _qualify(key: str) -> str:
     return field if field.startswith("nodes.") else key
 
 
-def _with_own_answers(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployment:
+def _with_cluster_answers(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployment:
     """Set deployment-level facts. Unlike an upgrade, an answer about the release does not remove a difference between the nodes."""
     changed = deployment.with_facts(facts)
     nodes_agree = agreed_release(node.facts for node in deployment.nodes) is not None
@@ -186,14 +186,14 @@ def _pad_nodes(nodes: Listing, count: Value | None) -> Listing:
     return Listing((*nodes.items, *added), complete=True, reason="", sources=(Source(USER_INPUT, None, f"{text} nodes"),))
 
 
-def _facts_by_node(found: Sequence[Entry]) -> dict[str | None, dict[str, Fact]]:
+def _facts_by_node(entries: Sequence[Entry]) -> dict[str | None, dict[str, Fact]]:
     """Return the facts by the key of their node, and the deployment's own under `None`."""
     by_item: dict[str | None, dict[str, list[Observation]]] = {}
-    for entry in found:
+    for entry in entries:
         if isinstance(entry, Observation) and entry.field in FIELDS:
             key = None if entry.item is None else item_key(NODES, entry.item)
             by_item.setdefault(key, {}).setdefault(entry.field, []).append(entry)
-    return {key: {field: fact_of(many) for field, many in by_field.items()} for key, by_field in by_item.items()}
+    return {key: {field: fact_of(observations) for field, observations in by_field.items()} for key, by_field in by_item.items()}
 
 
 def _build_tree(values: Mapping[str, object]) -> Table:
@@ -223,8 +223,8 @@ def _quote_entry(entry: Entry) -> str:
         return entry.source.place or ""
     if isinstance(entry, Observation):
         value = "none" if entry.value is ABSENT else str(entry.value)
-        written = entry.written or (value.lower() if isinstance(entry.value, bool) else value)
-        return written if entry.field in LISTINGS else f"{entry.source.place}: {written}"
+        typed = entry.written or (value.lower() if isinstance(entry.value, bool) else value)
+        return typed if entry.field in LISTINGS else f"{entry.source.place}: {typed}"
     if isinstance(entry, Program):
         return entry.name
     return entry.listing if isinstance(entry, Listed) else entry.words

@@ -6,7 +6,7 @@
 
 The steps are:
 
-1. Each file goes to its readers, whose *findings* (values with their file and line) are kept in a `FileFindings`.
+1. Each file goes to its readers, whose *records* (values with their file and line) are kept in a `FileFindings`.
 2. `combine_findings` decides what needs several files, which gives a `Gathered`.
 3. That is assembled into a `Deployment`, which has one fact for each field.
 
@@ -76,8 +76,8 @@ def read_evidence(paths: Paths) -> Reading:
     author can fix them: `DeploymentFileError` or `WaiverFileError`. Evidence of several clusters gives no facts, and the first entry of
     `unread` says so; `systems` has each of them.
     """
-    listed = [Path(path) for path in _require_paths(paths)]
-    return _build_reading(_read_paths(listed), _name_of(listed))
+    path_list = [Path(path) for path in _require_paths(paths)]
+    return _build_reading(_read_paths(path_list), _name_of(path_list))
 
 
 def read_for_gate(paths: Sequence[str]) -> Reading:
@@ -86,8 +86,8 @@ def read_for_gate(paths: Sequence[str]) -> Reading:
     A gate is a check that passes or fails a pipeline. Merged, such files would leave the fact unknown, and a gate that passes Unknown
     systems would miss an ended release or a fault.
     """
-    listed = [Path(path) for path in paths]
-    return _build_reading(_read_paths(listed), _name_of(listed), for_gate=True)
+    path_list = [Path(path) for path in paths]
+    return _build_reading(_read_paths(path_list), _name_of(path_list), for_gate=True)
 
 
 def read_files(
@@ -98,16 +98,16 @@ def read_files(
     `name` is the deployment's name, unless a deployment file sets one. Archives are opened. At most `bytes_max` (default 1 GiB) is read in
     total, and the rest is listed in `unread`. Facts cite the file names as given.
     """
-    listed = name_files(as_files("files", files))
+    named_files = name_files(as_files("files", files))
     name = as_optional_text("name", name)
     if bytes_max is not None:
         bytes_max = as_integer("bytes_max", bytes_max)
     files_read = FileFindings()
-    survey = _find_archives(list_files(listed), bytes_max)
-    files_read.add(survey, partial(open_files, listed, bytes_max, survey.covers))
+    survey = _find_archives(list_files(named_files), bytes_max)
+    files_read.add(survey, partial(open_files, named_files, bytes_max, survey.covers))
     files_read.name = files_read.name or name
     files_read.set_aside_copies()
-    first_name = listed[0][0] if listed else "deployment"
+    first_name = named_files[0][0] if named_files else "deployment"
     return _build_reading(files_read, first_name)
 
 
@@ -117,8 +117,8 @@ def _build_reading(files: FileFindings, default_name: str, *, for_gate: bool = F
     together: tuple[Reading, ...] = ()
     if len(files_by_system) > 1:
         first_file, second_file = min(files_by_system[0]), min(files_by_system[1])
-        found = combine_findings(files, default_name)._replace(name=default_name)
-        reading = _refuse_as_several_clusters(found, refuse_clusters(second_file, first_file, second_file))
+        gathered = combine_findings(files, default_name)._replace(name=default_name)
+        reading = _refuse_as_several_clusters(gathered, refuse_clusters(second_file, first_file, second_file))
         systems = _read_each_system(files, files_by_system)
         together = tuple(_read_system(files.only(group), default_name) for group in split_for_gate)
     else:
@@ -134,25 +134,25 @@ def _find_named_systems(files: FileFindings, *, for_gate: bool) -> tuple[list[se
     # Imported lazily for fast startup: most evidence has at most one deployment file.
     from supportable.evidence.separating.system_files import find_named_systems, separate_contradicting
 
-    named = find_named_systems(files)
-    return separate_contradicting(named, files) if for_gate else (named, [])
+    named_systems = find_named_systems(files)
+    return separate_contradicting(named_systems, files) if for_gate else (named_systems, [])
 
 
 def _read_system(files: FileFindings, default_name: str) -> Reading:
     """Read files as those of one system, and split it into `instances` if it has several that differ."""
-    found = combine_findings(files, default_name)
-    reading = _assemble_reading(found)
+    gathered = combine_findings(files, default_name)
+    reading = _assemble_reading(gathered)
     if reading.has_several_clusters or not has_output(files):
         return reading
     # Imported lazily for fast startup: a deployment file has no instances.
     from supportable.evidence.separating.splitting import list_outsiders, split_system
 
-    parts = split_system(files, found)
+    parts = split_system(files, gathered)
     instances = tuple(Instance(name, _assemble_reading(part).deployment) for name, part in parts.items())
     if not instances:
         return reading
-    outsiders = list_outsiders(found, parts.values())
-    return reading._replace(deployment=instances[0].deployment, instances=instances, asides=found.asides._replace(outsiders=outsiders))
+    outsiders = list_outsiders(gathered, parts.values())
+    return reading._replace(deployment=instances[0].deployment, instances=instances, asides=gathered.asides._replace(outsiders=outsiders))
 
 
 def each_instance(reading: Reading) -> dict[str, Reading]:
@@ -162,8 +162,8 @@ def each_instance(reading: Reading) -> dict[str, Reading]:
     first, *others = reading.instances
     by_name = {first.name: reading._replace(instances=())}
     for name, deployment in others:
-        own = switch_instance(reading.deployment, first.deployment, deployment)
-        by_name[name] = reading._replace(deployment=own, instances=())
+        instance_deployment = switch_instance(reading.deployment, first.deployment, deployment)
+        by_name[name] = reading._replace(deployment=instance_deployment, instances=())
     return by_name
 
 
@@ -197,46 +197,46 @@ def _read_each_system(files: FileFindings, deployment_files: Sequence[set[str]])
     return tuple(systems)
 
 
-def _refuse_as_several_clusters(found: Gathered, refusal: Unread) -> Reading:
+def _refuse_as_several_clusters(gathered: Gathered, refusal: Unread) -> Reading:
     """Return a reading without facts, whose first unread file says why."""
-    read = tuple((file, readers) for file, readers in found.read if file != refusal.file)
-    unread = (refusal, *(entry for entry in found.unread if entry.file != refusal.file))
-    return Reading(assemble(found.name, ()), read, unread, waivers=found.waivers, silent=found.silent, has_several_clusters=True)
+    read = tuple((file, readers) for file, readers in gathered.read if file != refusal.file)
+    unread = (refusal, *(entry for entry in gathered.unread if entry.file != refusal.file))
+    return Reading(assemble(gathered.name, ()), read, unread, waivers=gathered.waivers, silent=gathered.silent, has_several_clusters=True)
 
 
-def _assemble_reading(found: Gathered) -> Reading:
-    written = list_written(found.read)
-    if refusal := several_clusters(Findings(found.observations), written=written):
-        return _refuse_as_several_clusters(found, refusal)
-    observations = found.observations
-    has_outputs = any(entry.source.file not in written for entry in observations)
-    is_one_written_file = len(found.read) == 1 and bool(written) and not found.unread
+def _assemble_reading(gathered: Gathered) -> Reading:
+    written_files = list_written(gathered.read)
+    if refusal := several_clusters(Findings(gathered.observations), written_files=written_files):
+        return _refuse_as_several_clusters(gathered, refusal)
+    observations = gathered.observations
+    has_outputs = any(entry.source.file not in written_files for entry in observations)
+    is_one_written_file = len(gathered.read) == 1 and bool(written_files) and not gathered.unread
     if not is_one_written_file:
         # Imported lazily for fast startup: a deployment file says itself which node has which version.
         from supportable.evidence.concluding.node_versions import move_versions_to_nodes
 
         if side_applications := find_side_applications(Findings(observations).of(Observation)):
             observations = tuple(set_aside(observations, side_applications))
-        observations = tuple(move_versions_to_nodes(Findings(observations), written).to_assemble())
-    deployment = assemble(found.name, observations + found.unrecognised + found.unsettled)
+        observations = tuple(move_versions_to_nodes(Findings(observations), written_files).to_assemble())
+    deployment = assemble(gathered.name, observations + gathered.unrecognised + gathered.unsettled)
     # The name of a deployment file is the user's choice, too.
-    if not found.is_named and has_outputs:
-        deployment = deployment._replace(name=name_in_evidence(deployment) or found.name)
+    if not gathered.is_named and has_outputs:
+        deployment = deployment._replace(name=name_in_evidence(deployment) or gathered.name)
     return Reading(
-        deployment=with_other_names(deployment._replace(collected=(*deployment.collected, *found.unplaced)), found.names),
-        read=found.read,
-        unread=found.unread,
-        waivers=tuple(also_for(waiver, deployment.name, path_name=found.name) for waiver in found.waivers),
-        silent=found.silent,
-        unrecognised=found.unrecognised,
-        asides=found.asides,
+        deployment=with_other_names(deployment._replace(collected=(*deployment.collected, *gathered.unplaced)), gathered.names),
+        read=gathered.read,
+        unread=gathered.unread,
+        waivers=tuple(also_for(waiver, deployment.name, path_name=gathered.name) for waiver in gathered.waivers),
+        silent=gathered.silent,
+        unrecognised=gathered.unrecognised,
+        asides=gathered.asides,
     )
 
 
 def gather(paths: Paths) -> Gathered:
     """Like `read_evidence`, but stop before the observations are merged into facts."""
-    listed = [Path(path) for path in _require_paths(paths)]
-    return combine_findings(_read_paths(listed), _name_of(listed))
+    path_list = [Path(path) for path in _require_paths(paths)]
+    return combine_findings(_read_paths(path_list), _name_of(path_list))
 
 
 def _require_paths(paths: Paths | None) -> tuple[str, ...]:

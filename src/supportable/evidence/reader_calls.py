@@ -1,6 +1,6 @@
 """Finds the reader for one piece of text and runs it, so that a failing reader stops no other.
 
-A reader knows one format, and yields *findings*: small records, most of which say "this field has this value, at this line".
+A reader knows one format, and yields small *records*, most of which say "this field has this value, at this line".
 
 >>> text = Evidence("os-release", 'NAME="SLES"\\nVERSION_ID="15.6"\\nID="sles"\\n')
 >>> findings, problem = run_reader(find_reader(text), text)
@@ -23,7 +23,7 @@ OPTION_LINES = "pacemaker-option-lines"
 
 
 class FileResult(NamedTuple):
-    """The result for one file: the names of the readers that recognised it, their findings, and why it was not read completely, if so."""
+    """The result for one file: the names of the readers that recognised it, their records, and why it was not read completely, if so."""
 
     known: tuple[str, ...]
     found: list[Found]
@@ -32,8 +32,8 @@ class FileResult(NamedTuple):
     def split_names(self) -> tuple[FileResult, list[str]]:
         """Return the result without the names of availability groups, and those names."""
         names = [entry.name for entry in self.found if isinstance(entry, GroupName)]
-        rest: list[Found] = [entry for entry in self.found if not isinstance(entry, GroupName)]
-        return self._replace(found=rest), names
+        other_records: list[Found] = [entry for entry in self.found if not isinstance(entry, GroupName)]
+        return self._replace(found=other_records), names
 
 
 def find_reader(evidence: Evidence) -> Reader | None:
@@ -63,27 +63,27 @@ def reads_whole_output(reader: Reader | None) -> bool:
 
 
 def run_reader(reader: Reader, evidence: Evidence, lines_before: int = 0) -> tuple[list[Found], str | None]:
-    """Return the reader's findings and, if it failed, the reason. Findings before the failure are kept.
+    """Return the reader's records and, if it failed, the reason. Records before the failure are kept.
 
-    `lines_before` is added to the line number in the reason only. For those of the findings, see `move_source`.
+    `lines_before` is added to the line number in the reason only. For those of the records, see `move_source`.
     """
-    findings: list[Found] = []
+    records: list[Found] = []
     try:
         for entry in reader.read(evidence):
-            findings.append(entry)
+            records.append(entry)
     except WrittenEvidenceError:
         raise  # The author of a deployment file or a waiver can fix the mistake.
     except EvidenceError as error:
         where = f"line {error.place.line + lines_before}: " if error.place and error.place.line else ""
-        return findings, where + error.message
+        return records, where + error.message
     except (MemoryError, RecursionError):
-        return findings, "it is too large or nested too deeply"
+        return records, "it is too large or nested too deeply"
     except Exception as error:  # a failure in one file must not stop the others
-        return findings, f"its reader failed ({type(error).__name__}); please report this as a bug"
-    return findings, None
+        return records, f"its reader failed ({type(error).__name__}); please report this as a bug"
+    return records, None
 
 
 def move_source(entry: Found, file: str, lines_before: int) -> Found:
-    """Return a finding from a piece of `file`, citing that file and its line numbers."""
+    """Return a record from a piece of `file`, citing that file and its line numbers."""
     line = None if entry.source.line is None else entry.source.line + lines_before
     return entry._replace(source=entry.source._replace(file=file, line=line))

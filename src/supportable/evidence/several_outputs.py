@@ -40,7 +40,7 @@ _PROGRAM_LENGTH_MAX = 60
 def read_outputs(file: str, outputs: Sequence[Output]) -> FileResult:
     """Pass each output to its reader. Count the unrecognised lines and report the commands that printed them."""
     reader_names: list[str] = []
-    findings: list[Found] = []
+    records: list[Found] = []
     reasons: list[str] = []
     unrecognised: list[Output] = []
     for output, text, reader in _pair_with_readers(outputs):
@@ -48,28 +48,28 @@ def read_outputs(file: str, outputs: Sequence[Output]) -> FileResult:
         if changes_cluster(output.command):
             # These commands print nothing if they succeed. Without a host in its prompt, a command may be only a proposal.
             succeeded = bool(output.machine) and not printed
-            findings = after_change(findings, output.command, Source(file, output.lines_before), succeeded=succeeded)
+            records = after_change(records, output.command, Source(file, output.lines_before), succeeded=succeeded)
         if not printed or _MISSING_FILE.fullmatch(printed):
             continue
 
         if reader is not None and reader.name not in NEVER_QUOTED:
             reader_names.append(reader.name)
-            found, failure = run_reader(reader, text, output.lines_before)
-            found, limits = in_context(output, found, failure)
-            findings.extend(move_source(entry, file, output.lines_before) for entry in found)
+            output_records, failure = run_reader(reader, text, output.lines_before)
+            output_records, limits = in_context(output, output_records, failure)
+            records.extend(move_source(entry, file, output.lines_before) for entry in output_records)
             reasons += limits
         elif output.command and (cause := why_unread(output)):
             reasons.append(f"line {output.lines_before + 1}: {cause}")
         else:
             unrecognised.append(output)
 
-    if findings and not reader_names:
-        # The findings are all from commands that change the cluster.
+    if records and not reader_names:
+        # The records are all from commands that change the cluster.
         reader_names.append(OPTION_LINES)
     reasons += _explain_unrecognised(unrecognised, are_others_read=bool(reader_names))
     if not reader_names and not reasons:
         return FileResult((), [], "none of the output in it has a recognised format")
-    return FileResult(tuple(dict.fromkeys(reader_names)), findings, "; ".join(reasons) or None)
+    return FileResult(tuple(dict.fromkeys(reader_names)), records, "; ".join(reasons) or None)
 
 
 def _explain_unrecognised(outputs: Sequence[Output], *, are_others_read: bool) -> list[str]:

@@ -52,8 +52,8 @@ def split_text(text: str) -> BoxText:
     lines = {number: line.rstrip() for number, line in enumerate(text.split("\n"), 1) if line.strip()}
     if not result.known:
         return _without_known_output(text, [line.strip().removeprefix("- ") for line in lines.values()])
-    with_findings = {entry.source.line for entry in result.found}
-    typed = [line for number, line in lines.items() if _is_typed(number, lines, has_finding=number in with_findings)]
+    lines_with_records = {entry.source.line for entry in result.found}
+    typed = [line for number, line in lines.items() if _is_typed(number, lines, has_record=number in lines_with_records)]
     return BoxText(text, _as_sentences(typed))
 
 
@@ -65,12 +65,12 @@ def _without_known_output(text: str, lines: list[str]) -> BoxText:
     return BoxText(text, _as_sentences(typed))
 
 
-def _is_typed(number: int, lines: dict[int, str], *, has_finding: bool) -> bool:
+def _is_typed(number: int, lines: dict[int, str], *, has_record: bool) -> bool:
     """Whether a line beside known output is a person's. `lines` are those that are not empty, by their number."""
     line = lines[number]
     if _LOOKS_LIKE_OUTPUT.search(line):
         return False
-    if has_finding:
+    if has_record:
         return len(lines) == 1 and _is_sentence(line)
     is_first, is_last = number == next(iter(lines)), number == next(reversed(lines))
     if ":" in line or not (is_first or is_last):

@@ -1,6 +1,6 @@
 """Chooses the main application where command outputs show two servers, so that their releases do not contradict each other.
 
-A terminal may have `SELECT @@VERSION` and `mysqld --version`. One of the two servers keeps its findings (the values that readers found).
+A terminal may have `SELECT @@VERSION` and `mysqld --version`. One of the two servers keeps its records (the values that readers found).
 Those of the other are replaced by a program of its name, which the answer judges separately.
 """
 
@@ -34,36 +34,36 @@ class _Server(NamedTuple):
     @property
     def facts(self) -> Facts:
         """The values from which its name is made."""
-        stated = {entry.field: entry.value for entry in self.observations if entry.field in OF_A_RELEASE}
-        return {**stated, PRODUCT: self.product}
+        values = {entry.field: entry.value for entry in self.observations if entry.field in OF_A_RELEASE}
+        return {**values, PRODUCT: self.product}
 
 
-def with_one_application(found: Findings, written: Collection[str]) -> Findings:
-    """Return the findings with a name in place of the facts of each further server. `written` are the deployment files."""
-    releases = [entry for entry in found.about(RELEASE, Observation) if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
+def with_one_application(records: Findings, written_files: Collection[str]) -> Findings:
+    """Return the records with a name in place of the facts of each further server. `written_files` are the deployment files."""
+    releases = [entry for entry in records.about(RELEASE, Observation) if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
     if len({entry.value for entry in releases}) < 2:
-        return found
-    servers = _list_servers(found, releases)
-    main = _choose_main(servers, found, written)
-    machines = Machines(found, written)
-    from_outputs = [server for server in servers if server.release.source.file not in written]
-    further = [server for server in from_outputs if _runs_beside(server, main, machines)]
+        return records
+    servers = _list_servers(records, releases)
+    main = _choose_main(servers, records, written_files)
+    machines = Machines(records, written_files)
+    from_outputs = [server for server in servers if server.release.source.file not in written_files]
+    side_servers = [server for server in from_outputs if _runs_beside(server, main, machines)]
 
-    dropped = [entry for server in further for entry in server.observations]
-    other_products = {server.product for server in further} - {main.product}
+    dropped = [entry for server in side_servers for entry in server.observations]
+    other_products = {server.product for server in side_servers} - {main.product}
     # Another output, such as the list of services, may show the product without its release.
-    mentions = [entry for entry in found.about(PRODUCT, Observation) if entry.value in other_products]
-    dropped += [entry for entry in mentions if entry.source.file not in written]
-    names = [Program(name_application(server.facts), server.release.source) for server in further]
-    return found.without(dropped).plus(names)
+    mentions = [entry for entry in records.about(PRODUCT, Observation) if entry.value in other_products]
+    dropped += [entry for entry in mentions if entry.source.file not in written_files]
+    programs = [Program(name_application(server.facts), server.release.source) for server in side_servers]
+    return records.without(dropped).plus(programs)
 
 
-def _list_servers(found: Findings, releases: Sequence[Observation]) -> list[_Server]:
+def _list_servers(records: Findings, releases: Sequence[Observation]) -> list[_Server]:
     """Return a server for each release, with the edition and updates that stand nearest to it in its output."""
     by_output: dict[tuple[str, str], list[_Server]] = {}
     for release in sorted(releases, key=_line_of):
         by_output.setdefault(_identify_output(release), []).append(_Server(release, []))
-    for entry in found.of(Observation):
+    for entry in records.of(Observation):
         servers = by_output.get(_identify_output(entry))
         if servers and entry.field in _SERVER_FIELDS:
             above = [server for server in servers if _line_of(server.release) <= _line_of(entry)]
@@ -82,15 +82,15 @@ def _line_of(entry: Observation) -> int:
     return entry.source.line or 0
 
 
-def _choose_main(servers: Sequence[_Server], found: Findings, written: Collection[str]) -> _Server:
+def _choose_main(servers: Sequence[_Server], records: Findings, written_files: Collection[str]) -> _Server:
     """Return the server that a deployment file names, or else one that the cluster's resources run, or else the first by a fixed order."""
-    stated = {find_product(entry.value) for entry in found.showing(PRODUCT, RELEASE) if entry.source.file in written}
-    resources = [hint for hint in found.about(PRODUCT, Hint) if hint.rank == RUNS]
-    running = {product for hint in resources for product in hint.applications}
-    design = {entry.field: entry.value for entry in found.of(Observation) if entry.field in DESIGN}
+    stated_products = {find_product(entry.value) for entry in records.showing(PRODUCT, RELEASE) if entry.source.file in written_files}
+    resources = [hint for hint in records.about(PRODUCT, Hint) if hint.rank == RUNS]
+    running_products = {product for hint in resources for product in hint.applications}
+    design = {entry.field: entry.value for entry in records.of(Observation) if entry.field in DESIGN}
 
     def order(server: _Server) -> tuple[object, ...]:
-        return server.product not in stated, server.product not in running, order_application(server.facts, design)
+        return server.product not in stated_products, server.product not in running_products, order_application(server.facts, design)
 
     return min(servers, key=order)
 

@@ -17,24 +17,24 @@ from supportable.facts.fact import ABSENT, Observation
 _PHYSICAL = (("nodes.virtual", (False,)), ("nodes.os.architecture", ("x64",)))
 
 
-def with_link_facts(found: Findings) -> Findings:
+def with_link_facts(records: Findings) -> Findings:
     """Replace the addresses of links and interfaces with the facts that they show together."""
-    if not found.has(Interface, LinkAddresses, NodeEntry):
-        return found
-    links_by_node = _list_links(found)
-    in_a_cloud = bool(found.values_of("nodes.cloud") - {ABSENT})
+    if not records.has(Interface, LinkAddresses, NodeEntry):
+        return records
+    links_by_node = _list_links(records)
+    in_a_cloud = bool(records.values_of("nodes.cloud") - {ABSENT})
     facts: list[Found] = []
     for links in links_by_node:
         facts += _observe_addresses(links, in_a_cloud=in_a_cloud)
     facts += _observe_redundancy([link for links in links_by_node for link in links])
-    return found.without(found.of(Interface, LinkAddresses, NodeEntry)).plus(facts)
+    return records.without(records.of(Interface, LinkAddresses, NodeEntry)).plus(facts)
 
 
-def _list_links(found: Findings) -> list[list[Interface]]:
+def _list_links(records: Findings) -> list[list[Interface]]:
     """Return the interfaces that carry the links of each node that shows all of them."""
-    interfaces = {interface.address: interface for interface in found.of(Interface)}
-    complete = [node for node in found.of(LinkAddresses) if interfaces.keys() >= set(node.addresses)]
-    return [[interfaces[address] for address in node.addresses] for node in complete]
+    interfaces = {interface.address: interface for interface in records.of(Interface)}
+    complete_nodes = [node for node in records.of(LinkAddresses) if interfaces.keys() >= set(node.addresses)]
+    return [[interfaces[address] for address in node.addresses] for node in complete_nodes]
 
 
 def _observe_addresses(links: Sequence[Interface], *, in_a_cloud: bool) -> Iterator[Observation]:

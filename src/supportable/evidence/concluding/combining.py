@@ -1,6 +1,6 @@
-"""Combines the findings of all files of one system into the observations from which its facts are made.
+"""Combines the records of all files of one system into the observations from which its facts are made.
 
-A *finding* is any record from a reader. An *observation* is one that says "this field has this value". A *hint* is a value that counts
+A *record* is any result from a reader. An *observation* is one that says "this field has this value". A *hint* is a value that counts
 only if other evidence fits: an installed package names the cluster's application only if the cluster runs no other. The steps are:
 
 1. Of several *reports* (bundles or archives) of one node, the newest counts.
@@ -54,32 +54,32 @@ class Gathered(NamedTuple):
 
 def combine_findings(files: FileFindings, default_name: str) -> Gathered:
     """Resolve what only all files together decide. `default_name` is the name to use if no deployment file sets one."""
-    everything = files.findings
-    found, files_set_aside = _select_among_reports(everything, files)
+    all_records = files.findings
+    records, files_set_aside = _select_among_reports(all_records, files)
     asides = Asides(remarks=tuple(files.remarks), keys=files.keys)
     read, unread = files.read, files.unread
     if has_output(files):
-        concluded, asides = _conclude_from_outputs(found, asides, list_written(read))
-        read, unread = _count_explained_as_read(files, before=found, after=concluded)
-        inferred = found.where(lambda entry: entry.source is INFERRED)
-        found = concluded
+        concluded, asides = _conclude_from_outputs(records, asides, list_written(read))
+        read, unread = _count_explained_as_read(files, before=records, after=concluded)
+        inferred = records.where(lambda entry: entry.source is INFERRED)
+        records = concluded
         # What a deployment file only implies is dropped beside outputs, unless these say nothing of the cluster.
         if inferred and _has_only_options(files):
-            found = found.plus(inferred)
+            records = records.plus(inferred)
     elif len(files.read) > 1:
         # Imported lazily for fast startup: a single file needs none of it.
         from supportable.evidence.concluding.terminal_hosts import name_counted_nodes
 
-        found = name_counted_nodes(found)
+        records = name_counted_nodes(records)
 
-    waivers = tuple(found.of(Waiver))
-    unrecognised = _list_unknown_values(found)
-    partly_read = [doubt for doubt in found.of(Unsettled) if not is_unknown_value(doubt)]
-    observations = tuple(found.to_assemble())
+    waivers = tuple(records.of(Waiver))
+    unrecognised = _list_unknown_values(records)
+    partly_read = [doubt for doubt in records.of(Unsettled) if not is_unknown_value(doubt)]
+    observations = tuple(records.to_assemble())
     # A file that was set aside had facts too.
     files_with_facts = files_set_aside | Findings((*observations, *waivers, *asides.outsiders)).files()
     silent = tuple(file for file, _ in read if file not in files_with_facts)
-    names_in_files = [named for file in sorted(files.names) for named in files.names[file]]
+    names_in_files = [own_name for file in sorted(files.names) for own_name in files.names[file]]
     return Gathered(
         name=files.name or default_name,
         observations=observations,
@@ -92,22 +92,22 @@ def combine_findings(files: FileFindings, default_name: str) -> Gathered:
         asides=asides,
         is_named=bool(files.name),
         unplaced=tuple(files.unplaced),
-        names=(*names_in_files, *_list_machines(everything)),
+        names=(*names_in_files, *_list_machines(all_records)),
     )
 
 
-def _select_among_reports(found: Findings, files: FileFindings) -> tuple[Findings, set[str]]:
-    """Return the findings of the reports that count, and the files whose findings were all set aside."""
-    if not found.has(Collected):
-        return found, set()
+def _select_among_reports(records: Findings, files: FileFindings) -> tuple[Findings, set[str]]:
+    """Return the records of the reports that count, and the files whose records were all set aside."""
+    if not records.has(Collected):
+        return records, set()
     # Imported lazily for fast startup: loose files need none of it.
     from supportable.evidence.node_reports.selecting import select_findings
 
-    selected = select_findings(found, files.items, {entry.file for entry in files.unread})
-    return selected, found.files() - selected.files()
+    selected = select_findings(records, files.items, {entry.file for entry in files.unread})
+    return selected, records.files() - selected.files()
 
 
-def _conclude_from_outputs(found: Findings, asides: Asides, written: set[str]) -> tuple[Findings, Asides]:
+def _conclude_from_outputs(records: Findings, asides: Asides, written_files: set[str]) -> tuple[Findings, Asides]:
     """Move the instances and machines outside the cluster to the asides, then add what comparisons, hints and labelled lines show."""
     # Imported lazily for fast startup: a deployment file needs none of it.
     from supportable.evidence.concluding.applications import with_one_application
@@ -118,30 +118,30 @@ def _conclude_from_outputs(found: Findings, asides: Asides, written: set[str]) -
     from supportable.evidence.concluding.outsiders import without_outsiders
     from supportable.evidence.concluding.unlisted_machines import without_unlisted_machines
 
-    found, unclustered = without_unclustered(found)
-    found, outsiders = without_outsiders(found)
-    found, unlisted = without_unlisted_machines(found, written)
-    found = with_one_application(found, written)
-    found = choose_server_versions(found, written)
-    found = found.plus(compare_servers(found, outsiders))
-    resolved, remarks = _resolve_hints_and_lines(found.without(found.about(INSTALLED_PROGRAM, Hint)), list(asides.remarks))
-    resolved = resolved.plus(list_installed_programs(found, resolved, written))
+    records, unclustered = without_unclustered(records)
+    records, outsiders = without_outsiders(records)
+    records, unlisted = without_unlisted_machines(records, written_files)
+    records = with_one_application(records, written_files)
+    records = choose_server_versions(records, written_files)
+    records = records.plus(compare_servers(records, outsiders))
+    resolved, remarks = _resolve_hints_and_lines(records.without(records.about(INSTALLED_PROGRAM, Hint)), list(asides.remarks))
+    resolved = resolved.plus(list_installed_programs(records, resolved, written_files))
     return resolved, asides._replace(remarks=tuple(remarks), outsiders=(*outsiders, *unclustered, *unlisted))
 
 
 def _count_explained_as_read(files: FileFindings, *, before: Findings, after: Findings) -> tuple[list[tuple[str, str]], list[Unread]]:
-    """Return the read and the unread files. A file with an unknown value counts as read once none of its findings is left.
+    """Return the read and the unread files. A file with an unknown value counts as read once none of its records is left.
 
     No policy mentions the operating system below a hypervisor, so that is not reported as a problem with the file.
     """
-    explained = {doubt.source.file for doubt in _list_unknown_values(before)} - after.files()
-    now_read = [(entry.file, "os-release") for entry in files.unread if entry.file in explained]
-    still_unread = [entry for entry in files.unread if entry.file not in explained]
+    explained_files = {doubt.source.file for doubt in _list_unknown_values(before)} - after.files()
+    now_read = [(entry.file, "os-release") for entry in files.unread if entry.file in explained_files]
+    still_unread = [entry for entry in files.unread if entry.file not in explained_files]
     return [*files.read, *now_read], still_unread
 
 
-def _list_unknown_values(found: Findings) -> tuple[Unsettled, ...]:
-    return tuple(filter(is_unknown_value, found.of(Unsettled)))
+def _list_unknown_values(records: Findings) -> tuple[Unsettled, ...]:
+    return tuple(filter(is_unknown_value, records.of(Unsettled)))
 
 
 def list_written(read: Iterable[tuple[str, str]]) -> set[str]:
@@ -157,7 +157,7 @@ def has_output(files: FileFindings) -> bool:
         return True
     if not files.unread:
         return False
-    # A file that was read only in part is among the unread ones, but may have given findings.
+    # A file that was read only in part is among the unread ones, but may have given records.
     fully_read = {file for file, _ in files.read}
     sources = (entry.source for entry in files.found if entry.source is not INFERRED)
     return any(source.file not in fully_read for source in sources)
@@ -165,38 +165,38 @@ def has_output(files: FileFindings) -> bool:
 
 def _has_only_options(files: FileFindings) -> bool:
     """Return whether all outputs are option files of MariaDB or MySQL."""
-    found = files.findings
-    option_files = found.files() - found.without(found.of(OptionFile)).files()
+    records = files.findings
+    option_files = records.files() - records.without(records.of(OptionFile)).files()
     names = {file for file, _ in (*files.read, *files.unread)}
     return bool(option_files) and not has_output(files.only(names - option_files))
 
 
-def _list_machines(found: Findings) -> list[Named]:
-    """Return every machine that a finding is about, including those that turn out to be no node."""
-    about_nodes = found.about_named_nodes()
+def _list_machines(records: Findings) -> list[Named]:
+    """Return every machine that a record is about, including those that turn out to be no node."""
+    about_nodes = records.about_named_nodes()
     names = {name for name, _ in about_nodes}
-    others = found.without(entry for _, entry in about_nodes)
+    others = records.without(entry for _, entry in about_nodes)
     names.update(entry.seen_on for entry in others.of(Observation, Hint))
-    for report in found.of(Collected):
+    for report in records.of(Collected):
         names.update((report.machine, report.host))
     return [("node", name) for name in sorted(filter(None, names)) if not is_placeholder_name(name)]
 
 
-def _resolve_hints_and_lines(found: Findings, remarks: list[Remark]) -> tuple[Findings, list[Remark]]:
-    """Resolve the hints, and add what labelled lines state. Return the findings, and the lines that gave none."""
+def _resolve_hints_and_lines(records: Findings, remarks: list[Remark]) -> tuple[Findings, list[Remark]]:
+    """Resolve the hints, and add what labelled lines state. Return the records, and the lines that gave none."""
     # Imported lazily for fast startup: a deployment file needs neither, and most evidence has no such line.
     from supportable.evidence.concluding.hints import resolve_hints
 
-    resolved = resolve_hints(found)
+    resolved = resolve_hints(records)
     if not any(remark.is_labelled for remark in remarks):
         return resolved, remarks
     from supportable.evidence.concluding.labelled_lines import read_labelled_lines
 
-    shown = assemble("", resolved.to_assemble())
-    stated = read_labelled_lines(remarks, shown, _list_unknown_values(resolved))
-    used = {entry.source._replace(place=None) for entry in stated}
+    deployment = assemble("", resolved.to_assemble())
+    line_observations = read_labelled_lines(remarks, deployment, _list_unknown_values(resolved))
+    used_sources = {entry.source._replace(place=None) for entry in line_observations}
     # A hint may have waited for what a line states.
-    return resolve_hints(found.plus(stated)), [remark for remark in remarks if remark.source not in used]
+    return resolve_hints(records.plus(line_observations)), [remark for remark in remarks if remark.source not in used_sources]
 
 
 def _note_labelled_lines(unread: Sequence[Unread], observations: Sequence[Found]) -> tuple[Unread, ...]:

@@ -18,11 +18,11 @@ from supportable.facts.fields import FIELDS
 _BUILD, _UPDATE = "nodes.workload_build", "workload.cumulative_update"
 
 
-def compare_servers(found: Findings, outsiders: Sequence[Observation]) -> Iterator[Found]:
+def compare_servers(records: Findings, outsiders: Sequence[Observation]) -> Iterator[Found]:
     """Yield what the signs conclude. `outsiders` are the observations about servers that are no members, with the server as `item`."""
-    if build := _find_differing_build(found):
+    if build := _find_differing_build(records):
         yield from _apply_signs("members", build.source, builds="different")
-    if oldest := _find_oldest_outside(found, outsiders):
+    if oldest := _find_oldest_outside(records, outsiders):
         update = _find_lowest_update(oldest, outsiders)
         yield from _apply_signs("older-server", oldest[0].source, release=str(oldest[0].value), update=update)
 
@@ -34,12 +34,12 @@ def _apply_signs(name: str, source: Source, **settings: str) -> Iterable[Found]:
     return shown_by("settings", [Named(name, source, settings)])
 
 
-def _find_differing_build(found: Findings) -> Observation | None:
+def _find_differing_build(records: Findings) -> Observation | None:
     """Return a node's build that differs from the first node's. A node whose own files disagree is not compared."""
-    if len(found.values_of(_BUILD)) < 2:
+    if len(records.values_of(_BUILD)) < 2:
         return None
     by_node: dict[str, list[Observation]] = {}
-    for entry in found.assign_to_nodes(found.of(Observation)):
+    for entry in records.assign_to_nodes(records.of(Observation)):
         if entry.field == _BUILD and entry.item:
             by_node.setdefault(node_key(entry.item), []).append(entry)
     builds = []
@@ -49,13 +49,13 @@ def _find_differing_build(found: Findings) -> Observation | None:
     return next((build for build in builds if build.value != builds[0].value), None)
 
 
-def _find_oldest_outside(found: Findings, outsiders: Sequence[Observation]) -> list[Observation]:
+def _find_oldest_outside(records: Findings, outsiders: Sequence[Observation]) -> list[Observation]:
     """Return the release of each server outside the cluster that has the oldest one, if that is older than the members'."""
     if not outsiders:
         return []
     # The field lists older releases first.
     rank = {release: index for index, release in enumerate(FIELDS[RELEASE].values)}
-    member_ranks = [rank[str(release)] for release in found.values_of(RELEASE) if release in rank]
+    member_ranks = [rank[str(release)] for release in records.values_of(RELEASE) if release in rank]
     releases = Findings(outsiders).about(RELEASE, Observation)
     by_server = {entry.item: entry for entry in releases if entry.value in rank}
     if not by_server or not member_ranks:
@@ -69,6 +69,6 @@ def _find_oldest_outside(found: Findings, outsiders: Sequence[Observation]) -> l
 def _find_lowest_update(servers: Sequence[Observation], outsiders: Sequence[Observation]) -> str:
     """Return the lowest cumulative update of these servers, or nothing unless each shows one."""
     names = {server.item for server in servers}
-    of_servers = [entry for entry in Findings(outsiders).about(_UPDATE, Observation) if entry.item in names]
-    updates = [int(entry.value) for entry in of_servers if isinstance(entry.value, int)]
+    update_records = [entry for entry in Findings(outsiders).about(_UPDATE, Observation) if entry.item in names]
+    updates = [int(entry.value) for entry in update_records if isinstance(entry.value, int)]
     return str(min(updates)) if len(updates) == len(servers) else ""

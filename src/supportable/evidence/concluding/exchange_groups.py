@@ -1,7 +1,7 @@
 """Chooses among Exchange's database availability groups (DAGs), which its commands list for a whole organisation.
 
-A reader cannot know which group the user asks about, so it wraps each of its findings in an `InGroup` with the group's name and members.
-If DAG1 has EX01 and EX02, and other evidence is from EX01, then DAG1's findings are unwrapped and those of other groups are dropped.
+A reader cannot know which group the user asks about, so it wraps each of its records in an `InGroup` with the group's name and members.
+If DAG1 has EX01 and EX02, and other evidence is from EX01, then DAG1's records are unwrapped and those of other groups are dropped.
 Servers are compared by *key*: the name in lower case, without its domain.
 """
 
@@ -27,7 +27,7 @@ class Group(NamedTuple):
     findings: tuple[InGroup, ...]
 
     def unwrap(self) -> Findings:
-        """Return its findings as plain ones."""
+        """Return its records as plain ones."""
         return Findings(wrapped.entry._replace(source=wrapped.source) for wrapped in self.findings)
 
     @property
@@ -36,20 +36,20 @@ class Group(NamedTuple):
         return self.unwrap().has(Listed)
 
 
-def list_nodes(found: Findings) -> set[str]:
+def list_nodes(records: Findings) -> set[str]:
     """Return the keys of the machines that the evidence is from, or that it names as nodes."""
-    described = [name for name, _ in found.about_named_nodes()]
-    return set(map(node_key, [*found.members(), *described]))
+    described_nodes = [name for name, _ in records.about_named_nodes()]
+    return set(map(node_key, [*records.members(), *described_nodes]))
 
 
-def list_groups(found: Findings) -> list[Group]:
+def list_groups(records: Findings) -> list[Group]:
     """Return the groups by name. A server is in one group at most, so outputs that share a member show the same one."""
     by_output: dict[tuple[str, tuple[str, ...]], list[InGroup]] = {}
-    for entry in found.of(InGroup):
+    for entry in records.of(InGroup):
         by_output.setdefault((entry.name, entry.members), []).append(entry)
     groups: list[Group] = []
-    for (name, members), findings in by_output.items():
-        joined = Group(name, frozenset(map(node_key, members)), tuple(findings))
+    for (name, members), wrapped_records in by_output.items():
+        joined = Group(name, frozenset(map(node_key, members)), tuple(wrapped_records))
         for other in list(groups):
             if (name and name == other.name) or joined.members & other.members:
                 groups.remove(other)
@@ -58,29 +58,29 @@ def list_groups(found: Findings) -> list[Group]:
     return sorted(groups, key=lambda group: group.name)
 
 
-def choose_groups(groups: Sequence[Group], found: Findings) -> list[Group]:
+def choose_groups(groups: Sequence[Group], records: Findings) -> list[Group]:
     """Return the group whose name is stated, or else those of the machines that the evidence is from."""
-    names = {str(name).casefold() for name in found.values_of(_NAME)}
-    nodes = list_nodes(found)
-    named = [group for group in groups if group.name.casefold() in names]
-    if named:
-        return named
+    names = {str(name).casefold() for name in records.values_of(_NAME)}
+    nodes = list_nodes(records)
+    named_groups = [group for group in groups if group.name.casefold() in names]
+    if named_groups:
+        return named_groups
     return [group for group in groups if group.members & nodes]
 
 
-def keep_groups(found: Findings, chosen: Iterable[Group]) -> Findings:
-    """Return the findings with those of the chosen groups as plain ones, and without those of any other."""
-    kept = found.without(found.of(InGroup))
+def keep_groups(records: Findings, chosen: Iterable[Group]) -> Findings:
+    """Return the records with those of the chosen groups as plain ones, and without those of any other."""
+    kept = records.without(records.of(InGroup))
     for group in chosen:
         kept = kept.plus(_join_counts(group.unwrap()))
     return kept
 
 
-def _join_counts(found: Findings) -> Findings:
+def _join_counts(records: Findings) -> Findings:
     """Keep one count of database copies for the whole group. Members that share no database were counted separately."""
-    counts = [entry for entry in found.of(Observation) if entry.field in _EXTREMES]
+    counts = [entry for entry in records.of(Observation) if entry.field in _EXTREMES]
     extremes = []
     for field in dict.fromkeys(count.field for count in counts):
         choose = _EXTREMES[field]
-        extremes.append(choose(found.about(field, Observation), key=lambda count: int(str(count.value))))
-    return found.without(counts).plus(extremes)
+        extremes.append(choose(records.about(field, Observation), key=lambda count: int(str(count.value))))
+    return records.without(counts).plus(extremes)

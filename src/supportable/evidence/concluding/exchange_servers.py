@@ -28,20 +28,20 @@ _MEANT = "meant server"
 
 
 class Servers(NamedTuple):
-    """The name of the server that the findings with each source are about."""
+    """The name of the server that the records with each source are about."""
 
     listed: dict[Source, str]
     asked_for: dict[Source, str]
     marked_as_meant: dict[Source, str]
 
 
-def list_servers(found: Findings) -> Servers:
-    """Return the servers that the hints among the findings name."""
-    return Servers(*(_read_marks(found, field) for field in (OF_SERVER, OF_ONLY_SERVER, _MEANT)))
+def list_servers(records: Findings) -> Servers:
+    """Return the servers that the hints among the records name."""
+    return Servers(*(_read_marks(records, field) for field in (OF_SERVER, OF_ONLY_SERVER, _MEANT)))
 
 
-def _read_marks(found: Findings, field: str) -> dict[Source, str]:
-    names = {hint.source: str(hint.value) for hint in found.about(field, Hint)}
+def _read_marks(records: Findings, field: str) -> dict[Source, str]:
+    names = {hint.source: str(hint.value) for hint in records.about(field, Hint)}
     # A name that a table has shortened may be a member's.
     return {source: name for source, name in names.items() if not name.endswith("...")}
 
@@ -51,21 +51,21 @@ def mark_as_meant(server: str, source: Source) -> Hint:
     return Hint(_MEANT, server, source._replace(place=server))
 
 
-def without_marks(found: Findings) -> Findings:
+def without_marks(records: Findings) -> Findings:
     """Drop the hints that only name servers."""
-    return found.without(hint for hint in found.of(Hint) if hint.field in (OF_SERVER, OF_ONLY_SERVER, _MEANT))
+    return records.without(hint for hint in records.of(Hint) if hint.field in (OF_SERVER, OF_ONLY_SERVER, _MEANT))
 
 
-def find_meant_servers(found: Findings, servers: Mapping[Source, str]) -> list[str]:
+def find_meant_servers(records: Findings, servers: Mapping[Source, str]) -> list[str]:
     """Return the servers that other input names as nodes, or else those with the release that it states."""
-    nodes = list_nodes(found)
+    nodes = list_nodes(records)
     named_as_nodes = [name for name in servers.values() if node_key(name) in nodes]
     if named_as_nodes:
         return named_as_nodes
-    releases = found.about(RELEASE, Observation)
+    releases = records.about(RELEASE, Observation)
     stated_elsewhere = {entry.value for entry in releases if entry.source not in servers}
-    of_servers = [entry for entry in releases if entry.source in servers]
-    return [servers[entry.source] for entry in of_servers if entry.value in stated_elsewhere]
+    server_releases = [entry for entry in releases if entry.source in servers]
+    return [servers[entry.source] for entry in server_releases if entry.value in stated_elsewhere]
 
 
 class GroupChoice(NamedTuple):
@@ -75,21 +75,21 @@ class GroupChoice(NamedTuple):
     groups: Sequence[Group] = ()
 
 
-def find_meant_groups(groups: Sequence[Group], found: Findings) -> GroupChoice:
+def find_meant_groups(groups: Sequence[Group], records: Findings) -> GroupChoice:
     """Return the group whose name is stated, or else that of the server which the evidence is from."""
-    servers = list_servers(found)
+    servers = list_servers(records)
     asked_for = set(map(node_key, servers.asked_for.values()))
-    chosen = choose_groups(groups, found)
+    chosen = choose_groups(groups, records)
     if not chosen:
         chosen = [group for group in groups if group.members & asked_for]
     if chosen:
         return GroupChoice(is_known=True, groups=chosen)
 
-    listed_nodes = set(map(node_key, servers.listed.values())) & list_nodes(found)
-    is_from_a_server = bool(found.values_of(NODE_RELEASE) or asked_for or listed_nodes)
+    listed_nodes = set(map(node_key, servers.listed.values())) & list_nodes(records)
+    is_from_a_server = bool(records.values_of(NODE_RELEASE) or asked_for or listed_nodes)
     # PowerShell shortens long lists, so the server may be in a group that does not name it.
     named_groups = [group for group in groups if group.name]
-    shortened = [group for group in named_groups if not group.is_listed]
-    if is_from_a_server and len(shortened) < 2:
-        return GroupChoice(is_known=True, groups=shortened)
+    truncated_groups = [group for group in named_groups if not group.is_listed]
+    if is_from_a_server and len(truncated_groups) < 2:
+        return GroupChoice(is_known=True, groups=truncated_groups)
     return GroupChoice(is_known=False)

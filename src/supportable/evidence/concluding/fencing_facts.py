@@ -21,19 +21,19 @@ _DEVICE_COUNT = "cluster.fencing_devices"
 _BY_WATCHDOG = "cluster.watchdog_fencing"
 
 
-def with_fenced_members(found: Findings) -> Findings:
+def with_fenced_members(records: Findings) -> Findings:
     """Replace the records of fencing with facts. The most detailed outputs decide; if they differ, the fact is disputed."""
-    found = _mark_excerpts(found)
-    sbd = _describe_sbd(found)
-    outputs = _choose_most_detailed(found.of(FencingShown))
-    members = _list_members(found)
+    records = _mark_excerpts(records)
+    sbd = _describe_sbd(records)
+    outputs = _choose_most_detailed(records.of(FencingShown))
+    members = _list_members(records)
     facts = Findings(fact for output in outputs for fact in _observe_members(output, sbd, members))
-    from_replies = _observe_queries(found, facts, sbd)
+    from_replies = _observe_queries(records, facts, sbd)
 
     if facts.about(_BY_WATCHDOG, Observation):
         # The options say that the watchdog fences, but the outputs show a node that it leaves out.
-        found = found.without(found.about(_BY_WATCHDOG, Observation))
-    return found.without(found.of(FencingShown, DevicesFound)).plus([*facts, *from_replies, *_doubt_devices(outputs, sbd)])
+        records = records.without(records.about(_BY_WATCHDOG, Observation))
+    return records.without(records.of(FencingShown, DevicesFound)).plus([*facts, *from_replies, *_report_hidden_devices(outputs, sbd)])
 
 
 def _choose_most_detailed(outputs: Sequence[FencingShown]) -> list[FencingShown]:
@@ -41,7 +41,7 @@ def _choose_most_detailed(outputs: Sequence[FencingShown]) -> list[FencingShown]
     return [output for output in outputs if output.setup.detail is most_detail]
 
 
-def _observe_queries(found: Findings, facts: Findings, sbd: Sbd) -> Iterator[Observation | Unsettled]:
+def _observe_queries(records: Findings, facts: Findings, sbd: Sbd) -> Iterator[Observation | Unsettled]:
     """Yield what the replies of `stonith_admin --list NODE` add to the `facts` from the other outputs.
 
     Each reply has the fence devices that the machine `item` could use on the member `target`. One usable device is a "yes". But a node
@@ -50,35 +50,35 @@ def _observe_queries(found: Findings, facts: Findings, sbd: Sbd) -> Iterator[Obs
     """
     if sbd.fences_by_watchdog:
         return  # A watchdog needs no device.
-    devices = [device for output in found.of(FencingShown) for device in output.setup.devices]
+    devices = [device for output in records.of(FencingShown) for device in output.setup.devices]
     unusable = {device.name for device in devices if not is_usable(device, sbd)}
     unfenced = {fact.item for fact in facts.about(FENCING_OBSTACLE, Observation) if fact.value is not ABSENT}
-    members = _list_members(found) if found.member_lists() else ()
-    replies = found.of(DevicesFound)
+    members = _list_members(records) if records.member_lists() else ()
+    replies = records.of(DevicesFound)
     for member in members or dict.fromkeys(reply.target for reply in replies):
         if member in unfenced:
             continue
         # Pacemaker compares whole names.
-        about_member = [reply for reply in replies if reply.target.lower() == member.lower()]
-        with_device = [reply for reply in about_member if set(reply.devices).difference(unusable)]
-        from_others = [reply for reply in about_member if node_key(reply.item) != node_key(member)]
+        member_replies = [reply for reply in replies if reply.target.lower() == member.lower()]
+        replies_with_device = [reply for reply in member_replies if set(reply.devices).difference(unusable)]
+        peer_replies = [reply for reply in member_replies if node_key(reply.item) != node_key(member)]
         peers = {node_key(name) for name in members if name != member}
-        if with_device:
-            yield Observation(FENCED, True, with_device[0].source, member)
-        elif peers and peers <= {node_key(reply.item) for reply in from_others}:
-            yield Observation(FENCED, False, from_others[0].source, member)
-        elif from_others:
+        if replies_with_device:
+            yield Observation(FENCED, True, replies_with_device[0].source, member)
+        elif peers and peers <= {node_key(reply.item) for reply in peer_replies}:
+            yield Observation(FENCED, False, peer_replies[0].source, member)
+        elif peer_replies:
             if not members:
                 # Otherwise the devices of the other nodes would settle the doubt.
-                yield Observation(NODES, member, from_others[0].source, member)
+                yield Observation(NODES, member, peer_replies[0].source, member)
             remedy = "Run that command on every other node, and add the outputs with their prompts."
             reason = f"`stonith_admin --list` found no usable fence device for {member}"
-            yield Unsettled((FENCED,), reason, from_others[0].source, remedy=remedy, item=member)
+            yield Unsettled((FENCED,), reason, peer_replies[0].source, remedy=remedy, item=member)
 
 
-def _mark_excerpts(found: Findings) -> Findings:
+def _mark_excerpts(records: Findings) -> Findings:
     """Take a list of devices for an excerpt if another output has more. It has no end marker, and people quote single devices."""
-    outputs = found.of(FencingShown)
+    outputs = records.of(FencingShown)
     devices = [device for output in outputs for device in output.setup.devices]
     all_names = {device.name for device in devices if device.agent}
     # The count of an excerpt's devices goes too. It cites the same file and line as its output.
@@ -89,31 +89,31 @@ def _mark_excerpts(found: Findings) -> Findings:
             excerpt_starts.add(_get_start(output))
 
     excerpts = [output for output in outputs if _get_start(output) in excerpt_starts]
-    counts = [count for count in found.about(_DEVICE_COUNT, Observation) if _get_start(count) in excerpt_starts]
-    return found.without(counts).replace((output, [output._replace(setup=output.setup.as_excerpt())]) for output in excerpts)
+    counts = [count for count in records.about(_DEVICE_COUNT, Observation) if _get_start(count) in excerpt_starts]
+    return records.without(counts).replace((output, [output._replace(setup=output.setup.as_excerpt())]) for output in excerpts)
 
 
 def _get_start(entry: Found) -> tuple[str, int | None]:
     return entry.source.file, entry.source.line
 
 
-def _describe_sbd(found: Findings) -> Sbd:
-    runs = _find_flag("cluster.sbd", found)
-    by_watchdog = False if runs is False else _find_flag(_BY_WATCHDOG, found)
-    return Sbd(runs, has_disk=_find_flag("cluster.sbd_devices", found), fences_by_watchdog=by_watchdog)
+def _describe_sbd(records: Findings) -> Sbd:
+    runs = _find_flag("cluster.sbd", records)
+    by_watchdog = False if runs is False else _find_flag(_BY_WATCHDOG, records)
+    return Sbd(runs, has_disk=_find_flag("cluster.sbd_devices", records), fences_by_watchdog=by_watchdog)
 
 
-def _find_flag(field: str, found: Findings) -> bool | None:
+def _find_flag(field: str, records: Findings) -> bool | None:
     """Return whether a field is set (true, or not zero), or `None` if no source has it or they disagree."""
-    flags = {value is not ABSENT and bool(value) for value in found.values_of(field)}
+    flags = {value is not ABSENT and bool(value) for value in records.values_of(field)}
     return flags.pop() if len(flags) == 1 else None
 
 
-def _list_members(found: Findings) -> Sequence[str]:
+def _list_members(records: Findings) -> Sequence[str]:
     """Return the first complete list of members, or else those that are named."""
-    if lists := found.member_lists():
+    if lists := records.member_lists():
         return lists[0].names
-    return tuple(dict.fromkeys(entry.item for entry in found.about(NODES, Observation) if entry.item))
+    return tuple(dict.fromkeys(entry.item for entry in records.about(NODES, Observation) if entry.item))
 
 
 def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> Iterator[Observation]:
@@ -150,7 +150,7 @@ def _cite(output: FencingShown, result: Fenceable) -> Source:
     return output.source
 
 
-def _doubt_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterator[Unsettled]:
+def _report_hidden_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterator[Unsettled]:
     """Yield that fencing may not be assumed, if no usable device is visible and the outputs may hide one or the watchdog."""
     if not outputs or sbd.fences_by_watchdog:
         return

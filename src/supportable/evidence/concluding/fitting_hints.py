@@ -29,12 +29,12 @@ _WITHOUT_RULES: _Application = frozenset({NO_RULES})
 """What such a list shows instead if it has only applications without support rules of their own, such as `ocf:heartbeat:vsftpd`."""
 
 
-def with_fitting_hints(found: Findings) -> Findings:
+def with_fitting_hints(records: Findings) -> Findings:
     """Replace each hint with its observations, or with none."""
-    if not found.has(Hint):
-        return found
-    signs = found.about(PRODUCT, Hint)
-    observed_products = frozenset(found.values_of(PRODUCT))
+    if not records.has(Hint):
+        return records
+    signs = records.about(PRODUCT, Hint)
+    observed_products = frozenset(records.values_of(PRODUCT))
     applications = _choose_applications(signs, observed_products)
     possible_products = observed_products.union(*applications)
 
@@ -42,8 +42,8 @@ def with_fitting_hints(found: Findings) -> Findings:
     # Two applications do contradict each other. So all their products are observed, and the fact becomes unknown, citing each.
     is_product_shown = len(applications) > 1 or any(len(application) == 1 for application in applications)
     from_signs = _observe_signs(signs, possible_products if is_product_shown else frozenset())
-    from_other_hints = _observe_other_hints(found, possible_products)
-    return found.replace([*from_signs, *from_other_hints])
+    from_other_hints = _observe_other_hints(records, possible_products)
+    return records.replace([*from_signs, *from_other_hints])
 
 
 # Which application the cluster runs.
@@ -110,34 +110,34 @@ class _Cluster(NamedTuple):
         return not hint.applications or (bool(self.products) and self.products <= set(hint.applications))
 
 
-def _observe_other_hints(found: Findings, products: frozenset[object]) -> Iterator[tuple[Hint, list[Observation]]]:
+def _observe_other_hints(records: Findings, products: frozenset[object]) -> Iterator[tuple[Hint, list[Observation]]]:
     """Yield each hint that is no sign, with its observation if it counts."""
-    strong_hints = [hint for hint in found.of(Hint) if hint.rank != INSTALLED]
-    cluster = _describe_cluster(found, products, strong_hints)
-    fields_with_better_source = {observation.field for observation in found.of(Observation)}
+    strong_hints = [hint for hint in records.of(Hint) if hint.rank != INSTALLED]
+    cluster = _describe_cluster(records, products, strong_hints)
+    fields_with_better_source = {observation.field for observation in records.of(Observation)}
     fields_with_better_source.update(hint.field for hint in strong_hints if cluster.fits(hint))
-    of_unused_services = _find_unused_services(found)
+    unused_service_sources = _find_unused_services(records)
 
-    for hint in found.of(Hint):
+    for hint in records.of(Hint):
         if hint.field == PRODUCT:
             continue
         # A package's release gives way to that of the running server. For hints about one node, see `machine_conflicts.py`.
         may_give_way = hint.rank == INSTALLED and hint.item is None and not hint.overrules
         gives_way = may_give_way and hint.field in fields_with_better_source
-        if cluster.fits(hint) and not gives_way and hint.source not in of_unused_services:
+        if cluster.fits(hint) and not gives_way and hint.source not in unused_service_sources:
             yield hint, [_as_observation(hint)._replace(seen_on=hint.seen_on)]
         else:
             yield hint, []
 
 
-def _describe_cluster(found: Findings, products: frozenset[object], strong_hints: Sequence[Hint]) -> _Cluster:
+def _describe_cluster(records: Findings, products: frozenset[object], strong_hints: Sequence[Hint]) -> _Cluster:
     """Return the cluster with the observed values and, for the other fields, those of the `strong_hints` that fit the observed ones.
 
     One hint may need what another shows: the number of SBD disks is a hint that needs SBD to be in use, and some hints need that number
     to be 0. There is only this one round, so longer chains are not followed.
     """
     observed: dict[str, set[object]] = {}
-    for observation in found.of(Observation):
+    for observation in records.of(Observation):
         observed.setdefault(observation.field, set()).add(observation.value)
     if products:
         observed[PRODUCT] = set(products)
@@ -150,12 +150,12 @@ def _describe_cluster(found: Findings, products: frozenset[object], strong_hints
     return _Cluster(products, observed | hinted)
 
 
-def _find_unused_services(found: Findings) -> set[Source]:
+def _find_unused_services(records: Findings) -> set[Source]:
     """Return the sources of hints at cluster software other than that in use. Its package does not give this cluster's version."""
-    in_use = found.values_of(SERVICE)
+    in_use = records.values_of(SERVICE)
     if not in_use:
         return set()
-    return {hint.source for hint in found.about(SERVICE, Hint) if in_use != {hint.value}}
+    return {hint.source for hint in records.about(SERVICE, Hint) if in_use != {hint.value}}
 
 
 def _as_observation(hint: Hint) -> Observation:

@@ -22,45 +22,45 @@ from supportable.evidence.readers.reader import DevicesFound, FencingShown, Opti
 from supportable.facts.fact import INFERRED
 
 
-def resolve_hints(found: Findings) -> Findings:
-    """Convert each hint to an observation or drop it, and drop findings that a better source overrides."""
+def resolve_hints(records: Findings) -> Findings:
+    """Convert each hint to an observation or drop it, and drop records that a better source overrides."""
     # Beside other evidence, a deployment file need not describe the whole system, so nothing is inferred from its silence.
-    found = found.where(lambda entry: entry.source is not INFERRED)
+    records = records.where(lambda entry: entry.source is not INFERRED)
 
     # The readers' own records become facts: option files, what each node sees, addresses, and runs of a validation.
-    if found.has(OptionFile):
+    if records.has(OptionFile):
         # Imported lazily for fast startup: only MariaDB's and MySQL's files need it.
         from supportable.evidence.concluding.server_options import with_option_facts
 
-        found = with_option_facts(found)
-    found = with_joined_parts(found)
-    found = with_link_facts(found)
-    found = with_last_validation(found)
+        records = with_option_facts(records)
+    records = with_joined_parts(records)
+    records = with_link_facts(records)
+    records = with_last_validation(records)
 
     # Which machines belong to the cluster.
-    found = join_by_agent(found)
-    found, _ = without_outsiders(found)
+    records = join_by_agent(records)
+    records, _ = without_outsiders(records)
 
     # Each machine gets one name, so that the next steps can compare its files.
-    found = with_member_names(found)
-    found = match_by_suffix(found)
-    found = name_counted_nodes(found)
+    records = with_member_names(records)
+    records = match_by_suffix(records)
+    records = name_counted_nodes(records)
 
     # The better source of a machine wins.
-    found = without_conflicts(found)
-    found = without_only_installed(found)
-    found = without_overruled(found)
+    records = without_conflicts(records)
+    records = without_only_installed(records)
+    records = without_overruled(records)
 
     # The hints that fit all of that become observations.
-    found = with_finished_upgrade(found)
-    found = with_fitting_hints(found)
+    records = with_finished_upgrade(records)
+    records = with_fitting_hints(records)
 
     # Fencing comes after the hints, because they show whether SBD is in use.
-    if found.has(FencingShown, DevicesFound):
+    if records.has(FencingShown, DevicesFound):
         # Imported lazily for fast startup: only Pacemaker's outputs need it.
         from supportable.evidence.concluding.fencing_facts import with_fenced_members
 
-        found = with_fenced_members(found)
+        records = with_fenced_members(records)
 
     # Hosts are paired with members only if every pairing gives the same facts, so all facts must be there.
-    return match_by_count(found)
+    return match_by_count(records)

@@ -16,26 +16,26 @@ from supportable.facts.field_names import DISTRIBUTION_PACKAGE, PRODUCT, RELEASE
 from supportable.facts.programs import Presence, Program
 
 
-def list_installed_programs(found: Findings, resolved: Findings, written: Collection[str]) -> list[Program]:
+def list_installed_programs(records: Findings, resolved: Findings, written_files: Collection[str]) -> list[Program]:
     """Return them with their machine, if that is known.
 
-    In `found`, each package is still a `Hint`: a value that may not count. `resolved` has what did count.
-    `written` are the deployment files.
+    In `records`, each package is still a `Hint`: a value that may not count. `resolved` has what did count.
+    `written_files` are the deployment files.
     """
     products, judged_releases = resolved.values_of(PRODUCT), resolved.values_of(RELEASE)
-    of_databases = [*found.about(RELEASE, Hint), *found.about(DISTRIBUTION_PACKAGE, Hint)]
-    packages = [hint for hint in of_databases if hint.rank == INSTALLED and hint.applications]
+    database_hints = [*records.about(RELEASE, Hint), *records.about(DISTRIBUTION_PACKAGE, Hint)]
+    packages = [hint for hint in database_hints if hint.rank == INSTALLED and hint.applications]
     # An upgrade often leaves the application's own old packages behind.
-    of_application = {hint.source for hint in packages if products == set(hint.applications) or hint.value in judged_releases}
+    application_sources = {hint.source for hint in packages if products == set(hint.applications) or hint.value in judged_releases}
 
-    listed = found.about(INSTALLED_PROGRAM, Hint)
-    listed_at = {hint.source for hint in listed}
+    program_hints = records.about(INSTALLED_PROGRAM, Hint)
+    program_sources = {hint.source for hint in program_hints}
     # Only a pack knows some packages, such as `mssql-server`. They get the name of their release.
     for hint in packages:
-        if hint.field == RELEASE and hint.source not in listed_at:
-            listed.append(hint._replace(value=name_of(RELEASE, hint.value), written=""))
-    installed = [hint for hint in listed if hint.source not in of_application]
+        if hint.field == RELEASE and hint.source not in program_sources:
+            program_hints.append(hint._replace(value=name_of(RELEASE, hint.value), written=""))
+    installed = [hint for hint in program_hints if hint.source not in application_sources]
     if not installed:
         return []
-    machines = Machines(found, written)
+    machines = Machines(records, written_files)
     return [Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint)) for hint in installed]

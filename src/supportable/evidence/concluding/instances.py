@@ -1,8 +1,8 @@
-"""Tells apart the findings (the values that readers found) about each instance of SQL Server on a cluster.
+"""Tells apart the records (the values that readers found) about each instance of SQL Server on a cluster.
 
 One node can have several instances, such as SALES on SQL Server 2016 and HR on SQL Server 2022. Read as one server, their releases would
 contradict each other. So `without_unclustered` removes the instances that are only installed on a node, and `split_instances` divides the
-findings among the others, to be judged one by one.
+records among the others, to be judged one by one.
 
 An observation is *marked* if its `instance` has a name. The prefix `UNCLUSTERED` on that name means that it is not clustered.
 """
@@ -29,53 +29,53 @@ _Values = Collection[tuple[str, object]]
 """The fields of one instance, each with a value."""
 
 
-def without_unclustered(found: Findings) -> tuple[Findings, list[Observation]]:
-    """Return the findings without the instances that are not clustered, and the products and releases of those.
+def without_unclustered(records: Findings) -> tuple[Findings, list[Observation]]:
+    """Return the records without the instances that are not clustered, and the products and releases of those.
 
     They stay if the cluster runs neither another instance nor another application.
     """
-    marked = _list_marked(found)
+    marked = _list_marked(records)
     unclustered = [entry for entry in marked if entry.instance.startswith(UNCLUSTERED)]
-    resources = [hint for hint in found.about(PRODUCT, Hint) if hint.rank == RUNS]
+    resources = [hint for hint in records.about(PRODUCT, Hint) if hint.rank == RUNS]
     running = {name for hint in resources for name in hint.applications}
     runs_another_application = bool(running) and "sql-server" not in running
     if len(unclustered) == len(marked) and not runs_another_application:
-        return found, []
+        return records, []
     set_aside = []
     for entry in unclustered:
         has_name = entry.instance != UNCLUSTERED
         if has_name and entry.field in (PRODUCT, RELEASE):
             set_aside.append(entry._replace(item=_describe([entry.instance]), instance=""))
-    return found.without(unclustered), set_aside
+    return records.without(unclustered), set_aside
 
 
-def split_instances(found: Findings, current: Findings) -> dict[str, Findings]:
-    """Return the findings for each group of instances that are alike, the oldest build first; nothing if there is only one group.
+def split_instances(records: Findings, current: Findings) -> dict[str, Findings]:
+    """Return the records for each group of instances that are alike, the oldest build first; nothing if there is only one group.
 
-    `current` are those of the findings that no newer report has replaced.
+    `current` are those of the records that no newer report has replaced.
     """
-    logs = _list_logs_of_instances(found)
-    found, current = _mark_by_log(found, logs), _mark_by_log(current, logs)
+    logs = _list_logs_of_instances(records)
+    records, current = _mark_by_log(records, logs), _mark_by_log(current, logs)
     marked = [entry for entry in _list_marked(current) if entry.instance != UNCLUSTERED]
-    setups = _list_incompatible_setups(found, {entry.source.file for entry in marked})
+    setups = _list_incompatible_setups(records, {entry.source.file for entry in marked})
     # The replicas of one availability group may have another name on each node, so different names alone are no reason.
     if not (logs or setups or _has_several_in_a_file(marked)):
         return {}
 
     values = _list_values(marked, setups)
-    kinds = _group_alike(values)
-    if len(kinds) < 2:
+    names_by_values = _group_alike(values)
+    if len(names_by_values) < 2:
         return {}
-    owners = _find_owners(found, values)
+    owners = _find_owners(records, values)
     by_description = {}
-    for own_values, names in kinds.items():
-        by_description[_describe(names)] = Findings(entry for entry in found if _belongs(entry, names, own_values, owners))
+    for own_values, names in names_by_values.items():
+        by_description[_describe(names)] = Findings(entry for entry in records if _belongs(entry, names, own_values, owners))
     return by_description
 
 
-def _list_marked(found: Findings) -> list[Observation]:
+def _list_marked(records: Findings) -> list[Observation]:
     """Return the observations that name their instance."""
-    return [entry for entry in found.of(Observation) if entry.instance]
+    return [entry for entry in records.of(Observation) if entry.instance]
 
 
 def _has_several_in_a_file(marked: Sequence[Observation]) -> bool:
@@ -83,9 +83,9 @@ def _has_several_in_a_file(marked: Sequence[Observation]) -> bool:
     return len(pairs) > len({file for file, _ in pairs})
 
 
-def _list_incompatible_setups(found: Findings, files: Collection[str]) -> dict[str, set[str]]:
+def _list_incompatible_setups(records: Findings, files: Collection[str]) -> dict[str, set[str]]:
     """Return the topologies (failover cluster instance, availability group) that each file is set up for, unless one fits all files."""
-    setups = {file: setup for file, setup in list_setups(found).items() if file in files}
+    setups = {file: setup for file, setup in list_setups(records).items() if file in files}
     return {} if not setups or set.intersection(*setups.values()) else setups
 
 
@@ -93,23 +93,23 @@ def _list_values(marked: Sequence[Observation], setups: Mapping[str, set[str]]) 
     """Return the fields and values of each instance."""
     values: dict[str, set[tuple[str, object]]] = {}
     for entry in marked:
-        own = values.setdefault(entry.instance, set())
-        own.add((entry.field, entry.value))
-        own.update((TOPOLOGY, topology) for topology in setups.get(entry.source.file, ()))
+        instance_values = values.setdefault(entry.instance, set())
+        instance_values.add((entry.field, entry.value))
+        instance_values.update((TOPOLOGY, topology) for topology in setups.get(entry.source.file, ()))
     return values
 
 
 def _group_alike(values: Mapping[str, _Values]) -> dict[_Values, list[str]]:
     """Return the instances that have each set of values, the oldest build first."""
-    kinds: dict[_Values, list[str]] = {}
+    names_by_values: dict[_Values, list[str]] = {}
     for name in sorted(values, key=lambda name: (_oldest_build(values[name]), name)):
-        kinds.setdefault(frozenset(values[name]), []).append(name)
-    return kinds
+        names_by_values.setdefault(frozenset(values[name]), []).append(name)
+    return names_by_values
 
 
-def _list_logs_of_instances(found: Findings) -> dict[str, str]:
+def _list_logs_of_instances(records: Findings) -> dict[str, str]:
     """Return the instance of each error log, if only these show that a machine has several."""
-    all_logs = [report for report in found.of(Collected) if report.kind is CollectedBy.LOG]
+    all_logs = [report for report in records.of(Collected) if report.kind is CollectedBy.LOG]
     logs = [log for log in all_logs if log.host]
     instances = {}
     for log in logs:
@@ -118,18 +118,18 @@ def _list_logs_of_instances(found: Findings) -> dict[str, str]:
         instances[log.folder] = instance or _DEFAULT_INSTANCE
     on_machines = {(log.machine.casefold(), instances[log.folder]) for log in logs if log.machine}
     has_several_on_a_machine = len(on_machines) > len({machine for machine, _ in on_machines})
-    if not has_several_on_a_machine or _list_marked(found):
+    if not has_several_on_a_machine or _list_marked(records):
         return {}
     # Express beside a full edition is probably a tool's own instance, but a log does not say which one is clustered.
-    editions = found.values_of(EDITION)
+    editions = records.values_of(EDITION)
     return {} if EXPRESS in editions and len(editions) > 1 else instances
 
 
-def _mark_by_log(found: Findings, logs: Mapping[str, str]) -> Findings:
+def _mark_by_log(records: Findings, logs: Mapping[str, str]) -> Findings:
     """Name the instance in what each of these logs shows of the application."""
-    in_logs = [entry for entry in found.of(Observation) if entry.source.file in logs]
-    of_application = [entry for entry in in_logs if is_of_application(entry)]
-    return found.replace((entry, [entry._replace(instance=logs[entry.source.file])]) for entry in of_application)
+    in_logs = [entry for entry in records.of(Observation) if entry.source.file in logs]
+    application_records = [entry for entry in in_logs if is_of_application(entry)]
+    return records.replace((entry, [entry._replace(instance=logs[entry.source.file])]) for entry in application_records)
 
 
 def _oldest_build(values: _Values) -> Numbers:
@@ -144,21 +144,21 @@ def _describe(names: Sequence[str]) -> str:
     return f"instances {', '.join(names[:_NAMES_MAX])}{rest}"
 
 
-def _find_owners(found: Findings, values: Mapping[str, _Values]) -> dict[str, set[str]]:
+def _find_owners(records: Findings, values: Mapping[str, _Values]) -> dict[str, set[str]]:
     """Return the instances that other files are about: by the file's name, or else its build, or else its release."""
     owners = {}
-    for entry in [*found.about(RELEASE, Observation), *found.about(VERSION, Observation)]:
-        names = {name for name, own in values.items() if (entry.field, entry.value) in own}
+    for entry in [*records.about(RELEASE, Observation), *records.about(VERSION, Observation)]:
+        names = {name for name, instance_values in values.items() if (entry.field, entry.value) in instance_values}
         if names and not entry.instance:
             owners[entry.source.file] = names
-    for file in found.files():
+    for file in records.files():
         if (query := _QUERY_RESULT.search(file)) and query[1].upper() in values:
             owners[file] = {query[1].upper()}
     return owners
 
 
-def _belongs(entry: Found, names: Sequence[str], own: _Values, owners: Mapping[str, set[str]]) -> bool:
-    """Return whether a finding holds for the instances `names`, which have the values `own`. What is not about SQL Server holds for all."""
+def _belongs(entry: Found, names: Sequence[str], instance_values: _Values, owners: Mapping[str, set[str]]) -> bool:
+    """Return whether a record holds for the instances `names`. What is not about SQL Server holds for all instances."""
     if not isinstance(entry, Observation | Hint) or not is_of_application(entry):
         return True
     if isinstance(entry, Observation) and entry.instance:
@@ -168,5 +168,5 @@ def _belongs(entry: Found, names: Sequence[str], own: _Values, owners: Mapping[s
     if entry.field != TOPOLOGY:
         return True
     # The cluster's resources show the topologies of all instances.
-    own_topologies = [value for field, value in own if field == TOPOLOGY]
+    own_topologies = [value for field, value in instance_values if field == TOPOLOGY]
     return not own_topologies or entry.value in own_topologies

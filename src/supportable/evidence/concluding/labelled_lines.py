@@ -15,7 +15,7 @@ from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, SourceKind, Unsettled
 from supportable.facts.field_names import NODES, OF_THE_SYSTEM, RELEASE, SERVICE, SYSTEM
 
-_SUBJECTS = {SYSTEM: OF_THE_SYSTEM, RELEASE: "workload.", SERVICE: "cluster."}
+_DETAIL_PREFIX_BY_FIELD = {SYSTEM: OF_THE_SYSTEM, RELEASE: "workload.", SERVICE: "cluster."}
 """The fields that a line can state, each with the prefix of its details. An edition (`workload.`) counts only in a line with a release."""
 _LINE = re.compile(r"(?P<label>[^:|]{1,60}?) ?(?::|\|| - ) *(?P<value>[\w ().,~+/-]{1,110})")
 """`OS: RHEL 9`, `OS | RHEL 9` or `OS - RHEL 9`."""
@@ -24,7 +24,7 @@ _PLAIN_LABEL = re.compile(
     r"|database|db|application|cluster (?:software|manager))\b|/"
 )
 """The words of a label that name no product, such as `version` in `PostgreSQL version`."""
-_OF_ANOTHER_SYSTEM = re.compile(
+_OTHER_SYSTEM_WORDS = re.compile(
     r"(?i)\b(?:client|desktop|laptop|workstation|before|old|previous|former|earlier|source|from|target|new|plan|want"
     r"|future|require|prerequisite|supported|tested|example|other|witness)|\bto$"
 )
@@ -33,34 +33,34 @@ _OF_ANOTHER_SYSTEM = re.compile(
 _AFTERTHOUGHT = re.compile(r"(?i)(?P<version>[0-9.]{1,20}) \((?:\w+ (?P=version)-|(?:upgraded|migrated) from )[^()]*\)$")
 
 
-def read_labelled_lines(remarks: Sequence[Remark], shown: Deployment, unrecognised: Sequence[Unsettled]) -> list[Observation]:
-    """Return what the lines add to the facts that are `shown`. A line that anything contradicts adds nothing."""
+def read_labelled_lines(remarks: Sequence[Remark], deployment: Deployment, unrecognised: Sequence[Unsettled]) -> list[Observation]:
+    """Return what the lines add to the facts of the deployment. A line that anything contradicts adds nothing."""
     lines = {remark.source: _read_line(remark) for remark in remarks if remark.is_labelled}
-    fields_shown = {*shown.facts, *(field for node in shown.nodes for field in node.facts)}
-    fields_shown.update(entry.field for entry in shown.unattributed)
+    fields_shown = {*deployment.facts, *(field for node in deployment.nodes for field in node.facts)}
+    fields_shown.update(entry.field for entry in deployment.unattributed)
     fields_shown.update(entry.field for entry in unrecognised)
     # A line is compared with every line, with each node, and with each value whose node is not known.
-    all_values = [*lines.values(), *shown.node_views(), *({entry.field: entry.value} for entry in shown.unattributed)]
+    all_values = [*lines.values(), *deployment.node_views(), *({entry.field: entry.value} for entry in deployment.unattributed)]
 
-    stated: list[Observation] = []
+    observations: list[Observation] = []
     gives_release = False
     for source, values in lines.items():
         if not any(_contradict(values, other) for other in all_values):
-            stated += _observe(values, source._replace(place=SourceKind.LABELLED_LINE.value), fields_shown)
+            observations += _observe(values, source._replace(place=SourceKind.LABELLED_LINE.value), fields_shown)
             # A release counts even if another file confirms it, or that file would take the other lines away.
             gives_release |= SYSTEM in values or RELEASE in values
-    return stated if gives_release else []
+    return observations if gives_release else []
 
 
 def _read_line(remark: Remark) -> Values:
     """Return the fields that a line states, without its Markdown; nothing if any of it is unclear."""
-    plain = re.sub(r"[*`]", "", remark.text).strip("|\u2022 ").lstrip("-+ ")
-    line = _LINE.fullmatch(plain)
-    if line is None or _OF_ANOTHER_SYSTEM.search(remark.heading):
+    text = re.sub(r"[*`]", "", remark.text).strip("|\u2022 ").lstrip("-+ ")
+    line = _LINE.fullmatch(text)
+    if line is None or _OTHER_SYSTEM_WORDS.search(remark.heading):
         return {}
     value = _AFTERTHOUGHT.sub(r"\g<version>", line["value"])
     # `13+` is a range, and a label with a release is a row of some table.
-    if "+" in value or _OF_ANOTHER_SYSTEM.search(value) or re.search(r"\b[0-9]", line["label"]):
+    if "+" in value or _OTHER_SYSTEM_WORDS.search(value) or re.search(r"\b[0-9]", line["label"]):
         return {}
     product = _PLAIN_LABEL.sub(" ", line["label"]).strip()
     # The parser skips words such as "from", so the rest of the label must name something by itself.
@@ -73,9 +73,9 @@ def _read_line(remark: Remark) -> Values:
     return parsed.fields
 
 
-def _names_a_product(words: str) -> bool:
-    parsed = read_text(words, None, {}, typos=False)
-    return bool(parsed.fields or parsed.questions) and not _OF_ANOTHER_SYSTEM.search(words)
+def _names_a_product(label: str) -> bool:
+    parsed = read_text(label, None, {}, typos=False)
+    return bool(parsed.fields or parsed.questions) and not _OTHER_SYSTEM_WORDS.search(label)
 
 
 def _contradict(one: Mapping[str, object], other: Mapping[str, object]) -> bool:
@@ -84,8 +84,8 @@ def _contradict(one: Mapping[str, object], other: Mapping[str, object]) -> bool:
 
 def _observe(values: Values, source: Source, fields_shown: set[str]) -> list[Observation]:
     """Return the values of one line that are about a subject which is not among the `fields_shown`."""
-    new_subjects = (_SUBJECTS.keys() & values.keys()) - fields_shown
-    prefixes = tuple(_SUBJECTS[subject] for subject in new_subjects)
+    new_subjects = (_DETAIL_PREFIX_BY_FIELD.keys() & values.keys()) - fields_shown
+    prefixes = tuple(_DETAIL_PREFIX_BY_FIELD[subject] for subject in new_subjects)
     observations = []
     for field, value in values.items():
         if field.startswith(prefixes) and field not in fields_shown:

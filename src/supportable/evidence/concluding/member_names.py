@@ -1,6 +1,6 @@
 """Joins a member to its host where a cluster calls it by another name, such as the Patroni member `postgresql0` on the host `db1`.
 
-The member is renamed to `db1` in all findings, so that the cluster's list and the host's own files describe one node and not two.
+The member is renamed to `db1` in all records, so that the cluster's list and the host's own files describe one node and not two.
 
 A reader reports a member's name as the `value` of a `Hint` for the field `nodes`. The hint's `item` is the host, or `THIS_MACHINE` (an
 empty string) for the machine that the file is from. `patroni.yml` gives one such hint, and `corosync-quorumtool` one for each member.
@@ -18,25 +18,25 @@ from supportable.facts.fact import THIS_MACHINE, Collected, Listed, Observation
 from supportable.facts.field_names import NODES
 
 
-def with_member_names(found: Findings) -> Findings:
+def with_member_names(records: Findings) -> Findings:
     """Resolve the hints that give a machine's name as a member: the member gets the machine's host name, if that is known."""
-    if found.member_lists():
+    if records.member_lists():
         # The hints of `corosync-quorumtool` have the weakest rank, `INSTALLED`, and give way to a complete list.
-        found = found.without(hint for hint in found.about(NODES, Hint) if hint.rank == INSTALLED)
-    if not found.about(NODES, Hint):
-        return found
-    host_by_member = _find_hosts_of_members(found)
-    return Findings(_rename(entry, host_by_member) for entry in found)
+        records = records.without(hint for hint in records.about(NODES, Hint) if hint.rank == INSTALLED)
+    if not records.about(NODES, Hint):
+        return records
+    host_by_member = _find_hosts_of_members(records)
+    return Findings(_rename(entry, host_by_member) for entry in records)
 
 
-def _find_hosts_of_members(found: Findings) -> dict[str, str]:
+def _find_hosts_of_members(records: Findings) -> dict[str, str]:
     """Return the host name of each member that is to be renamed."""
     host_by_member = {}
-    for hint in found.about(NODES, Hint):
-        host_by_member[str(hint.value)] = hint.item or found.machines_by_file.get(hint.source.file, THIS_MACHINE)
+    for hint in records.about(NODES, Hint):
+        host_by_member[str(hint.value)] = hint.item or records.machines_by_file.get(hint.source.file, THIS_MACHINE)
     member_counts = Counter(host_by_member.values())
-    hosts_with_evidence = {name for name, _ in found.about_named_nodes()} | {report.machine for report in found.of(Collected)}
-    listed_keys = set(map(node_key, found.members()))
+    hosts_with_evidence = {name for name, _ in records.about_named_nodes()} | {report.machine for report in records.of(Collected)}
+    listed_keys = set(map(node_key, records.members()))
 
     renamed = {}
     for member, host in host_by_member.items():
@@ -51,7 +51,7 @@ def _find_hosts_of_members(found: Findings) -> dict[str, str]:
 
 
 def _rename(entry: Found, host_by_member: Mapping[str, str]) -> Found:
-    """Return a finding with the hosts' names. A hint at a member's name becomes the observation that there is such a node."""
+    """Return a record with the hosts' names. A hint at a member's name becomes the observation that there is such a node."""
     match entry:
         case Listed(listing="nodes"):
             return entry._replace(names=tuple(host_by_member.get(name, name) for name in entry.names))

@@ -32,25 +32,25 @@ from supportable.facts.truth import TRUE
 _Release = Observation | Hint
 
 
-def choose_server_versions(found: Findings, written: Collection[str]) -> Findings:
+def choose_server_versions(records: Findings, written_files: Collection[str]) -> Findings:
     """Let a client program give way to a server, and let a node's packages count where they differ from what the others run.
 
     Otherwise a package gives way to a release from any source (`fitting_hints.py`), because old ones are often left behind.
     """
-    releases = found.showing(RELEASE)
-    of_servers = [entry for entry in releases if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
-    if len({entry.value for entry in releases}) < 2 or not of_servers:
-        return found
-    by_machine = _group_by_machine(of_servers, Machines(found, written))
+    releases = records.showing(RELEASE)
+    server_releases = [entry for entry in releases if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
+    if len({entry.value for entry in releases}) < 2 or not server_releases:
+        return records
+    by_machine = _group_by_machine(server_releases, Machines(records, written_files))
     package_sources = {package.source for package in _list_packages_that_count(by_machine)}
 
-    version_hints = [hint for hint in found.of(Hint) if hint.field in VERSION_ON_NODE]
+    version_hints = [hint for hint in records.of(Hint) if hint.field in VERSION_ON_NODE]
     packages = [hint for hint in version_hints if hint.source in package_sources]
-    clients = [entry for entry in found.about(RELEASE, Observation) if entry.source.kind is SourceKind.CLIENT_PROGRAM]
-    return found.without(clients).replace((hint, [hint._replace(overrules=True)]) for hint in packages)
+    clients = [entry for entry in records.about(RELEASE, Observation) if entry.source.kind is SourceKind.CLIENT_PROGRAM]
+    return records.without(clients).replace((hint, [hint._replace(overrules=True)]) for hint in packages)
 
 
-class _OnMachine(NamedTuple):
+class _MachineReleases(NamedTuple):
     """The releases that one machine shows."""
 
     programs: list[_Release]
@@ -62,20 +62,20 @@ class _OnMachine(NamedTuple):
         return {entry.value for entry in self.programs or self.packages}
 
 
-def _group_by_machine(releases: Sequence[_Release], machines: Machines) -> list[_OnMachine]:
-    by_machine: dict[str, _OnMachine] = {}
+def _group_by_machine(releases: Sequence[_Release], machines: Machines) -> list[_MachineReleases]:
+    by_machine: dict[str, _MachineReleases] = {}
     for release in releases:
         if machine := machines.key_of(release):
-            shown = by_machine.setdefault(machine, _OnMachine([], []))
+            machine_releases = by_machine.setdefault(machine, _MachineReleases([], []))
             is_package = isinstance(release, Hint) and release.rank == INSTALLED
             if is_package:
-                shown.packages.append(release)
+                machine_releases.packages.append(release)
             else:
-                shown.programs.append(release)
+                machine_releases.programs.append(release)
     return list(by_machine.values())
 
 
-def _list_packages_that_count(machines: Sequence[_OnMachine]) -> Iterator[_Release]:
+def _list_packages_that_count(machines: Sequence[_MachineReleases]) -> Iterator[_Release]:
     """If the machines share no release, yield the packages of those that show no program, and some that are newer than the program."""
     if not machines or set.intersection(*(machine.releases for machine in machines)):
         return
@@ -91,28 +91,28 @@ def _is_newer_than_all(release: _Release, others: Sequence[_Release]) -> bool:
     return all(holds(Order(RELEASE, "above", str(other.value)), release.value) is TRUE for other in others)
 
 
-def move_versions_to_nodes(found: Findings, written: Collection[str]) -> Findings:
-    """Return the findings with each differing version on its node. `written` are the deployment files, which are of no machine."""
-    found = found.plus(list_contradicting_packs(found.of(Observation)))
-    shown = [entry for entry in found.of(Observation) if entry.field in VERSION_ON_NODE]
-    differing = next((field for field in VERSION_ON_NODE if _differ(shown, field)), None)
-    if differing is None or _differ(found.of(Observation), PRODUCT):
-        return found
+def move_versions_to_nodes(records: Findings, written_files: Collection[str]) -> Findings:
+    """Return the records with each differing version on its node. `written_files` are the deployment files, which are of no machine."""
+    records = records.plus(list_contradicting_packs(records.of(Observation)))
+    reported = [entry for entry in records.of(Observation) if entry.field in VERSION_ON_NODE]
+    differing = next((field for field in VERSION_ON_NODE if _differ(reported, field)), None)
+    if differing is None or _differ(records.of(Observation), PRODUCT):
+        return records
 
     # Whose version each one is.
-    machines = Machines(found, written)
-    members = machines.list_members(shown)
-    unsure = _find_unsure(found, shown, machines)
-    by_member, of_cluster, of_nobody = _sort_versions(shown, machines, members.keys(), unsure)
+    machines = Machines(records, written_files)
+    members = machines.list_members(reported)
+    doubtful_sources = _find_unsure(records, reported, machines)
+    by_member, of_cluster, of_nobody = _sort_versions(reported, machines, members.keys(), doubtful_sources)
     if not by_member:
-        return found
+        return records
 
     # A value for the whole cluster stands for the members that have not reported. Once all have, one of them must have it.
     disputed = {entry.field for entry in of_nobody} | _find_conflicts(of_cluster)
     unreported = [member for member in members if member not in by_member]
     if not unreported:
         for entry in of_cluster:
-            if not any(_agrees(entry, own) for own in by_member.values()):
+            if not any(_agrees(entry, member_versions) for member_versions in by_member.values()):
                 disputed.add(entry.field)
     elif not disputed:
         by_member |= dict.fromkeys(unreported, of_cluster)
@@ -120,10 +120,10 @@ def move_versions_to_nodes(found: Findings, written: Collection[str]) -> Finding
 
     # A disputed field stays with the cluster, where it becomes unknown.
     moved = _choose_moved_fields(differing, disputed)
-    dropped = [entry for entry in found.of(Observation) if entry.field in moved]
-    already_on_nodes = [entry for entry in found.of(Observation) if entry.field in OF_CLUSTER]
-    dropped += [entry for entry in already_on_nodes if entry.source in unsure]
-    return found.without(dropped).plus(_list_node_versions(by_member, members))
+    dropped = [entry for entry in records.of(Observation) if entry.field in moved]
+    already_on_nodes = [entry for entry in records.of(Observation) if entry.field in OF_CLUSTER]
+    dropped += [entry for entry in already_on_nodes if entry.source in doubtful_sources]
+    return records.without(dropped).plus(_list_node_versions(by_member, members))
 
 
 class _SortedVersions(NamedTuple):
@@ -133,12 +133,14 @@ class _SortedVersions(NamedTuple):
     """Those from a machine that is no member, from a client program, or from SQL Server Express beside a full edition."""
 
 
-def _sort_versions(shown: Sequence[Observation], machines: Machines, members: Set[str], unsure: Set[Source]) -> _SortedVersions:
+def _sort_versions(
+    reported: Sequence[Observation], machines: Machines, members: Set[str], doubtful_sources: Set[Source]
+) -> _SortedVersions:
     versions = _SortedVersions({}, [], [])
-    for entry in shown:
+    for entry in reported:
         machine = machines.key_of(entry)
         described = machines.list_described(entry.source.file)
-        if entry.source in unsure or (machine and machine not in members):
+        if entry.source in doubtful_sources or (machine and machine not in members):
             versions.of_nobody.append(entry)
         elif machine:
             versions.by_member.setdefault(machine, []).append(entry)
@@ -161,18 +163,22 @@ def _choose_moved_fields(differing: str, disputed: set[str]) -> set[str]:
 
 
 def _list_node_versions(by_member: Mapping[str, Sequence[Observation]], names: Mapping[str, str]) -> Iterator[Observation]:
-    for member, own in by_member.items():
-        conflicts = _find_conflicts(own)
-        yield from (entry._replace(field=VERSION_ON_NODE[entry.field], item=names[member]) for entry in own if entry.field not in conflicts)
+    for member, member_versions in by_member.items():
+        conflicts = _find_conflicts(member_versions)
+        yield from (
+            entry._replace(field=VERSION_ON_NODE[entry.field], item=names[member])
+            for entry in member_versions
+            if entry.field not in conflicts
+        )
 
 
 def _differ(observations: Sequence[Observation], field: str) -> bool:
-    of_field = [entry for entry in observations if entry.field == field]
-    return len(of_field) > 1 and isinstance(fact_of(of_field), Unknown)
+    field_observations = [entry for entry in observations if entry.field == field]
+    return len(field_observations) > 1 and isinstance(fact_of(field_observations), Unknown)
 
 
-def _agrees(stated: Observation, of_member: Sequence[Observation]) -> bool:
-    return not _differ([stated, *of_member], stated.field)
+def _agrees(stated: Observation, member_versions: Sequence[Observation]) -> bool:
+    return not _differ([stated, *member_versions], stated.field)
 
 
 def _find_conflicts(observations: Sequence[Observation]) -> set[str]:
@@ -184,14 +190,14 @@ def _find_conflicts(observations: Sequence[Observation]) -> set[str]:
     return conflicts
 
 
-def _find_unsure(found: Findings, shown: Sequence[Observation], machines: Machines) -> set[Source]:
+def _find_unsure(records: Findings, reported: Sequence[Observation], machines: Machines) -> set[Source]:
     """Return the sources of versions that may not be the server's: a client's, and those of Express beside a full edition."""
-    editions = found.about(EDITION, Observation)
+    editions = records.about(EDITION, Observation)
     with_express = set()
     if _differ(editions, EDITION):
         with_express = {machines.key_of(entry) for entry in editions if entry.value == EXPRESS} - {""}
-    unsure = set()
-    for entry in shown:
+    doubtful_sources = set()
+    for entry in reported:
         if entry.source.kind is SourceKind.CLIENT_PROGRAM or machines.key_of(entry) in with_express:
-            unsure.add(entry.source)
-    return unsure
+            doubtful_sources.add(entry.source)
+    return doubtful_sources

@@ -19,16 +19,16 @@ from supportable.facts.fact import THIS_MACHINE, Observation
 _SQL_SERVER = ("sql-server",)
 
 
-def with_joined_parts(found: Findings) -> Findings:
-    """Replace the parts among the findings with the facts that they show together."""
+def with_joined_parts(records: Findings) -> Findings:
+    """Replace the parts among the records with the facts that they show together."""
     by_field: defaultdict[str, list[Part]] = defaultdict(list)
-    for part in found.of(Part):
+    for part in records.of(Part):
         by_field[part.field].append(part)
-    joined: list[Found] = []
+    conclusions: list[Found] = []
     for field, parts in by_field.items():
         seen = [part for part in parts if part.value is not None]
-        joined += _JOINS[field](parts, seen)
-    return found.without(found.of(Part)).plus(joined)
+        conclusions += _JOINS[field](parts, seen)
+    return records.without(records.of(Part)).plus(conclusions)
 
 
 def _are_all_seen(parts: Sequence[Part], seen: Sequence[Part]) -> bool:
@@ -66,9 +66,9 @@ def _join_for_passive_nodes(parts: Sequence[Part], seen: Sequence[Part]) -> Iter
     for part in parts:
         if part.value is None:
             unseen[part.source.file].append(part)
-    for of_node in unseen.values():
-        if _are_all_seen(of_node, seen):
-            yield Observation(of_node[0].field, False, of_node[0].source, THIS_MACHINE)
+    for node_parts in unseen.values():
+        if _are_all_seen(node_parts, seen):
+            yield Observation(node_parts[0].field, False, node_parts[0].source, THIS_MACHINE)
 
 
 _JOINS: dict[str, Callable[[Sequence[Part], Sequence[Part]], Iterator[Found]]] = {

@@ -24,11 +24,11 @@ class _Phase(IntEnum):
     AFTER_INCLUDED = 2
 
 
-def with_option_facts(found: Findings) -> Findings:
-    """Return the findings with what each server's options show, in place of its files."""
-    files = found.of(OptionFile)
-    facts = [fact for of_server in _group_by_server(files) for fact in _conclude(of_server)]
-    return found.without(files).plus(facts)
+def with_option_facts(records: Findings) -> Findings:
+    """Return the records with what each server's options show, in place of its files."""
+    files = records.of(OptionFile)
+    facts = [fact for server_files in _group_by_server(files) for fact in _conclude(server_files)]
+    return records.without(files).plus(facts)
 
 
 def _group_by_server(files: Sequence[OptionFile]) -> Iterator[list[OptionFile]]:

@@ -17,25 +17,25 @@ from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Listed,
 
 
 class _Agent:
-    """The findings from all discoveries of one agent."""
+    """The records from all discoveries of one agent."""
 
-    def __init__(self, found: Findings) -> None:
-        self.found = found
-        names = (entry.item for entry in found.of(Observation) if entry.source.kind is SourceKind.TRENTO_HOST)
+    def __init__(self, records: Findings) -> None:
+        self.records = records
+        names = (entry.item for entry in records.of(Observation) if entry.source.kind is SourceKind.TRENTO_HOST)
         self.host = next(names, None) or THIS_MACHINE
-        self.members = next((listed.names for listed in found.of(Listed)), ())
-        self.cluster_name = next((str(entry.value) for entry in found.about("cluster.name", Observation)), "")
+        self.members = next((listed.names for listed in records.of(Listed)), ())
+        self.cluster_name = next((str(entry.value) for entry in records.about("cluster.name", Observation)), "")
 
     def is_among(self, members: Iterable[str]) -> bool:
         return bool(find_member([self.host], members))
 
 
-def join_by_agent(found: Findings) -> Findings:
-    """Return the findings with those of each agent on its host. A host outside the cluster leaves only a record."""
-    agents, others = _split_by_agent(found)
+def join_by_agent(records: Findings) -> Findings:
+    """Return the records with those of each agent on its host. Of a host outside the cluster, only a `NodeReport` is left."""
+    agents, others = _split_by_agent(records)
     # An agent that reports a cluster is in it, whatever the cluster calls it.
     hosts_in_clusters = [agent.host for agent in agents if agent.members]
-    unlisted = find_unlisted([agent.host for agent in agents], [*found.members(), *hosts_in_clusters])
+    unlisted = find_unlisted([agent.host for agent in agents], [*records.members(), *hosts_in_clusters])
     has_named_host = any(agent.host for agent in agents)
     joined: list[Found] = []
     for agent in agents:
@@ -44,14 +44,14 @@ def join_by_agent(found: Findings) -> Findings:
         if agent.host not in unlisted and not is_unplaced:
             joined += _assign_to_host(agent, has_named_host=has_named_host)
         elif agent.host:
-            first = next(iter(agent.found))
+            first = next(iter(agent.records))
             joined.append(Collected(agent.host, Source(f"{first.source.file}/"), kind=CollectedBy.TRENTO, use=ReportUse.OUTSIDE))
     return others.plus(joined)
 
 
-def files_by_system(found: Findings) -> dict[str, list[str]]:
+def files_by_system(records: Findings) -> dict[str, list[str]]:
     """Return the files of each cluster, and then of each named host outside the clusters, by a name for it."""
-    agents, _ = _split_by_agent(found)
+    agents, _ = _split_by_agent(records)
     clusters: dict[tuple[str, ...], list[_Agent]] = {tuple(sorted(agent.members)): [] for agent in agents if agent.members}
     hosts: dict[str, list[_Agent]] = {}
     for agent in agents:
@@ -61,25 +61,25 @@ def files_by_system(found: Findings) -> dict[str, list[str]]:
         elif agent.host:
             hosts.setdefault(agent.host, []).append(agent)
     agents_by_system: dict[str, list[_Agent]] = {}
-    for members, of_cluster in sorted(clusters.items()):
-        name = next((agent.cluster_name for agent in of_cluster if agent.cluster_name), "cluster")
-        agents_by_system[f"{name} on {', '.join(members)}"] = of_cluster
+    for members, cluster_agents in sorted(clusters.items()):
+        name = next((agent.cluster_name for agent in cluster_agents if agent.cluster_name), "cluster")
+        agents_by_system[f"{name} on {', '.join(members)}"] = cluster_agents
     agents_by_system.update(sorted(hosts.items()))
-    return {name: _list_files(of_system) for name, of_system in agents_by_system.items()}
+    return {name: _list_files(system_agents) for name, system_agents in agents_by_system.items()}
 
 
 def _list_files(agents: Iterable[_Agent]) -> list[str]:
-    return sorted({file for agent in agents for file in agent.found.files()})
+    return sorted({file for agent in agents for file in agent.records.files()})
 
 
-def _split_by_agent(found: Findings) -> tuple[list[_Agent], Findings]:
-    """Return the agents, and the findings of other readers. Before each finding of an agent stands a mark: a hint with the agent's id."""
-    if not found.about(OF_AGENT, Hint):
-        return [], found
+def _split_by_agent(records: Findings) -> tuple[list[_Agent], Findings]:
+    """Return the agents, and the records of other readers. Before each record of an agent stands a mark: a hint with the agent's id."""
+    if not records.about(OF_AGENT, Hint):
+        return [], records
     by_id: dict[object, list[Found]] = {}
     others: list[Found] = []
     mark: Hint | None = None
-    for entry in found:
+    for entry in records:
         if isinstance(entry, Hint) and entry.field == OF_AGENT:
             mark = entry
         elif mark is not None and mark.value and mark.source == entry.source:
@@ -90,11 +90,11 @@ def _split_by_agent(found: Findings) -> tuple[list[_Agent], Findings]:
 
 
 def _assign_to_host(agent: _Agent, *, has_named_host: bool) -> Iterator[Found]:
-    """Yield an agent's findings, with the name of its host in those about the machine."""
+    """Yield an agent's records, with the name of its host in those about the machine."""
     host = agent.host
     # saptune sees only the technology, such as KVM for Nutanix.
-    knows_provider = any(entry.source.kind is SourceKind.TRENTO_PROVIDER for entry in agent.found)
-    for entry in agent.found:
+    knows_provider = any(entry.source.kind is SourceKind.TRENTO_PROVIDER for entry in agent.records)
+    for entry in agent.records:
         if knows_provider and entry.source.kind is SourceKind.TRENTO_SAPTUNE:
             continue
         if not isinstance(entry, (Observation, Hint)) or entry.item != THIS_MACHINE:

@@ -3,7 +3,7 @@
 For example, the cluster lists db1 and db2, and a terminal also shows the operating system of the witness w1. Once db1 and db2 have
 shown theirs, w1 is certainly another machine. Until then it may be one of them under another name.
 
-A *finding* is a value that a reader found. Machines are compared by *key*: the name in lower case, without its domain.
+A *record* is a value that a reader found. Machines are compared by *key*: the name in lower case, without its domain.
 """
 
 from __future__ import annotations
@@ -21,66 +21,66 @@ from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.item_names import is_placeholder_name
 
 
-def without_unlisted_machines(found: Findings, written: Collection[str]) -> tuple[Findings, list[Observation]]:
-    """Return the findings about the cluster, and those about other machines. `written` are the deployment files."""
-    members = _list_agreed_members(found)
-    # Most evidence is spared the work: with no more findings than members, no further machine can have reported beside all of them.
-    if members is None or len(found.showing(SYSTEM, RELEASE)) <= len(members):
-        return found, []
-    machines = Machines(found, written)
-    reporting = _list_reporting(found, machines)
+def without_unlisted_machines(records: Findings, written_files: Collection[str]) -> tuple[Findings, list[Observation]]:
+    """Return the records about the cluster, and those about other machines. `written_files` are the deployment files."""
+    members = _list_agreed_members(records)
+    # Most evidence is spared the work: with no more records than members, no further machine can have reported beside all of them.
+    if members is None or len(records.showing(SYSTEM, RELEASE)) <= len(members):
+        return records, []
+    machines = Machines(records, written_files)
+    reporting = _list_reporting(records, machines)
     if not members <= reporting.keys():
-        return found, []
+        return records, []
 
-    possible_members = members | _list_claimed(found, written) | _list_possible_servers(found, machines, members)
+    possible_members = members | _list_claimed(records, written_files) | _list_possible_servers(records, machines, members)
     unlisted = {key: reporting[key] for key in sorted(reporting.keys() - possible_members)}
-    return _set_aside(unlisted, found, machines)
+    return _set_aside(unlisted, records, machines)
 
 
-def _list_agreed_members(found: Findings) -> frozenset[str] | None:
+def _list_agreed_members(records: Findings) -> frozenset[str] | None:
     """Return the keys of the members, if there are complete lists of them and all are alike."""
-    lists = {frozenset(map(node_key, listed.names)) for listed in found.member_lists()}
+    lists = {frozenset(map(node_key, listed.names)) for listed in records.member_lists()}
     return lists.pop() if len(lists) == 1 else None
 
 
-def _list_reporting(found: Findings, machines: Machines) -> dict[str, Observation | Hint]:
-    """Return the named machines that showed their operating system or the application's release, each with such a finding."""
+def _list_reporting(records: Findings, machines: Machines) -> dict[str, Observation | Hint]:
+    """Return the named machines that showed their operating system or the application's release, each with such a record."""
     reporting = {}
-    for entry in found.showing(SYSTEM, RELEASE):
+    for entry in records.showing(SYSTEM, RELEASE):
         name = machines.name(entry)
         if name and not is_placeholder_name(name):
             reporting[node_key(name)] = entry
     return reporting
 
 
-def _list_claimed(found: Findings, written: Collection[str]) -> set[str]:
+def _list_claimed(records: Findings, written_files: Collection[str]) -> set[str]:
     """Return the machines that may belong although no list has them: a deployment file's nodes, and those of the remaining reports."""
-    in_written_files = [entry for entry in found.of(Observation) if entry.source.file in written]
+    in_written_files = [entry for entry in records.of(Observation) if entry.source.file in written_files]
     described = [entry.item or "" for entry in in_written_files]
-    collected = [report.machine for report in found.of(Collected)]
+    collected = [report.machine for report in records.of(Collected)]
     return set(map(node_key, [*described, *collected]))
 
 
-def _list_possible_servers(found: Findings, machines: Machines, members: frozenset[str]) -> set[str]:
+def _list_possible_servers(records: Findings, machines: Machines, members: frozenset[str]) -> set[str]:
     """Return the machines that showed the application's release, while a member has not.
 
     Such a server may be that member, under a virtual name or queried from elsewhere.
     """
-    servers = {machines.key_of(entry) for entry in found.showing(RELEASE)}
+    servers = {machines.key_of(entry) for entry in records.showing(RELEASE)}
     return set() if members <= servers else servers
 
 
-def _set_aside(unlisted: dict[str, Observation | Hint], found: Findings, machines: Machines) -> tuple[Findings, list[Observation]]:
-    """Return the findings without those about the unlisted machines, and these by the machine's name."""
-    of_machines = filter(_is_of_a_machine, found.of(Observation, Hint))
-    own = [entry for entry in of_machines if machines.key_of(entry) in unlisted]
-    doubts = [doubt for doubt in found.of(Unsettled) if node_key(doubt.item or "") in unlisted]
+def _set_aside(unlisted: dict[str, Observation | Hint], records: Findings, machines: Machines) -> tuple[Findings, list[Observation]]:
+    """Return the records without those about the unlisted machines, and these by the machine's name."""
+    machine_records = filter(_is_of_a_machine, records.of(Observation, Hint))
+    unlisted_records = [entry for entry in machine_records if machines.key_of(entry) in unlisted]
+    doubts = [doubt for doubt in records.of(Unsettled) if node_key(doubt.item or "") in unlisted]
     outside = [Observation(NO_MEMBER, True, entry.source, machines.name(entry)) for entry in unlisted.values()]
-    outside += [Observation(entry.field, entry.value, entry.source, machines.name(entry)) for entry in own]
-    return found.without([*own, *doubts]), outside
+    outside += [Observation(entry.field, entry.value, entry.source, machines.name(entry)) for entry in unlisted_records]
+    return records.without([*unlisted_records, *doubts]), outside
 
 
 def _is_of_a_machine(entry: Observation | Hint) -> bool:
-    """Return whether a finding describes the machine that showed it. The cluster's settings can be queried from anywhere."""
+    """Return whether a record describes the machine that showed it. The cluster's settings can be queried from anywhere."""
     is_installed = isinstance(entry, Hint) and entry.rank == INSTALLED
     return is_installed or entry.field.startswith(NODES) or entry.field in (PRODUCT, *OWN_FIELDS)

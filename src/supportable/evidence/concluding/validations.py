@@ -20,13 +20,13 @@ _LATEST = "~"
 """Sorts after every date and time."""
 
 
-def with_last_validation(found: Findings) -> Findings:
-    """Replace the runs among the findings, and the findings that a node has none, with the facts of the run that counts."""
-    runs = found.of(ValidationRun)
+def with_last_validation(records: Findings) -> Findings:
+    """Replace the runs among the records, and those which say that a node has none, with the facts of the run that counts."""
+    runs = records.of(ValidationRun)
     if not runs:
-        return found
-    without_report = [entry for entry in found.about(_REPORT, Observation) if entry.value is ABSENT]
-    return found.without([*runs, *without_report]).plus(_observe_runs(sorted(runs, key=_order)))
+        return records
+    without_report = [entry for entry in records.about(_REPORT, Observation) if entry.value is ABSENT]
+    return records.without([*runs, *without_report]).plus(_observe_runs(sorted(runs, key=_order)))
 
 
 def _order(run: ValidationRun) -> tuple[str, str]:

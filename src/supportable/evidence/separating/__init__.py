@@ -1,6 +1,6 @@
 """Tells several systems apart where their files were given together, and names each.
 
-In: the findings of files that may be of several clusters.
-Out: the files or findings of each system.
+In: the records of files that may be of several clusters.
+Out: the files or records of each system.
 Start with `system_files` for files, and `splitting` for one file that shows several.
 """

@@ -1,7 +1,7 @@
 """Splits the output about a whole Exchange organisation into parts that are checked separately, if nothing tells which part is meant.
 
 If the output shows database availability groups (DAGs), each is a part, named such as `group DAG1`. Otherwise the servers with the same
-release and updates are one, such as `servers EX1 and EX2`. A part is a selection of the findings: what the readers reported.
+release and updates are one, such as `servers EX1 and EX2`. A part is a selection of the records: what the readers reported.
 """
 
 from __future__ import annotations
@@ -21,45 +21,45 @@ from supportable.pages.words import joined, shortened
 _NAMES_MAX = 3
 
 
-def split_organisation(found: Findings) -> dict[str, Findings]:
-    """Return the findings for each DAG, or else for the servers of each version, by name; nothing if there is only one part."""
-    groups = list_groups(found)
-    parts = _split_groups(found, groups) if groups else _split_versions(found)
+def split_organisation(records: Findings) -> dict[str, Findings]:
+    """Return the records for each DAG, or else for the servers of each version, by name; nothing if there is only one part."""
+    groups = list_groups(records)
+    parts = _split_groups(records, groups) if groups else _split_versions(records)
     return parts if len(parts) > 1 else {}
 
 
-def _split_groups(found: Findings, groups: Sequence[Group]) -> dict[str, Findings]:
-    """Return for each named DAG the findings without those about the members of other DAGs."""
-    if find_meant_groups(groups, found).is_known:
+def _split_groups(records: Findings, groups: Sequence[Group]) -> dict[str, Findings]:
+    """Return for each named DAG the records without those about the members of other DAGs."""
+    if find_meant_groups(groups, records).is_known:
         return {}
-    servers = list_servers(found).listed
+    servers = list_servers(records).listed
     all_members = {member for group in groups for member in group.members}
     parts = {}
     for group in groups:
         others = all_members - group.members
-        own = found.without(entry for entry in found if node_key(servers.get(entry.source, "")) in others)
+        group_records = records.without(entry for entry in records if node_key(servers.get(entry.source, "")) in others)
         if group.name:
-            parts[f"group {group.name}"] = keep_groups(own, [group])
+            parts[f"group {group.name}"] = keep_groups(group_records, [group])
     return parts
 
 
-def _split_versions(found: Findings) -> dict[str, Findings]:
+def _split_versions(records: Findings) -> dict[str, Findings]:
     """Return a part for each version. It keeps all servers, and marks its own as meant, so the rules on coexistence see the others."""
-    servers = list_servers(found).listed
-    if not servers or found.members() or find_meant_servers(found, servers):
+    servers = list_servers(records).listed
+    if not servers or records.members() or find_meant_servers(records, servers):
         return {}
     parts = {}
-    for meant in _group_by_version(found, servers):
-        names = joined(shortened([str(hint.value) for hint in meant], _NAMES_MAX))
-        parts[f"servers {names}" if len(meant) > 1 else f"server {names}"] = found.plus(meant)
+    for marks in _group_by_version(records, servers):
+        names = joined(shortened([str(hint.value) for hint in marks], _NAMES_MAX))
+        parts[f"servers {names}" if len(marks) > 1 else f"server {names}"] = records.plus(marks)
     return parts
 
 
-def _group_by_version(found: Findings, servers: Mapping[Source, str]) -> list[list[Hint]]:
+def _group_by_version(records: Findings, servers: Mapping[Source, str]) -> list[list[Hint]]:
     """Return for each version, the oldest first, the hints that mark its servers as meant."""
     # By server and field: its release and the levels of its updates.
     levels: dict[str, dict[str, Observation]] = {}
-    for entry in found.of(Observation):
+    for entry in records.of(Observation):
         if entry.field in LEVELS_ON_NODE and entry.source in servers:
             levels.setdefault(servers[entry.source], {})[entry.field] = entry
     by_version: dict[object, list[Hint]] = {}

@@ -18,28 +18,28 @@ ADDRESS = re.compile(r"[0-9.]+|.*:.*")
 _NAMES_SHOWN_MAX = 3
 
 
-def several_clusters(found: Findings, *, written: Container[str]) -> Unread | None:
+def several_clusters(records: Findings, *, written_files: Container[str]) -> Unread | None:
     """Return why the evidence cannot be used, if two complete lists of nodes are of different clusters.
 
-    `written` are the files that a person wrote. Their names need not be the real ones.
+    `written_files` are the files that a person wrote. Their names need not be the real ones.
     """
-    shown = found.where(lambda entry: entry.source.file not in written)
-    lists = [listed for listed in shown.member_lists() if len(listed.names) > 1]
-    has_several_cluster_names = len(shown.values_of("cluster.name")) > 1 and len(shown.values_of(SERVICE)) == 1
+    output_records = records.where(lambda entry: entry.source.file not in written_files)
+    lists = [node_list for node_list in output_records.member_lists() if len(node_list.names) > 1]
+    has_several_cluster_names = len(output_records.values_of("cluster.name")) > 1 and len(output_records.values_of(SERVICE)) == 1
     first_of_format: dict[str | None, Listed] = {}
-    for listed in lists:
+    for node_list in lists:
         # The `place` of a list's source says which part of which output it is from.
-        earlier = first_of_format.setdefault(listed.source.place, listed)
-        if _node_keys(listed).isdisjoint(_node_keys(earlier)):
-            return _refusal(earlier, listed)
+        earlier = first_of_format.setdefault(node_list.source.place, node_list)
+        if _node_keys(node_list).isdisjoint(_node_keys(earlier)):
+            return _refusal(earlier, node_list)
         # Two formats may name the same machines differently. So lists of different formats count only if the clusters' names differ too.
-        if has_several_cluster_names and _have_other_hosts(lists[0], listed):
-            return _refusal(lists[0], listed)
+        if has_several_cluster_names and _have_other_hosts(lists[0], node_list):
+            return _refusal(lists[0], node_list)
     return None
 
 
-def _node_keys(listed: Listed) -> set[str]:
-    return {item_key(NODES, name) for name in listed.names}
+def _node_keys(node_list: Listed) -> set[str]:
+    return {item_key(NODES, name) for name in node_list.names}
 
 
 def _have_other_hosts(one: Listed, other: Listed) -> bool:
@@ -58,6 +58,6 @@ def refuse_clusters(file: str, first: str, second: str) -> Unread:
     return Unread(file, f"the input describes more than one cluster, so none of it was used: {first} and {second}; {advice}")
 
 
-def _describe_nodes(listed: Listed) -> str:
-    more = ", ..." if len(listed.names) > _NAMES_SHOWN_MAX else ""
-    return f"{', '.join(listed.names[:_NAMES_SHOWN_MAX])}{more} ({listed.source._replace(place=None)})"
+def _describe_nodes(node_list: Listed) -> str:
+    more = ", ..." if len(node_list.names) > _NAMES_SHOWN_MAX else ""
+    return f"{', '.join(node_list.names[:_NAMES_SHOWN_MAX])}{more} ({node_list.source._replace(place=None)})"

@@ -3,7 +3,7 @@
 That is the case for several of Exchange's database availability groups (DAGs), for instances of an application that differ, and for
 two topologies: a SQL Server with both a failover cluster instance and an availability group.
 
-`Findings` are what the readers reported, file by file. `Gathered` is the result of combining them for one system.
+`EvidenceRecords` are what the readers reported, file by file. `Gathered` is the result of combining them for one system.
 """
 
 from __future__ import annotations
@@ -25,37 +25,37 @@ def split_system(files: FileFindings, whole: Gathered) -> dict[str, Gathered]:
 
     It is split by DAG or else by instance, and a part that has two topologies is split again.
     """
-    written = list_written(whole.read)
-    found, current = files.findings, Findings(whole.observations)
+    written_files = list_written(whole.read)
+    records, current = files.findings, Findings(whole.observations)
 
-    def combine(findings: Findings) -> Gathered:
+    def combine(part_records: Findings) -> Gathered:
         part = copy(files)
-        part.found = list(findings)
+        part.found = list(part_records)
         return combine_findings(part, whole.name)
 
-    has_two_topologies = has_both_topologies(current, written)
+    has_two_topologies = has_both_topologies(current, written_files)
     if has_two_topologies:
         # A replica on a failover cluster instance has that instance's network name, which is no node.
-        found = without_network_names(found)
-    by_name = split_organisation(found) or split_instances(found, current)
+        records = without_network_names(records)
+    by_name = split_organisation(records) or split_instances(records, current)
     if has_two_topologies and not by_name:
-        by_name = split_topologies(found)
+        by_name = split_topologies(records)
     parts = {}
-    for name, findings in by_name.items():
-        combined = combine(findings)
-        if has_both_topologies(Findings(combined.observations), written):
-            for topology, own in split_topologies(findings).items():
-                parts[f"{name} ({topology})"] = combine(own)
+    for name, part_records in by_name.items():
+        combined = combine(part_records)
+        if has_both_topologies(Findings(combined.observations), written_files):
+            for topology, topology_records in split_topologies(part_records).items():
+                parts[f"{name} ({topology})"] = combine(topology_records)
         else:
             parts[name] = combined
     return parts
 
 
 def list_outsiders(whole: Gathered, parts: Iterable[Gathered]) -> tuple[Observation, ...]:
-    """Return the findings about servers that are in no part."""
+    """Return the records about servers that are in no part."""
     outside = list(whole.asides.outsiders)
-    used: set[Source] = set()
+    used_sources: set[Source] = set()
     for part in parts:
         outside += part.asides.outsiders
-        used.update(entry.source for entry in part.observations)
-    return tuple(dict.fromkeys(entry for entry in outside if entry.source not in used))
+        used_sources.update(entry.source for entry in part.observations)
+    return tuple(dict.fromkeys(entry for entry in outside if entry.source not in used_sources))

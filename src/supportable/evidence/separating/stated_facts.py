@@ -23,20 +23,20 @@ _RELEASE_ENDINGS = ("release", "version", "service_pack", "cumulative_update")
 class StatedFacts:
     """What each file states, by file, field and item. An item is a member of a list, such as a node, or `None` for the whole system."""
 
-    def __init__(self, found: Findings) -> None:
+    def __init__(self, records: Findings) -> None:
         self._stated: dict[str, dict[str, dict[str | None, Observation]]] = {}
-        self._members = {listed.source.file: listed.names for listed in found.member_lists()}
-        for entry in found.of(Observation, Interpretation):
+        self._members = {listed.source.file: listed.names for listed in records.member_lists()}
+        for entry in records.of(Observation, Interpretation):
             if isinstance(entry, Observation):
                 self._add(entry)
             elif not entry.fields and entry.field.endswith(_RELEASE_ENDINGS):
                 # A release that no pack knows differs from every known one.
                 self._add(Observation(entry.field, entry.words.casefold(), entry.source))
 
-    def _add(self, stated: Observation) -> None:
-        if stated.field in FIELDS:
-            by_field = self._stated.setdefault(stated.source.file, {})
-            by_field.setdefault(stated.field, {})[stated.item] = stated
+    def _add(self, observation: Observation) -> None:
+        if observation.field in FIELDS:
+            by_field = self._stated.setdefault(observation.source.file, {})
+            by_field.setdefault(observation.field, {})[observation.item] = observation
 
     def differ(self, one: str, other: str, *, nodes_may_differ: bool = False) -> bool:
         """Return whether two files contradict each other so that they describe two systems.
@@ -67,8 +67,8 @@ class StatedFacts:
         return set(map(node_key, first)) != set(map(node_key, second))
 
 
-def _is_about_node(stated: Observation) -> bool:
-    return bool(FIELDS[stated.field].listing or stated.seen_on)
+def _is_about_node(observation: Observation) -> bool:
+    return bool(FIELDS[observation.field].listing or observation.seen_on)
 
 
 def _values_conflict(field: str, first: Mapping[str | None, Observation], second: Mapping[str | None, Observation]) -> bool:

@@ -31,13 +31,13 @@ from supportable.pages.words import shortened
 _NODES_NAMED = 4
 
 
-def files_of_each_system(found: Findings, files: Sequence[str]) -> list[set[str]]:
+def files_of_each_system(records: Findings, files: Sequence[str]) -> list[set[str]]:
     """Return the files of each system. One that names no machine goes with its folder, and is left out if that has several systems."""
     # The files of SUSE's Trento agents have their own way of telling systems apart.
-    discovered = files_by_system(found)
+    discovered = files_by_system(records)
     if len(discovered) > 1:
-        return [set(of_system) for of_system in discovered.values()]
-    machines = _machines_by_file(found)
+        return [set(system_files) for system_files in discovered.values()]
+    machines = _machines_by_file(records)
     machines_of_systems = _join_overlapping(list(machines.values()))
     system_of = {machine: number for number, members in enumerate(machines_of_systems) for machine in members}
     with_machines: list[set[str]] = [set() for _ in machines_of_systems]
@@ -50,22 +50,24 @@ def files_of_each_system(found: Findings, files: Sequence[str]) -> list[set[str]
 def find_named_systems(files: FileFindings) -> list[set[str]]:
     """Return the deployment files of each name that states an operating system. Different nodes of one named cluster are one system."""
     by_name: dict[str, set[str]] = {}
-    for file, written in sorted(files.written.items()):
-        if written.name:
-            by_name.setdefault(written.name.casefold(), set()).add(file)
-    found = files.findings
-    files_with_os = _find_files_with_os(found)
-    return _join_nodes_of_clusters([group for group in by_name.values() if not group.isdisjoint(files_with_os)], found)
+    for file, written_file in sorted(files.written.items()):
+        if written_file.name:
+            by_name.setdefault(written_file.name.casefold(), set()).add(file)
+    records = files.findings
+    files_with_os = _find_files_with_os(records)
+    return _join_nodes_of_clusters([group for group in by_name.values() if not group.isdisjoint(files_with_os)], records)
 
 
-def _find_files_with_os(found: Findings) -> set[str]:
+def _find_files_with_os(records: Findings) -> set[str]:
     """Return the files that state an operating system, also one that no pack knows."""
-    return Findings([*found.about(SYSTEM, Observation), *found.about(SYSTEM, Interpretation), *found.about(SYSTEM, Unsettled)]).files()
+    return Findings(
+        [*records.about(SYSTEM, Observation), *records.about(SYSTEM, Interpretation), *records.about(SYSTEM, Unsettled)]
+    ).files()
 
 
-def _join_nodes_of_clusters(groups: Sequence[set[str]], found: Findings) -> list[set[str]]:
+def _join_nodes_of_clusters(groups: Sequence[set[str]], records: Findings) -> list[set[str]]:
     """Join the groups of files that give the same `cluster.name` to different nodes."""
-    clusters, machines = _clusters_by_file(found), _machines_by_file(found)
+    clusters, machines = _clusters_by_file(records), _machines_by_file(records)
     systems: list[set[str]] = []
     for group in groups:
         nodes, cluster_names = _union_for(machines, group), _union_for(clusters, group)
@@ -89,15 +91,15 @@ class Separated(NamedTuple):
     split_groups: list[set[str]]
 
 
-def separate_contradicting(named: Sequence[set[str]], files: FileFindings) -> Separated:
-    """Return the `named` systems (from step 1), except that deployment files which contradict each other become systems of their own."""
-    described = _DeploymentFiles(files)
+def separate_contradicting(named_systems: Sequence[set[str]], files: FileFindings) -> Separated:
+    """Return the named systems (from step 1), except that deployment files which contradict each other become systems of their own."""
+    deployment_files = _DeploymentFiles(files)
     all_files = [file for file, _ in (*files.read, *files.unread)]
-    groups = add_other_files(named, files, all_files) if len(named) > 1 else [set(all_files)]
-    files_with_name: set[str] = set().union(*named)
+    groups = add_other_files(named_systems, files, all_files) if len(named_systems) > 1 else [set(all_files)]
+    files_with_name: set[str] = set().union(*named_systems)
     separated = Separated([], [])
     for group in groups:
-        if contradicting := described.find_contradicting(group):
+        if contradicting := deployment_files.find_contradicting(group):
             separated.systems.extend(_join_nodes_of_clusters([{file} for file in contradicting], files.findings))
             separated.split_groups.append(group)
         elif named_in_group := group & files_with_name:
@@ -109,24 +111,24 @@ class _DeploymentFiles:
     """What each deployment file says about which system it describes."""
 
     def __init__(self, files: FileFindings) -> None:
-        found = files.findings
-        self._stated = StatedFacts(found)
-        self._clusters = _clusters_by_file(found)
-        self._machines = _machines_by_file(found)
-        self._names = {file: (written.name or DEFAULT_NAME).casefold() for file, written in files.written.items()}
+        records = files.findings
+        self._stated = StatedFacts(records)
+        self._clusters = _clusters_by_file(records)
+        self._machines = _machines_by_file(records)
+        self._names = {file: (written_file.name or DEFAULT_NAME).casefold() for file, written_file in files.written.items()}
         # The files that state something about the whole system, and not only about single nodes.
         self._files_about_whole: set[str] = set()
-        for entry in found.of(Observation):
+        for entry in records.of(Observation):
             if not entry.item and not entry.seen_on:
                 self._files_about_whole.add(entry.source.file)
-        self._files_with_same_design = _files_by_design(found)
+        self._files_with_same_design = _files_by_design(records)
 
     def find_contradicting(self, group: set[str]) -> list[str]:
         """Return the deployment files among a system's files that contradict another."""
-        written = sorted(group & self._names.keys())
+        written_files = sorted(group & self._names.keys())
         contradicting = []
-        for file in written:
-            if any(self._contradict(file, other, group) for other in written if other != file):
+        for file in written_files:
+            if any(self._contradict(file, other, group) for other in written_files if other != file):
                 contradicting.append(file)
         return contradicting
 
@@ -163,21 +165,21 @@ class _DeploymentFiles:
         return any(file not in self._machines or nodes <= self._machines[file] for file in about_whole)
 
 
-def _files_by_design(found: Findings) -> list[set[str]]:
+def _files_by_design(records: Findings) -> list[set[str]]:
     """Return the files that state each cluster software or topology."""
     files: dict[object, set[str]] = {}
-    for entry in found.of(Observation):
+    for entry in records.of(Observation):
         if entry.field in (SERVICE, TOPOLOGY) and entry.value is not ABSENT:
             files.setdefault(entry.value, set()).add(entry.source.file)
     return list(files.values())
 
 
-def add_other_files(named: Sequence[set[str]], files: FileFindings, file_names: Sequence[str]) -> list[set[str]]:
-    """Return the files of each system, given the deployment files of the `named` ones. Files that fit none make further systems."""
-    systems, unassigned = _assign_by_folder(named, file_names)
-    found = files.findings
-    machines = _machines_by_file(found)
-    for group in _group_unassigned(unassigned, files, found):
+def add_other_files(named_systems: Sequence[set[str]], files: FileFindings, file_names: Sequence[str]) -> list[set[str]]:
+    """Return the files of each system, given the deployment files of the named ones. Files that fit none make further systems."""
+    systems, unassigned = _assign_by_folder(named_systems, file_names)
+    records = files.findings
+    machines = _machines_by_file(records)
+    for group in _group_unassigned(unassigned, files, records):
         # A `cib.xml` that lists db1 goes to the only system that has db1.
         sharing = [system for system in systems if _union_for(machines, system) & _union_for(machines, group)]
         if len(sharing) == 1:
@@ -187,17 +189,17 @@ def add_other_files(named: Sequence[set[str]], files: FileFindings, file_names: 
     return systems
 
 
-def _assign_by_folder(named: Sequence[set[str]], file_names: Sequence[str]) -> tuple[list[set[str]], set[str]]:
-    """Return the `named` systems with the files whose nearest folder has only that system, and the other files.
+def _assign_by_folder(named_systems: Sequence[set[str]], file_names: Sequence[str]) -> tuple[list[set[str]], set[str]]:
+    """Return the named systems with the files whose nearest folder has only that system, and the other files.
 
     >>> systems, unassigned = _assign_by_folder([{"a/web.yaml"}, {"b/db.yaml"}], ["a/etc/os-release", "cib.xml"])
     >>> sorted(systems[0]), unassigned
     (['a/etc/os-release', 'a/web.yaml'], {'cib.xml'})
     """
-    systems = [set(deployment_files) for deployment_files in named]
+    systems = [set(deployment_files) for deployment_files in named_systems]
     # For each file and folder, the numbers of the systems that have a file in it.
     systems_below: dict[str, set[int]] = {}
-    for number, deployment_files in enumerate(named):
+    for number, deployment_files in enumerate(named_systems):
         for file in deployment_files:
             for path in _with_folders(file):
                 systems_below.setdefault(path, set()).add(number)
@@ -211,11 +213,11 @@ def _assign_by_folder(named: Sequence[set[str]], file_names: Sequence[str]) -> t
     return systems, unassigned
 
 
-def _group_unassigned(unassigned: set[str], files: FileFindings, found: Findings) -> list[set[str]]:
+def _group_unassigned(unassigned: set[str], files: FileFindings, records: Findings) -> list[set[str]]:
     """Group the output of programs by its machines. Each other file is a group of its own, or is left out if it has no facts."""
     outputs = unassigned.difference(files.written)
     groups = files_of_each_system(files.only(outputs).findings, sorted(outputs))
-    with_facts = Findings(found.of(Observation)).files().union(files.written)
+    with_facts = Findings(records.of(Observation)).files().union(files.written)
     ungrouped = unassigned.difference(*groups) & with_facts
     return groups + [{file} for file in sorted(ungrouped)]
 
@@ -241,29 +243,29 @@ def _with_folders(file: str) -> list[str]:
     return ["/".join(parts[:length]) for length in range(len(parts), -1, -1)]
 
 
-def _clusters_by_file(found: Findings) -> dict[str, set[str]]:
-    return {entry.source.file: {str(entry.value).casefold()} for entry in found.about("cluster.name", Observation)}
+def _clusters_by_file(records: Findings) -> dict[str, set[str]]:
+    return {entry.source.file: {str(entry.value).casefold()} for entry in records.about("cluster.name", Observation)}
 
 
-def _machines_by_file(found: Findings) -> dict[str, set[str]]:
+def _machines_by_file(records: Findings) -> dict[str, set[str]]:
     """Return the machines that each file names. A file in a report that was collected on one machine also has that machine."""
-    bundles = {report.folder: report.machine for report in found.of(Collected) if report.folder}
+    bundles = {report.folder: report.machine for report in records.of(Collected) if report.folder}
     machines: dict[str, set[str]] = {}
-    for file, names in _list_named_machines(found).items():
-        of_bundle = [bundles[folder] for folder in _with_folders(file) if folder in bundles][:1]
-        for name in (*names, *of_bundle):
+    for file, names in _list_named_machines(records).items():
+        bundle_machine = [bundles[folder] for folder in _with_folders(file) if folder in bundles][:1]
+        for name in (*names, *bundle_machine):
             # An address identifies no machine: two clusters may use the same private addresses.
             if name and not is_placeholder_name(name) and not ADDRESS.fullmatch(name):
                 machines.setdefault(file, set()).add(item_key(NODES, name))
     return machines
 
 
-def _list_named_machines(found: Findings) -> dict[str, list[str]]:
-    named = [(listed.source.file, name) for listed in found.member_lists() for name in listed.names]
-    named += [(entry.source.file, name) for name, entry in found.about_named_nodes()]
-    named += [(report.source.file, report.machine) for report in found.of(Collected)]
+def _list_named_machines(records: Findings) -> dict[str, list[str]]:
+    file_and_name = [(listed.source.file, name) for listed in records.member_lists() for name in listed.names]
+    file_and_name += [(entry.source.file, name) for name, entry in records.about_named_nodes()]
+    file_and_name += [(report.source.file, report.machine) for report in records.of(Collected)]
     by_file: dict[str, list[str]] = {}
-    for file, name in named:
+    for file, name in file_and_name:
         by_file.setdefault(file, []).append(name)
     return by_file
 
