@@ -141,15 +141,15 @@ def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: st
     from supportable.authoring.coverage.gaps import find_gaps, silent_makers
 
     compiled = prepare(whole_packs(packs, ()), documents, as_of, as_of)
-    gaps = find_gaps(compiled)
+    search = find_gaps(compiled)
     in_force = [selected.pack for selected in compiled]
     documents_not_found = [] if documents else not_found_of_makers(in_force)
     silent_services = [] if documents else silent_makers(in_force)
     if form == "json":
-        report = gaps_report.render_json(gaps, as_of, not_found=documents_not_found, makers=silent_services)
+        report = gaps_report.render_json(search, as_of, not_found=documents_not_found, makers=silent_services)
     else:
-        report = gaps_report.render(gaps, in_force, as_of, width, not_found=documents_not_found, makers=silent_services)
-    return Gaps(report, {gaps_report.name_of(number): gaps_report.witness_file(gap, number) for number, gap in enumerate(gaps.gaps, 1)})
+        report = gaps_report.render(search, in_force, as_of, width, not_found=documents_not_found, makers=silent_services)
+    return Gaps(report, {gaps_report.name_of(number): gaps_report.witness_file(gap, number) for number, gap in enumerate(search.gaps, 1)})
 
 
 def not_found_of_makers(packs: Iterable[Pack]) -> list[str]:

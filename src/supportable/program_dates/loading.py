@@ -10,8 +10,6 @@ DATA = Path(__file__).parent / "data"
 
 
 class Data(NamedTuple):
-    """The contents of the files."""
-
     products: list[Product]
     life_cycles: dict[str, LifeCycle]
     distributions: dict[str, Distribution]

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import All, Row, holds
-from supportable.facts.dates import next_date
+from supportable.facts.dates import NO_DATE, next_date
 from supportable.facts.fact import Value
 from supportable.facts.field_names import RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS
@@ -31,8 +31,6 @@ from supportable.reference.row_releases import family_name, fixed_values, lowest
 
 NOT_RELEASED, SUPPORTED, ENDS_SOON, PAID, LIMITED, ENDED = "not-out", "supported", "ends-soon", "paid", "limited", "ended"
 SOON = timedelta(days=365)
-_NEVER = "9999-12-31"
-"""Stands in for an end that is not announced, when dates are compared."""
 _ALWAYS_SHOWN = 5
 
 
@@ -61,12 +59,12 @@ class Release(NamedTuple):
         """Return the status on a date, and the name of the current period if regular support has ended."""
         if self.released_on and day < self.released_on:
             return NOT_RELEASED, ""
-        until = self.until or _NEVER
+        until = self.until or NO_DATE
         if day <= until:
             time_left = date.fromisoformat(until) - date.fromisoformat(day)
             return (ENDS_SOON if time_left <= SOON else SUPPORTED), ""
         for period in self.periods:
-            if day <= (period.until or _NEVER):
+            if day <= (period.until or NO_DATE):
                 return (PAID if period.bought else LIMITED), period.name
         return ENDED, ""
 
@@ -83,7 +81,6 @@ class LifeCycle(NamedTuple):
 
     @property
     def has_release_dates(self) -> bool:
-        """Whether any release date is known."""
         return any(release.released_on for release in self.releases)
 
     def periods(self, bought: bool) -> list[str]:
@@ -98,7 +95,7 @@ class LifeCycle(NamedTuple):
         count = _ALWAYS_SHOWN
         for number, release in enumerate(self.releases, 1):
             ends = [period.until for period in release.periods if period.until]
-            ends.append(release.until or _NEVER)
+            ends.append(release.until or NO_DATE)
             if max(ends) >= day:
                 count = max(count, number)
         return list(self.releases[:count]), list(self.releases[count:])
@@ -260,7 +257,7 @@ def _fits(row: Row, release: _EndRow | Release) -> bool:
 
 def _release_from_ends(ends: Sequence[_EndRow], unreleased_rows: Sequence[Row], offer_rows: Sequence[_OfferRow]) -> Release:
     """Combine the ends of one release. The earliest ends regular support; a later one ends the reduced support that follows."""
-    earliest_first = sorted(ends, key=lambda end: end.until or _NEVER)
+    earliest_first = sorted(ends, key=lambda end: end.until or NO_DATE)
     first = earliest_first[0]
     periods = list(_paid_periods(first, offer_rows))
     if first.tier.level is not Level.UNSUPPORTED:
@@ -275,9 +272,9 @@ def _paid_periods(end: _EndRow, offer_rows: Sequence[_OfferRow]) -> Iterator[Per
     last_days: dict[str, str] = {}
     for offer, _, row in offer_rows:
         if _fits(row, end):
-            last_days[offer] = max(last_days.get(offer, ""), row.dates.until or _NEVER)
+            last_days[offer] = max(last_days.get(offer, ""), row.dates.until or NO_DATE)
     for offer, until in sorted(last_days.items(), key=lambda pair: pair[1]):
-        yield Period(offer, None if until == _NEVER else until, bought=True)
+        yield Period(offer, None if until == NO_DATE else until, bought=True)
 
 
 def _released_on(end: _EndRow, unreleased_rows: Sequence[Row]) -> str | None:
@@ -298,6 +295,6 @@ def _release_order(release: Release) -> tuple[object, ...]:
     facts = release.facts
     field = release_field(facts)
     if field is None:
-        return (version_key(release.version) or version_key("0"), release.until or _NEVER)
+        return (version_key(release.version) or version_key("0"), release.until or NO_DATE)
     updates = [value for value in facts.values() if isinstance(value, int)]
     return (FIELDS[field].order_key(facts[field]), max(updates, default=0))

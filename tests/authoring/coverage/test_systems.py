@@ -61,7 +61,7 @@ def test_most_typical_systems_are_decided(outcomes):
     """Of at least 40 systems, 75% are decided, and 90% are either decided or have a recorded search for a missing document."""
     assert len(outcomes) >= 40
     assert sum(outcome.decided for outcome in outcomes.values()) >= 0.75 * len(outcomes)
-    assert sum(outcome.accounted_for for outcome in outcomes.values()) >= 0.9 * len(outcomes)
+    assert sum(outcome.decided or bool(outcome.answer.looked_for) for outcome in outcomes.values()) >= 0.9 * len(outcomes)
 
 
 def test_public_questions_are_answered_as_the_vendors_answer(outcomes):

@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw, flaw_in
 from supportable.authoring.testing.examples import tables_read
-from supportable.authoring.testing.witnesses import TRIES_MAX, Search, Witness, clause_of, fails, find, not_failed
+from supportable.authoring.testing.witnesses import Search, Witness, clause_of, fails, find, not_failed
 from supportable.facts.conditions import Always, Condition, Is, Matrix, Not, conjuncts
 from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import Absence, Value
@@ -39,15 +39,14 @@ class Flaws(NamedTuple):
 
 
 class _Finder:
-    """Runs searches with one limit, counting those that reach it."""
+    """Runs searches and counts those that reach their limit."""
 
-    def __init__(self, limit: int) -> None:
-        self.limit = limit
+    def __init__(self) -> None:
         self.searches = 0
         self.unfinished = 0
 
     def ask(self, conditions: Sequence[Condition], matrices: Iterable[Matrix]) -> Search:
-        search = find(conditions, matrices, self.limit)
+        search = find(conditions, matrices)
         self.searches += 1
         self.unfinished += not search.whole
         return search
@@ -64,9 +63,9 @@ class _Period(NamedTuple):
     until: str
 
 
-def clause_flaws(pack: Pack, limit: int = TRIES_MAX) -> Flaws:
+def clause_flaws(pack: Pack) -> Flaws:
     """Return the flaws of a pack's single clauses, on all dates, and of its tiers."""
-    finder = _Finder(limit)
+    finder = _Finder()
     flaws: list[Flaw] = []
     dead_ids: set[str] = set()
     clauses = {clause.id: clause for clause in pack.clauses}
@@ -182,12 +181,12 @@ def _publication_day(clause: Clause, pack: Pack) -> str:
     return document.published or document.not_before or ""
 
 
-def disagreements(packs: Sequence[Pack], limit: int = TRIES_MAX) -> Flaws:
+def disagreements(packs: Sequence[Pack]) -> Flaws:
     """Return the conflicts between requirements from different documents of one vendor.
 
     The packs must be reduced to one date with `select`, which drops the clauses that are not in force then.
     """
-    finder = _Finder(limit)
+    finder = _Finder()
     flaws: list[Flaw] = []
     for (clause, pack), (other, other_pack) in combinations(_list_undated_requirements(packs), 2):
         if clause.citation.document == other.citation.document or _are_disjoint(clause.applies, other.applies):

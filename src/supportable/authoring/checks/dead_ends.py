@@ -62,15 +62,13 @@ class _DeadEnd(NamedTuple):
     blocking: tuple[Clause, ...]
 
 
-def dead_ends(
-    packs: Sequence[Pack], day: str, model: Model, limit: int = TRIES_MAX, make_planner: Callable[[SearchSpace], Planner] = Planner
-) -> DeadEnds:
+def dead_ends(packs: Sequence[Pack], day: str, model: Model, make_planner: Callable[[SearchSpace], Planner] = Planner) -> DeadEnds:
     """Return the values of the main fields whose supported deployments have no upgrade path.
 
     `make_planner` creates the planner; one with a solver proves more.
     """
     requirements_on = cache(partial(_compile_requirements, packs, model, known=day))
-    all_expiring = list(_find_expiring_deployments(packs, day, limit))
+    all_expiring = list(_find_expiring_deployments(packs, day))
     proven_dead_ends, unfinished = [], []
     for expiring in all_expiring:
         planner = make_planner(SearchSpace(requirements_on(expiring.end), expiring.deployment, model))
@@ -85,7 +83,7 @@ def dead_ends(
     return DeadEnds(packs[0].issuer, flaws, len(all_expiring), tuple(unfinished))
 
 
-def _find_expiring_deployments(packs: Sequence[Pack], day: str, limit: int) -> Iterator[_Expiring]:
+def _find_expiring_deployments(packs: Sequence[Pack], day: str) -> Iterator[_Expiring]:
     """Yield a supported deployment for each value of the main fields, if it loses support within `YEARS_AHEAD`."""
     todays_packs = [select(pack, as_of=day, known=day) for pack in packs]
     support_query = _build_query_for_support(todays_packs)
@@ -98,7 +96,7 @@ def _find_expiring_deployments(packs: Sequence[Pack], day: str, limit: int) -> I
         return list_requirements([select(pack, as_of=later_day, known=day) for pack in packs])
 
     for start in starts(list_requirements(todays_packs)):
-        witness = support_query.ask(start, limit).witness
+        witness = support_query.ask(start, TRIES_MAX).witness
         if witness is None:
             continue
         deployment = deployment_from(witness)

@@ -75,7 +75,6 @@ class FoundFlaws(NamedTuple):
 
 
 def clean(results: FoundFlaws) -> bool:
-    """Return whether there are no errors."""
     has_error = any(flaw.severity == ERROR for flaw in results.flaws)
     has_failing_example = any(result.problems for result in results.checked)
     return not has_error and not has_failing_example

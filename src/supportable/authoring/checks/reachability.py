@@ -42,7 +42,7 @@ class Reachability(NamedTuple):
     unfinished: tuple[str, ...]
 
 
-def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> Reachability:
+def reachability_of(packs: Sequence[Pack], day: str) -> Reachability:
     """Return the values of the main fields for which no combination of all other facts meets every requirement of one vendor."""
     requirements = list_requirements(packs)
     clauses = [clause for clause, _ in requirements]
@@ -55,10 +55,10 @@ def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> R
     unfinished: list[str] = []
     looked_at = 0
     for start in starts(requirements):
-        if applicability.ask(start, limit, smallest=False).witness is None:
+        if applicability.ask(start, WAYS_MAX, smallest=False).witness is None:
             continue  # The vendor is silent on this value.
         looked_at += 1
-        search = best_tier.ask(start, limit, smallest=False)
+        search = best_tier.ask(start, WAYS_MAX, smallest=False)
         if search.witness is not None:
             continue  # Some deployment with this value gets the best tier.
         if not search.whole:  # The search reached its limit, and proves nothing.
@@ -66,14 +66,14 @@ def reachability_of(packs: Sequence[Pack], day: str, limit: int = WAYS_MAX) -> R
             continue
         # The search numbers the conditions that ruled out some attempt. Condition 0 is `one_applies`; the clauses follow.
         suspects = [clauses[number - 1] for number in search.against if number]
-        blockers = _reduce_blockers(suspects, [one_applies], matrices, start, limit)
+        blockers = _reduce_blockers(suspects, one_applies, matrices, start)
         # Values of the same fields with the same blockers make one flaw, but releases only within their product.
         product = start.get((PRODUCT, None)) if (RELEASE, None) in start else None
         key = (tuple(start), product, *(clause.id for clause in blockers))
         similar_starts, _ = groups.setdefault(key, ([], blockers))
         similar_starts.append(start)
-    flaws = (_flaw(packs[0].issuer, similar_starts_of_flaw, blockers, day) for similar_starts_of_flaw, blockers in groups.values())
-    stuck = tuple(witness_of(start) for similar_starts_of_flaw, _ in groups.values() for start in similar_starts_of_flaw)
+    flaws = (_flaw(packs[0].issuer, alike_starts, blockers, day) for alike_starts, blockers in groups.values())
+    stuck = tuple(witness_of(start) for alike_starts, _ in groups.values() for start in alike_starts)
     return Reachability(flaws=tuple(flaws), stuck=stuck, looked_at=looked_at, unfinished=tuple(unfinished))
 
 
@@ -85,10 +85,10 @@ def list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
     return requirements
 
 
-def _flaw(issuer: str, similar_starts_of_flaw: Sequence[Start], blockers: Sequence[Clause], day: str) -> Flaw:
+def _flaw(issuer: str, alike_starts: Sequence[Start], blockers: Sequence[Clause], day: str) -> Flaw:
     # Similar starts differ only in their last value, such as the release of a product.
-    others = [_value_text(list(start.values())[-1]) for start in similar_starts_of_flaw[1:]]
-    values = ", ".join([in_words(similar_starts_of_flaw[0]), *others])
+    others = [_value_text(list(start.values())[-1]) for start in alike_starts[1:]]
+    values = ", ".join([in_words(alike_starts[0]), *others])
     message = f"{issuer}: no deployment with {values} reaches the best tier on {day}"
     return Flaw(
         severity=NOTE,
@@ -97,18 +97,16 @@ def _flaw(issuer: str, similar_starts_of_flaw: Sequence[Start], blockers: Sequen
         hint="expected if the issuer has ended support; otherwise check the listed clauses",
         place=blockers[0].place if blockers else None,
         clauses=tuple(clause.id for clause in blockers),
-        facts=witness_of(similar_starts_of_flaw[0]),
+        facts=witness_of(alike_starts[0]),
     )
 
 
-def _reduce_blockers(
-    suspects: Sequence[Clause], other_conditions: Sequence[Condition], matrices: Sequence[Matrix], start: Start, limit: int
-) -> list[Clause]:
+def _reduce_blockers(suspects: Sequence[Clause], one_applies: Condition, matrices: Sequence[Matrix], start: Start) -> list[Clause]:
     """Drop each suspect without which the best tier is still out of reach, and return the rest."""
     blockers = list(suspects)
     for clause in suspects:
         fewer = [other for other in blockers if other is not clause]
-        if WitnessQuery([*other_conditions, *map(not_failed, fewer)], matrices).ask(start, limit, smallest=False).impossible:
+        if WitnessQuery([one_applies, *map(not_failed, fewer)], matrices).ask(start, WAYS_MAX, smallest=False).impossible:
             blockers = fewer
     return blockers
 

@@ -14,7 +14,6 @@ from itertools import permutations, product
 
 from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw
 from supportable.authoring.testing.witnesses import Witness, clause_of
-from supportable.errors import Place
 from supportable.facts.conditions import InMatrix, Is, Matrix, Order, Row, holds
 from supportable.facts.dates import NO_DATE, next_date
 from supportable.facts.deployment import Deployment
@@ -103,21 +102,21 @@ def _subtract(piece: Box, other: Box) -> Iterator[Box]:
         inside_so_far = (*inside_so_far, mask & other_mask)
 
 
-def table_flaws(matrix: Matrix, place: Place | None = None) -> list[Flaw]:
+def table_flaws(matrix: Matrix) -> list[Flaw]:
     """Return the distinct flaws of a table over all its dates."""
     flaws: dict[tuple[str, ...], Flaw] = {}
     # A row is redundant only if it is so in every version of the table that has it.
     is_redundant: dict[str, bool] = {}
     for table in _list_versions(matrix):
         grid = Grid(table)
-        for key, flaw in (*_row_pair_flaws(grid, place), *_hole_flaws(grid, place)):
+        for key, flaw in (*_row_pair_flaws(grid), *_hole_flaws(grid)):
             flaws.setdefault(key, flaw)
         for row in table.rows:
             is_redundant[row.id] = _adds_nothing(row, grid, matrix) and is_redundant.get(row.id, True)
     for row_id in is_redundant:
         if is_redundant[row_id]:
             message = f"row `{row_id}` is redundant with other rows"
-            flaws["repeats", row_id] = _flaw(ERROR, "table row repeats", matrix, place, message, "remove it, or fix its cells")
+            flaws["repeats", row_id] = _flaw(ERROR, "table row repeats", matrix, message, "remove it, or fix its cells")
     return list(flaws.values())
 
 
@@ -161,7 +160,7 @@ def _list_versions(matrix: Matrix) -> Iterator[Matrix]:
             yield table._replace(rows=current_rows)
 
 
-def _row_pair_flaws(grid: Grid, place: Place | None) -> Iterator[_KeyedFlaw]:
+def _row_pair_flaws(grid: Grid) -> Iterator[_KeyedFlaw]:
     """Yield the flaws where one row lists a combination, and another rules it out."""
     table = grid.matrix
     allowing_rows = [row for row in table.rows if row.listed]
@@ -174,17 +173,17 @@ def _row_pair_flaws(grid: Grid, place: Place | None) -> Iterator[_KeyedFlaw]:
         if _is_within(allowed, excluded):
             message = f"row `{allowing.id}` has no effect: row `{excluding.id}` rules out all of it"
             hint = "keep one of them, or narrow the one that rules out"
-            flaw = _flaw(ERROR, "table rows contradict", table, place, message, hint, grid.facts(common))
+            flaw = _flaw(ERROR, "table rows contradict", table, message, hint, grid.facts(common))
         elif _is_within(excluded, allowed):
             continue  # A narrower row that rules something out is an exception to the wider one, not a flaw.
         else:
             message = f"row `{allowing.id}` lists, and row `{excluding.id}` rules out, the same combination; ruling out takes precedence"
             hint = "narrow one of them if that is not intended"
-            flaw = _flaw(NOTE, "table rows overlap", table, place, message, hint, grid.facts(common))
+            flaw = _flaw(NOTE, "table rows overlap", table, message, hint, grid.facts(common))
         yield ("pair", allowing.id, excluding.id), flaw
 
 
-def _hole_flaws(grid: Grid, place: Place | None) -> Iterator[_KeyedFlaw]:
+def _hole_flaws(grid: Grid) -> Iterator[_KeyedFlaw]:
     """Yield the gaps in one column between two rows that are equal in all other columns."""
     table = grid.matrix
     rows = [row for row in table.rows if row.listed]
@@ -201,7 +200,7 @@ def _hole_flaws(grid: Grid, place: Place | None) -> Iterator[_KeyedFlaw]:
                 facts = grid.facts(hole)
                 value = next(value for (name, _), value in facts if name == column)
                 message = f"rows `{low.id}` and `{high.id}` omit `{column}` {value}, which lies between them"
-                flaw = _flaw(NOTE, "table has a hole", table, place, message, "add a row for it if the document lists it", facts)
+                flaw = _flaw(NOTE, "table has a hole", table, message, "add a row for it if the document lists it", facts)
                 yield ("hole", low.id, high.id, column), flaw
 
 
@@ -240,5 +239,5 @@ def _mask_between(values: Sequence[Value | Absence], column: str, low_mask: int,
     return mask
 
 
-def _flaw(severity: str, kind: str, table: Matrix, place: Place | None, message: str, hint: str, facts: Witness = ()) -> Flaw:
-    return Flaw(severity=severity, kind=kind, message=f"table `{table.id}`: {message}", hint=hint, place=place, clauses=(), facts=facts)
+def _flaw(severity: str, kind: str, table: Matrix, message: str, hint: str, facts: Witness = ()) -> Flaw:
+    return Flaw(severity=severity, kind=kind, message=f"table `{table.id}`: {message}", hint=hint, facts=facts)

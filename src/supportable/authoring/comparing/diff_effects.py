@@ -48,7 +48,6 @@ class Effects(NamedTuple):
 
     @property
     def changes_a_verdict(self) -> bool:
-        """Whether the verdict of some deployment changes."""
         return any(effect.witness is not None for effect in self.effects)
 
     @property

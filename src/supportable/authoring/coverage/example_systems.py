@@ -22,7 +22,7 @@ NEEDED = ("workload.product", "cluster.service")
 Facts = tuple[tuple[str, Value | Absence], ...]
 
 
-def witness_of(facts: Facts, field_name: str = "witness") -> Deployment:
+def witness_of(facts: Facts) -> Deployment:
     """Return a deployment with only these facts. A listing, such as `nodes`, gets one item if a fact is about it."""
     by_field: dict[str, Fact] = {field: fact_for(value) for field, value in facts}
     listings = {}
@@ -32,7 +32,7 @@ def witness_of(facts: Facts, field_name: str = "witness") -> Deployment:
             item = item_of(f"{listing.removesuffix('s')} 1", item_facts)
             listings[listing] = Listing((item,), True, "")
     system_facts = {field: fact for field, fact in by_field.items() if FIELDS[field].listing is None}
-    return deployment_of(field_name, system_facts, listings)
+    return deployment_of("witness", system_facts, listings)
 
 
 def any_document_applies(facts: Facts, packs: Sequence[Compiled]) -> bool:

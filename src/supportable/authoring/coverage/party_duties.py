@@ -73,7 +73,6 @@ class PartyDuties:
                 yield (*system, *further_facts)
 
     def count_combinations(self, issuer: str) -> int:
-        """Return how many systems `combinations` yields."""
         return len(self._systems[issuer]) * prod(map(len, self._further_choices(issuer)))
 
     def _further_choices(self, issuer: str) -> list[Facts]:

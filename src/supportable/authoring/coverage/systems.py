@@ -62,11 +62,6 @@ class Outcome(NamedTuple):
         return self.answer.status in DECIDED
 
     @property
-    def accounted_for(self) -> bool:
-        """Whether the system is decided, or a search for the missing document is recorded."""
-        return self.decided or bool(self.answer.looked_for)
-
-    @property
     def unexplained(self) -> bool:
         """Whether no document covers it and no search is recorded. A missing fact is not a fault of the packs."""
         return self.answer.status == NOT_COVERED and not self.answer.looked_for

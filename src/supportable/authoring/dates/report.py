@@ -43,7 +43,6 @@ def difference_lines(differences: Sequence[Difference]) -> list[str]:
 
 
 def build_lines(added: Sequence[SourceBuild]) -> list[str]:
-    """Return the section for new builds."""
     items = []
     for product, _, build in added:
         details = [build.update or "update not named", day_in_words(build.out) if build.out else "no date"]
@@ -52,7 +51,6 @@ def build_lines(added: Sequence[SourceBuild]) -> list[str]:
 
 
 def described(difference: Difference) -> str:
-    """Return one difference in words."""
     release = f"{difference.product.title} {difference.release}"
     if not difference.date:
         return release

@@ -115,9 +115,8 @@ def parse_mapping(tree: Node, problems: Problems) -> CatalogueMapping | None:
     subject_key = one_of(_optional_text(tree, "of"), ("deployment", *LISTINGS), tree, "of", problems) or "deployment"
     listing = "" if subject_key == "deployment" else subject_key
     if not listing and tree.get("only") is not None:
-        problems.add(
-            "`only` selects items, but the catalogue describes the whole deployment", place_of(tree, "only"), "use `applies`, or add `of`"
-        )
+        hint = "use `applies`, or add `of`"
+        problems.add("`only` selects items, but the catalogue describes the whole deployment", place_of(tree, "only"), hint)
     mapping = CatalogueMapping(
         issuer=_required_text(tree, "issuer", problems),
         subject=_required_text(tree, "subject", problems),

@@ -127,8 +127,7 @@ def _write_cells(life_cycle: LifeCycle, row: ReleaseRow) -> str:
 
 def _rule_out_release(life_cycle: LifeCycle, row: ReleaseRow) -> str:
     """Return the row that rules out a release whatever its service pack, such as `sles-11-whole`, from the day after its last end."""
-    release_field, _ = life_cycle.fields
-    parts = [f"id: {quoted(row.cycle)}", f"{release_field}: {quoted(row.release)}"]
+    parts = [f"id: {quoted(row.cycle)}", _write_cells(life_cycle, row)]
     days = {"from": day_after(life_cycle, row.release, row.until), "published": row.known, "withdrawn": row.withdrawn}
     parts += [f'{key}: "{day}"' for key, day in days.items() if day is not None]
     return f"  - {{{', '.join(parts)}, listed: false}}"
@@ -178,5 +177,4 @@ def _write_columns(life_cycle: LifeCycle, has_service_packs: bool) -> str:
 
 
 def quoted(text: str) -> str:
-    """Format a string as quoted YAML."""
     return json.dumps(text, ensure_ascii=False)

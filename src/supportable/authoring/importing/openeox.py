@@ -97,13 +97,9 @@ def _check_order(tree: Table, problems: Problems) -> bool:
         required_order += [(key, "end_of_life") for key in moments]
     if "general_availability" in moments:
         required_order += [("general_availability", key) for key in moments if key != "end_of_life"]
-    out_of_order = [
-        (end_of_support_day, last) for end_of_support_day, last in required_order if moments[end_of_support_day] > moments[last]
-    ]
-    for end_of_support_day, last in out_of_order:
-        problems.add(
-            f"`{end_of_support_day}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher"
-        )
+    out_of_order = [(first, last) for first, last in required_order if moments[first] > moments[last]]
+    for first, last in out_of_order:
+        problems.add(f"`{first}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher")
     return not out_of_order
 
 

@@ -38,7 +38,6 @@ class Checkout:
             raise UsageError(f"git cannot read `{self.folder}`: {reason}", hint=f"check the output of `git -C {self.folder} log`")
 
     def has(self, commit: str) -> bool:
-        """Return whether the clone has a commit."""
         return self._git("cat-file", "-e", f"{commit}^{{commit}}") is not None
 
     def newest(self, branch: str = "") -> str:

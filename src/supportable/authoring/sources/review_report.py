@@ -93,7 +93,6 @@ def item_lines(item: Item, width: int) -> Iterator[str]:
 
 
 def render_page(review: Review) -> str:
-    """Return the review page."""
     return page(
         "authoring/sources/review.html.jinja",
         FILTERS,

@@ -7,7 +7,7 @@ conditions; the clause's scope, which all its rules share, is mutated once. Some
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.authoring.testing.examples import tables_read
@@ -15,10 +15,8 @@ from supportable.authoring.testing.mutants import REQUIREMENT_HINT, SCOPE_HINT, 
 from supportable.authoring.testing.witnesses import Witness, WitnessQuery, deployment_from
 from supportable.facts.conditions import All, Always, Condition, Matrix, Not
 from supportable.facts.deployment import derive
-from supportable.facts.fact import Absence, Value
 from supportable.facts.truth import FALSE
 from supportable.policy.engine.clauses import Clause, TopicRule
-from supportable.verdict.deciding import FactRef
 from supportable.verdict.pack_runs import outcome_of
 
 TRIES_MAX = 400
@@ -77,13 +75,11 @@ def scope_mutants(scope: Clause) -> Iterator[TopicMutant]:
         yield TopicMutant(scope._replace(applies=mutated), f"applies: {change}", (), scope.applies, mutated, SCOPE_HINT)
 
 
-def distinguishing_witnesses(
-    clause: Clause, mutant: TopicMutant, matrices: tuple[Matrix, ...], start: Mapping[FactRef, Value | Absence] | None = None
-) -> Iterator[Witness]:
-    """Yield witnesses, extending `start`, on which a clause and its mutant differ even after derived facts are added."""
+def distinguishing_witnesses(clause: Clause, mutant: TopicMutant, matrices: tuple[Matrix, ...]) -> Iterator[Witness]:
+    """Yield witnesses on which a clause and its mutant differ even after derived facts are added."""
     tables = tables_read(clause, matrices)
     for holding, failing in ((mutant.old, mutant.new), (mutant.new, mutant.old)):
-        witness = WitnessQuery((holding, Not(failing), *mutant.within), tables).ask(start, TRIES_MAX).witness
+        witness = WitnessQuery((holding, Not(failing), *mutant.within), tables).ask(limit=TRIES_MAX).witness
         if witness is not None:
             deployment = derive(deployment_from(witness))
             if outcome_of(clause, deployment, tables) != outcome_of(mutant.clause, deployment, tables):

@@ -44,7 +44,6 @@ class Search(NamedTuple):
 
     witness: Witness | None
     whole: bool
-    tries: int
     against: tuple[int, ...] = ()
 
     @property
@@ -144,12 +143,12 @@ class WitnessQuery:
         try:
             assignment = self._extend(starting_facts)
         except _LimitReached:
-            return Search(witness=None, whole=False, tries=self._tries, against=tuple(sorted(self._blocking_indexes)))
+            return Search(witness=None, whole=False, against=tuple(sorted(self._blocking_indexes)))
         if assignment is None:
-            return Search(witness=None, whole=True, tries=self._tries, against=tuple(sorted(self._blocking_indexes)))
+            return Search(witness=None, whole=True, against=tuple(sorted(self._blocking_indexes)))
         if smallest:
             assignment = self._drop_unneeded(assignment, starting_facts)
-        return Search(witness=tuple(assignment.items()), whole=True, tries=self._tries)
+        return Search(witness=tuple(assignment.items()), whole=True)
 
     def _evaluate_compiled(self, assignment: Assignment) -> Sequence[int]:
         """Return whether each condition is true, false or unknown with these facts, as the codes of the compiled evaluator."""
