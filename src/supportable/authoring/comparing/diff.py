@@ -59,7 +59,7 @@ def pack_changes(before: Pack, after: Pack) -> list[Change]:
     if sorted(old_order) == sorted(new_order) and old_order != new_order:
         changes.append(Change(what="pack", id=after.id, how=CHANGED, parts=(Part("order of tiers", old_order, new_order),)))
 
-    old_documents, new_documents = ({document.id: parts_of_document(document) for document in pack.documents} for pack in (before, after))
+    old_documents, new_documents = ({document.id: _parts_of_document(document) for document in pack.documents} for pack in (before, after))
     changes += _compare("document", old_documents, new_documents)
 
     old_clauses = {clause.id: _parts_of_clause(clause) for clause in before.clauses}
@@ -90,8 +90,7 @@ def _parts_of_tier(tier: Tier) -> dict[str, object]:
     return {"label": tier.label, "level": tier.level, "why": tier.why, "means": tier.means, "provided": tier.provided, "basis": tier.basis}
 
 
-def parts_of_document(document: Document) -> dict[str, object]:
-    """Return a document's values by the keys that reports and JSON show."""
+def _parts_of_document(document: Document) -> dict[str, object]:
     return {
         "id": document.id,
         "title": document.title,

@@ -13,7 +13,6 @@ from collections.abc import Iterable
 from typing import Any
 
 from supportable.answer.problems.sentences import cell_in_words
-from supportable.authoring.comparing.diff import parts_of_document
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Matrix
@@ -80,8 +79,28 @@ def pack_values(pack: Pack) -> dict[str, Any]:
 
 
 def _document_values(document: Document) -> dict[str, Any]:
-    lists = {"complete_for": list(document.complete_for), "lab": [need.text for need in document.lab]}
-    return parts_of_document(document) | lists | {"last_current": document.last_current}
+    return {
+        "id": document.id,
+        "title": document.title,
+        "address": document.address,
+        "revision": document.revision,
+        "published": document.published,
+        "not_before": document.not_before,
+        "effective_from": document.effective_from,
+        "effective_until": document.effective_until,
+        "retrieved": document.retrieved,
+        "confidence": document.confidence,
+        "note": document.note,
+        "procedure": document.procedure,
+        "replaced": document.replaced,
+        "complete_for": list(document.complete_for),
+        "pinned": document.pinned,
+        "current_on": document.current_on,
+        "final": document.final,
+        "author": document.author,
+        "lab": [need.text for need in document.lab],
+        "last_current": document.last_current,
+    }
 
 
 def _tier_values(tier: Tier) -> dict[str, Any]:
