@@ -96,7 +96,14 @@ def _read_waiver(table: Table, problems: Problems) -> Waiver:
         )
     source = Source(table.place.file, table.place.line)
     return Waiver(
-        **texts,
+        clause=texts["clause"],
+        issuer=texts["issuer"],
+        reference=texts["reference"],
+        approver=texts["approver"],
+        reason=texts["reason"],
+        granted=texts["granted"],
+        until=texts["until"],
+        clause_digest=texts["clause_digest"],
         ending=end,
         deployments=_read_deployments(table, problems),
         leaves=leaves.text if isinstance(leaves, Scalar) else "",
