@@ -23,7 +23,7 @@ def is_of_application(entry: Observation | Hint) -> bool:
 
 
 def has_both_topologies(current: Findings, written_files: Container[str]) -> bool:
-    """Return whether command outputs show both. A topology in one of the `written_files` deployment files can only contradict them."""
+    """Return whether command outputs show both. A topology in one of the deployment files (`written_files`) can only contradict them."""
     topologies = {entry.value for entry in current.showing(TOPOLOGY) if entry.source.file not in written_files}
     return topologies >= {INSTANCE, GROUP}
 

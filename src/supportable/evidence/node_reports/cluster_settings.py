@@ -26,9 +26,9 @@ _QUORUM = "cluster.have_quorum"
 
 def keep_newest_settings(reports: Sequence[Report]) -> None:
     """Remove from each report the shared settings that have changed since. Those that agree stay cited."""
-    running = [report for report in reports if _is_running(report)]
+    running_reports = [report for report in reports if _is_running(report)]
     for scope in (Scope.PACEMAKER, Scope.COROSYNC, Scope.OTHER_CLUSTER):
-        for newest in _choose_newest(running, scope):
+        for newest in _choose_newest(running_reports, scope):
             newest_view = View(newest)
             for report in reports:
                 if _are_peers(report, newest) and _is_behind(report, newest, scope):
@@ -69,9 +69,9 @@ def _are_peers(one: Report, other: Report) -> bool:
 def _is_behind(report: Report, newest: Report, scope: Scope) -> bool:
     """Return whether a report shows an earlier state of a scope's settings than `newest` does."""
     if scope is Scope.COROSYNC:
-        return _is_of_a_later_day(newest, report)
+        return _is_from_later_day(newest, report)
     if scope is Scope.PACEMAKER and _get_epoch(newest):
-        if _get_epoch(report) > _get_epoch(newest) and not _is_of_a_later_day(newest, report):
+        if _get_epoch(report) > _get_epoch(newest) and not _is_from_later_day(newest, report):
             # On one day, db1 has epoch 12 at 09:00, and db2 has 10 at 10:00. The count of changes contradicts the clocks, so db1 stays.
             return False
         if _get_epoch(report) and not _is_running(report):
@@ -80,7 +80,7 @@ def _is_behind(report: Report, newest: Report, scope: Scope) -> bool:
     return is_newer(newest.record, report.record)
 
 
-def _is_of_a_later_day(newer: Report, older: Report) -> bool:
+def _is_from_later_day(newer: Report, older: Report) -> bool:
     """Each node has its own `corosync.conf` and view of the quorum, so a difference on one day may be real."""
     return is_newer(newer.record, older.record) and newer.record.date > older.record.date
 
@@ -98,7 +98,7 @@ def _remove_outdated(report: Report, newest: Report, newest_view: View, scope: S
         if claim in newest_view.claims or _names_a_member(claim, members):
             continue
         # If db1 has no quorum and db2 has it on the same day, the cluster may be split. Both findings stay.
-        may_be_split = claim.point.field == _QUORUM and not _is_of_a_later_day(newest, report)
+        may_be_split = claim.point.field == _QUORUM and not _is_from_later_day(newest, report)
         if not may_be_split:
             unconfirmed[index] = claim
 

@@ -19,7 +19,7 @@ from supportable.evidence.reader_calls import FileResult
 from supportable.facts.fact import Source
 
 CIB = "pacemaker-cib"
-_ONE_TO_A_MACHINE = {CIB, "corosync-conf", "package-list", "os-release", "ip-address"}
+_SINGLE_INSTANCE_FORMATS = {CIB, "corosync-conf", "package-list", "os-release", "ip-address"}
 """These formats show the same thing under any file name."""
 _PACEMAKER_QUERIES = {"crm-mon", "crm-report", "pcs-status"}
 _PACEMAKER = {CIB, *_PACEMAKER_QUERIES, "crm-configure", "pcs-config", "pcs-stonith", "pacemaker-option-lines"}
@@ -59,7 +59,7 @@ def describe_item(file: str, text: str, result: FileResult, *, title: str = "", 
     readers = set(result.known)
     name = (title or file).rpartition("/")[2]
     subject = " ".join(sorted(readers))
-    if is_filtered or subject not in _ONE_TO_A_MACHINE:
+    if is_filtered or subject not in _SINGLE_INSTANCE_FORMATS:
         subject += f" {name}"
 
     scope = _choose_scope(readers, name)

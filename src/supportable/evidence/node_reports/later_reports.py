@@ -41,8 +41,8 @@ def _list_current(deployment: Deployment) -> list[Collected]:
 def _match_names(new: Deployment, old: Deployment) -> dict[str, str]:
     """Return the earlier name of each new node that had another, by the key of its own."""
     # `sos clean` numbers the hosts anew in each report: the new `host0` may be the earlier `host1`. Then the node ids decide.
-    for model in _list_current(old):
-        if stand_ins := match_stand_ins(_list_current(new)[0], model):
+    for old_report in _list_current(old):
+        if stand_ins := match_stand_ins(_list_current(new)[0], old_report):
             return stand_ins
     old_nodes, new_nodes = ({node_key(node.name): node.name for node in side.nodes} for side in (old, new))
     only_in_old = {key: name for key, name in old_nodes.items() if key not in new_nodes}

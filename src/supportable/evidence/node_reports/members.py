@@ -49,28 +49,28 @@ def find_unlisted(machines: Collection[str], members: Iterable[str]) -> set[str]
     return set() if unlisted.issuperset(machines) else unlisted
 
 
-def identify(record: Collected, own: Findings, others: Findings | None = None) -> Collected:
-    """Return a report's record with its node. The findings of `others` help if its own name no nodes."""
-    others = others or Findings()
-    own_entries = _list_entries(own)
-    entries = own_entries or _list_entries(others)
-    listed = own.members() or others.members()
-    members = listed or [entry.name for entry in entries]
-    local = [entry for entry in own.of(NodeEntry) if entry.is_local]
-    addresses = _list_addresses(own)
-    local_names = [entry.name for entry in local]
+def identify(record: Collected, own_evidence: Findings, other_evidence: Findings | None = None) -> Collected:
+    """Return a report's record with its node. `other_evidence` helps if its own evidence names no nodes."""
+    other_evidence = other_evidence or Findings()
+    own_entries = _list_entries(own_evidence)
+    entries = own_entries or _list_entries(other_evidence)
+    listed_members = own_evidence.members() or other_evidence.members()
+    members = listed_members or [entry.name for entry in entries]
+    local_entries = [entry for entry in own_evidence.of(NodeEntry) if entry.is_local]
+    addresses = _list_addresses(own_evidence)
+    local_names = [entry.name for entry in local_entries]
     names = [name for name in (record.machine, *local_names, record.host) if name]
 
-    node_id = next((entry.node_id for entry in local if entry.node_id is not None), None)
+    node_id = next((entry.node_id for entry in local_entries if entry.node_id is not None), None)
     if configured := _find_entry(entries, node_id, names, addresses):
         names.append(configured.name)
         # An id that was only looked up in another report tells no two machines apart.
         if node_id is None and configured in own_entries:
             node_id = configured.node_id
 
-    clusters = own.about("cluster.name", Observation)
+    clusters = own_evidence.about("cluster.name", Observation)
     return record._replace(
-        machine=_choose_name(record.machine, names, members, own),
+        machine=_choose_name(record.machine, names, members, own_evidence),
         cluster=str(clusters[0].value).casefold() if clusters else "",
         node_id=node_id,
         addresses=addresses,
@@ -78,12 +78,12 @@ def identify(record: Collected, own: Findings, others: Findings | None = None) -
     )
 
 
-def _choose_name(machine: str, other_names: Sequence[str], members: Sequence[str], own: Findings) -> str:
+def _choose_name(machine: str, other_names: Sequence[str], members: Sequence[str], own_evidence: Findings) -> str:
     """Return the name that a machine has as a member, or else its own."""
-    named = [member for member in filter(None, members) if not is_address(member)]
-    if find_member([machine], named):
+    named_members = [member for member in filter(None, members) if not is_address(member)]
+    if find_member([machine], named_members):
         return machine
-    return find_member(other_names, named) or find_by_suffix(machine, own.members()) or machine
+    return find_member(other_names, named_members) or find_by_suffix(machine, own_evidence.members()) or machine
 
 
 def find_node(record: Collected, others: Sequence[Collected]) -> str:
@@ -103,10 +103,10 @@ def match_stand_ins(record: Collected, model: Collected) -> dict[str, str]:
     """Return the stand-ins that the nodes of a cleaned report have in the report `model`, by the key of their own. Node ids pair them."""
     if not (has_stand_in_name(record) and has_stand_in_name(model)) or record.cluster != model.cluster:
         return {}
-    own, wanted = _list_names_by_id(record), _list_names_by_id(model)
-    if own == wanted or own.keys() != wanted.keys():
+    own_names, model_names = _list_names_by_id(record), _list_names_by_id(model)
+    if own_names == model_names or own_names.keys() != model_names.keys():
         return {}
-    return {node_key(name): wanted[node_id] for node_id, name in own.items()}
+    return {node_key(name): model_names[node_id] for node_id, name in own_names.items()}
 
 
 def _list_names_by_id(record: Collected) -> dict[int, str]:
@@ -144,14 +144,14 @@ def rename_nodes(entry: Found, names: Mapping[str, str]) -> Found:
     return entry
 
 
-def _list_entries(found: Findings) -> list[NodeEntry]:
-    return [entry for entry in found.of(NodeEntry) if not entry.is_local]
+def _list_entries(evidence: Findings) -> list[NodeEntry]:
+    return [entry for entry in evidence.of(NodeEntry) if not entry.is_local]
 
 
-def _list_addresses(found: Findings) -> tuple[str, ...]:
-    of_interfaces = {interface.address for interface in found.of(Interface)}
-    of_links = {address for links in found.of(LinkAddresses) for address in links.addresses}
-    return tuple(sorted(of_interfaces | of_links))
+def _list_addresses(evidence: Findings) -> tuple[str, ...]:
+    interface_addresses = {interface.address for interface in evidence.of(Interface)}
+    link_addresses = {address for links in evidence.of(LinkAddresses) for address in links.addresses}
+    return tuple(sorted(interface_addresses | link_addresses))
 
 
 def _find_entry(entries: Sequence[NodeEntry], node_id: int | None, names: Sequence[str], addresses: Sequence[str]) -> NodeEntry | None:

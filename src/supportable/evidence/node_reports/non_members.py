@@ -18,8 +18,8 @@ from supportable.evidence.readers.reader import INSTALLED, Hint, NodeEntry
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Belonging, Collected, ReportUse
 from supportable.facts.field_names import PRODUCT, SERVICE
 
-_IN_A_CLUSTER = (SERVICE, "cluster.name", "cluster.stack")
-_SOFTWARE_OF_MEMBERS = (
+_CLUSTER_FIELDS = (SERVICE, "cluster.name", "cluster.stack")
+_MEMBER_SOFTWARE_FIELDS = (
     PRODUCT,
     SERVICE,
     "nodes.cluster_software_installed",
@@ -72,10 +72,10 @@ def mark_outside(record: Collected) -> Collected:
 
 def find_belonging(report: Report) -> Belonging:
     """Return how strongly a report suggests that its machine is in any cluster."""
-    found = report.findings
-    if report.is_damaged or _shows_a_cluster(found):
+    evidence = report.findings
+    if report.is_damaged or _shows_a_cluster(evidence):
         return Belonging.LIKELY
-    software = [entry.value for entry in found.showing(*_SOFTWARE_OF_MEMBERS)]
+    software = [entry.value for entry in evidence.showing(*_MEMBER_SOFTWARE_FIELDS)]
     has_packages = any(item.subject == "package-list" and item.is_whole for item in report.items)
     is_software_known = has_packages or bool(software)
     if is_software_known and all(value in (ABSENT, False) for value in software):
@@ -83,8 +83,8 @@ def find_belonging(report: Report) -> Belonging:
     return Belonging.POSSIBLE
 
 
-def _shows_a_cluster(found: Findings) -> bool:
-    if found.has(NodeEntry) or found.member_lists():
+def _shows_a_cluster(evidence: Findings) -> bool:
+    if evidence.has(NodeEntry) or evidence.member_lists():
         return True
-    in_use = found.without(hint for hint in found.of(Hint) if hint.rank == INSTALLED)
-    return any(entry.value is not ABSENT for entry in in_use.showing(*_IN_A_CLUSTER))
+    in_use = evidence.without(hint for hint in evidence.of(Hint) if hint.rank == INSTALLED)
+    return any(entry.value is not ABSENT for entry in in_use.showing(*_CLUSTER_FIELDS))

@@ -142,13 +142,13 @@ def _find_unlisted_instances(older: Report, view: View) -> set[int]:
 
     They stay, because the newer report may have only a log, which speaks for one instance.
     """
-    marked = {}
+    instance_observations = {}
     for index, entry in older.found.items():
         if type(entry) is Observation and entry.instance:
-            marked[index] = entry
-    if len({entry.instance for entry in marked.values()}) < 2:
+            instance_observations[index] = entry
+    if len({entry.instance for entry in instance_observations.values()}) < 2:
         return set()
-    return {index for index, entry in marked.items() if not view.covers(older.item_at[entry.source])}
+    return {index for index, entry in instance_observations.items() if not view.covers(older.item_at[entry.source])}
 
 
 def _list_dependents(changed: Point, machine: str) -> list[tuple[str, str | None]]:

@@ -51,9 +51,9 @@ class Report:
             self.found[index] = rename_nodes(entry, names)
 
 
-def split_reports(found: Findings, items: Sequence[ReportItem], incomplete: Collection[str]) -> list[Report]:
-    """Return the reports. `incomplete` are the files that were not fully read."""
-    records = list(dict.fromkeys(found.of(Collected)))
+def split_reports(evidence: Findings, items: Sequence[ReportItem], incomplete_files: Collection[str]) -> list[Report]:
+    """Return the reports. `incomplete_files` are the files that were not fully read."""
+    records = list(dict.fromkeys(evidence.of(Collected)))
     # The findings of different reports that were given under one name cannot be told apart.
     counts = Counter(record.folder for record in records)
     by_folder = {record.folder: Report(record) for record in records if counts[record.folder] == 1}
@@ -61,11 +61,11 @@ def split_reports(found: Findings, items: Sequence[ReportItem], incomplete: Coll
     for item in items:
         if report := by_file.get(item.file):
             # Only its manifest tells that the collector got part of an item.
-            is_partial = report.record.kind is CollectedBy.COLLECT and item.file in incomplete
-            checked = item._replace(is_whole=item.is_whole and not is_partial and not report.is_damaged)
-            report.items.append(checked)
-            report.item_at.update(dict.fromkeys(item.sources, checked))
-    for index, entry in enumerate(found):
+            is_partial = report.record.kind is CollectedBy.COLLECT and item.file in incomplete_files
+            checked_item = item._replace(is_whole=item.is_whole and not is_partial and not report.is_damaged)
+            report.items.append(checked_item)
+            report.item_at.update(dict.fromkeys(item.sources, checked_item))
+    for index, entry in enumerate(evidence):
         if (report := by_file.get(entry.source.file)) and entry.source in report.item_at:
             report.found[index] = entry
     return list(by_folder.values())

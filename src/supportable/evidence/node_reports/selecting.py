@@ -20,49 +20,49 @@ from supportable.evidence.readers.reader import NodeEntry
 from supportable.facts.fact import Collected, CollectedBy, Listed, Source
 
 
-def select_findings(found: Findings, items: Sequence[ReportItem], incomplete: Collection[str]) -> Findings:
+def select_findings(evidence: Findings, items: Sequence[ReportItem], incomplete_files: Collection[str]) -> Findings:
     """Return the findings that count, in their order. The record of each report says how it was used.
 
     Loose files and what people wrote have no date, so they neither replace anything nor are replaced.
     """
-    reports = split_reports(found, items, incomplete)
+    reports = split_reports(evidence, items, incomplete_files)
     in_reports = {index for report in reports for index in report.found}
-    kept = {index: entry for index, entry in enumerate(found) if index not in in_reports}
+    entry_by_index = {index: entry for index, entry in enumerate(evidence) if index not in in_reports}
     # A log is of an instance, whose name need not be a node's.
-    of_machines = [report for report in reports if report.record.kind is not CollectedBy.LOG]
+    machine_reports = [report for report in reports if report.record.kind is not CollectedBy.LOG]
 
-    _name_nodes(of_machines, found)
+    _name_nodes(machine_reports, evidence)
     if len(reports) > 1:
         replace_older(reports)
-        keep_newest_settings(of_machines)
-    for report in of_machines:
+        keep_newest_settings(machine_reports)
+    for report in machine_reports:
         report.record = report.record._replace(belonging=find_belonging(report))
-    set_non_members_aside(of_machines, Findings(kept.values()))
+    set_non_members_aside(machine_reports, Findings(entry_by_index.values()))
 
     for report in reports:
-        kept.update(report.found)
-    return _with_records_of(reports, Findings(kept[index] for index in sorted(kept)))
+        entry_by_index.update(report.found)
+    return _with_records_of(reports, Findings(entry_by_index[index] for index in sorted(entry_by_index)))
 
 
-def _with_records_of(reports: Sequence[Report], found: Findings) -> Findings:
+def _with_records_of(reports: Sequence[Report], evidence: Findings) -> Findings:
     """Replace each report's record with the one that says how it was used."""
     records = {report.record.source: report.record for report in reports}
-    found = found.replace((record, [records.get(record.source, record)]) for record in found.of(Collected))
+    evidence = evidence.replace((record, [records.get(record.source, record)]) for record in evidence.of(Collected))
     # The start of a log is no date of collection, so its record is kept only to say that the log was replaced.
-    logs = [record for record in found.of(Collected) if record.kind is CollectedBy.LOG]
-    return found.without(log for log in logs if log.use.is_current)
+    logs = [record for record in evidence.of(Collected) if record.kind is CollectedBy.LOG]
+    return evidence.without(log for log in logs if log.use.is_current)
 
 
-def _name_nodes(reports: Sequence[Report], found: Findings) -> None:
-    """Give each node one name in all reports. `found` are the findings of all collected files.
+def _name_nodes(reports: Sequence[Report], evidence: Findings) -> None:
+    """Give each node one name in all reports. `evidence` are the findings of all collected files.
 
     If the host `vm17` is the member `web2`, its report may use both names. Afterwards it says `web2` throughout, and so does another
     report of `vm17` that does not show the cluster.
     """
-    distinct = Findings(dict.fromkeys(entry._replace(source=Source("")) for entry in found.of(Listed, NodeEntry)))
+    node_lists = Findings(dict.fromkeys(entry._replace(source=Source("")) for entry in evidence.of(Listed, NodeEntry)))
     nodes_of_host: dict[str, set[str]] = {}
     for report in reports:
-        report.record = identify(report.record, report.findings, distinct)
+        report.record = identify(report.record, report.findings, node_lists)
         if _has_two_names(report):
             nodes_of_host.setdefault(node_key(report.record.host), set()).add(report.record.machine)
 

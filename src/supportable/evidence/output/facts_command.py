@@ -1,7 +1,7 @@
 """Implements `supportable facts`, which prints the facts that were read from some files without judging them.
 
 `--why FIELD` prints where one value comes from, and `--fields` lists the fields that exist. Each function returns the text to print in
-the format `form` (`text` or `json`; for fields also `markdown`), wrapped at `width` columns.
+`output_format` (`text` or `json`; for fields also `markdown`), wrapped at `width` columns.
 """
 
 from __future__ import annotations
@@ -16,32 +16,32 @@ from supportable.evidence.read import gather, read_evidence
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 
 
-def why(name: str, paths: Sequence[Path | str], form: str, width: int) -> str:
+def why(name: str, paths: Sequence[Path | str], output_format: str, width: int) -> str:
     """Return the sources of a field's value or a listing's items; raise `UsageError` for an unknown name."""
     from supportable.evidence.output import origins_report as report
 
     name = resolve_field(name, [*FIELDS, *LISTINGS, *TOPICS])
     inputs = gather(paths) if paths else Gathered(name="", observations=(), read=(), unread=())
     result = origins(name, inputs.observations + inputs.unrecognised)
-    if form == "text":
+    if output_format == "text":
         return report.render(result, inputs.read, inputs.unread, width)
     return report.render_json(result, inputs.read, inputs.unread)
 
 
-def facts_text(paths: Sequence[Path | str], form: str, width: int) -> str:
+def facts_text(paths: Sequence[Path | str], output_format: str, width: int) -> str:
     """Return every fact of a deployment."""
     from supportable.evidence.output import facts_report
 
     reading = read_evidence(paths)
-    if form == "text":
+    if output_format == "text":
         return facts_report.render(reading.deployment, reading.read, reading.unread, width, reading.silent)
     return facts_report.render_json(reading.deployment, reading.read, reading.unread)
 
 
-def fields_text(words: Sequence[str], form: str, width: int) -> str:
+def fields_text(words: Sequence[str], output_format: str, width: int) -> str:
     """Return the catalogue of fields, or those that have these words in their name, meaning or values."""
     from supportable.evidence.output import fields_report
 
-    if form == "markdown":
+    if output_format == "markdown":
         return fields_report.render_fields_page()
-    return fields_report.render_fields(words, width) if form == "text" else fields_report.render_fields_json(words)
+    return fields_report.render_fields(words, width) if output_format == "text" else fields_report.render_fields_json(words)

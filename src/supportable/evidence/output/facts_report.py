@@ -23,17 +23,17 @@ def render(
 ) -> str:
     """Return the report as text. `read` has each file with its reader, and `silent` are those of them that gave no fact."""
     lines = [printable(deployment.name), "", *_render_unread_files(unread, width)]
-    if unread and not read and not _has_findings(deployment):
+    if unread and not read and not _has_any_evidence(deployment):
         return "\n".join([*lines, "No facts were found."]) + "\n"
-    lines += _render_words(deployment, width)
-    own_fields = [*_list_fields(None), *topics_in(deployment.facts)]
-    lines += _render_known_facts(deployment.facts, own_fields, indent="")
+    lines += _render_unrecognised(deployment, width)
+    cluster_fields = [*_list_fields(None), *topics_in(deployment.facts)]
+    lines += _render_known_facts(deployment.facts, cluster_fields, indent="")
     for listing in LISTINGS:
         lines += _render_listing(deployment, listing, width)
     lines += _render_programs(deployment)
 
     lines += ["", "Unknown facts and how to find them"]
-    for name in own_fields:
+    for name in cluster_fields:
         lines += _render_if_unknown(name, deployment.fact(name), width)
     for listing in LISTINGS:
         lines += _render_unknown_of_listing(deployment, listing, width)
@@ -91,21 +91,21 @@ def _render_unknown_of_listing(deployment: Deployment, listing: str, width: int)
 def _render_unread_files(unread: tuple[Unread, ...], width: int) -> Iterator[str]:
     if unread:
         yield "Files not read"
-        for skipped in unread:
-            yield from wrap_lines(f"{printable(skipped.file)}: {printable(skipped.reason)}", width, 2, 4)
+        for unread_file in unread:
+            yield from wrap_lines(f"{printable(unread_file.file)}: {printable(unread_file.reason)}", width, 2, 4)
         yield ""
 
 
-def _render_words(deployment: Deployment, width: int) -> Iterator[str]:
+def _render_unrecognised(deployment: Deployment, width: int) -> Iterator[str]:
     """Yield the values that were not recognised."""
-    given_for_fields = [words for words in deployment.words if words.field]
-    unread = [words.words for words in given_for_fields if words.is_unread]
+    field_phrases = [phrase for phrase in deployment.words if phrase.field]
+    unread = [phrase.words for phrase in field_phrases if phrase.is_unread]
     if unread:
         yield from wrap_lines(printable(f"Not recognised: {', '.join(unread)}"), width, 0, 2)
         yield ""
 
 
-def _has_findings(deployment: Deployment) -> bool:
+def _has_any_evidence(deployment: Deployment) -> bool:
     """Return whether any file showed something, as one that is cut short still can."""
     has_items = any(members.items for members in deployment.listings.values())
     has_sources = any(fact.sources for fact in deployment.facts.values())
@@ -132,8 +132,8 @@ def _render_if_unknown(name: str, fact: Fact, width: int) -> Iterator[str]:
 
 def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
     """Return the same as JSON: `{"facts": [{field, item, state, value, reason, sources}], "listings": ..., "programs": ...}`."""
-    own_fields = [*_list_fields(None), *topics_in(deployment.facts)]
-    facts = [_fact_as_json(name, None, deployment.fact(name)) for name in own_fields]
+    cluster_fields = [*_list_fields(None), *topics_in(deployment.facts)]
+    facts = [_fact_as_json(name, None, deployment.fact(name)) for name in cluster_fields]
     for listing in LISTINGS:
         names = _list_fields(listing)
         for item in deployment.listing(listing).items:
@@ -145,15 +145,15 @@ def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unrea
     document: dict[str, object] = {"schema": "supportable/facts/1", "deployment": deployment.name, "facts": facts, "listings": listings}
     document["programs"] = [{**write_program(program), "source": program.source.as_json()} for program in deployment.programs]
     document["read"] = [{"file": file, "reader": reader} for file, reader in read]
-    document["unread"] = [{"file": skipped.file, "reason": skipped.reason} for skipped in unread]
+    document["unread"] = [{"file": unread_file.file, "reason": unread_file.reason} for unread_file in unread]
     document["unattributed"] = [{"field": entry.field, "source": str(entry.source)} for entry in deployment.unattributed]
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
 def _fact_as_json(name: str, item: str | None, fact: Fact) -> dict[str, Any]:
-    plain: dict[str, Any] = {"field": name, "item": item, "state": type(fact).__name__.lower()}
-    plain["value"] = fact.value if isinstance(fact, Known) else None
+    fact_json: dict[str, Any] = {"field": name, "item": item, "state": type(fact).__name__.lower()}
+    fact_json["value"] = fact.value if isinstance(fact, Known) else None
     if isinstance(fact, Unknown):
-        plain |= {"reason": fact.reason, "collect": collect(name)}
-    plain["sources"] = [source.as_json() for source in fact.sources]
-    return plain
+        fact_json |= {"reason": fact.reason, "collect": collect(name)}
+    fact_json["sources"] = [source.as_json() for source in fact.sources]
+    return fact_json

@@ -23,14 +23,14 @@ _NAMES_SHOWN = 3
 
 def fields_with(words: Sequence[str]) -> list[Field]:
     """Return the fields that match all the words, best match first, or else all by name. Raise `UsageError` if none matches."""
-    wanted = [joined(word) for word in words]
-    found = list(FIELDS.values())
-    for word in wanted:
-        found = [field for field in found if word in _searchable_text(field)]
-    if not found:
+    search_words = [joined(word) for word in words]
+    fields = list(FIELDS.values())
+    for word in search_words:
+        fields = [field for field in fields if word in _searchable_text(field)]
+    if not fields:
         hint = "`supportable facts --fields` lists all fields; for a feature, try `--topics` instead of `--fields`"
         raise UsageError(f"no field has `{' '.join(words)}` in its name, meaning or values", hint=hint)
-    return sorted(found, key=lambda field: (sum(_rank_match(field, word) for word in wanted), field.name))
+    return sorted(fields, key=lambda field: (sum(_rank_match(field, word) for word in search_words), field.name))
 
 
 def _rank_match(field: Field, word: str) -> int:

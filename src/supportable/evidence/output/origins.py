@@ -24,7 +24,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
 
-_SHOWS_ONE = {"cluster.fencing_devices": "cluster.fence_agent"}
+_IMPLYING_FIELD_BY_COUNT = {"cluster.fencing_devices": "cluster.fence_agent"}
 """Counts, each with the field whose value shows that there is at least one."""
 
 
@@ -66,22 +66,22 @@ class _Assigned(NamedTuple):
 
 def origins(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Program | Unsettled]) -> Origins:
     """Trace the value of a field, or the items of a listing."""
-    findings = list(observations)
-    deployment = assemble("", findings)
-    listed = [entry for entry in findings if isinstance(entry, Listed)]
-    observed = [entry for entry in findings if isinstance(entry, Observation)]
-    collected = [entry for entry in findings if isinstance(entry, Collected)]
+    records = list(observations)
+    deployment = assemble("", records)
+    listed = [entry for entry in records if isinstance(entry, Listed)]
+    observed = [entry for entry in records if isinstance(entry, Observation)]
+    collected = [entry for entry in records if isinstance(entry, Collected)]
     assigned, stray = _assign_to_items(name, observed, listed, collected)
 
     listing_name = name if name in LISTINGS else FIELDS[name].listing
     if listing_name is None:
-        of_field = tuple(entry.observation for entry in assigned)
-        origin = _make_origin(name, None, _find_fact(name, deployment), of_field, stray)
+        field_observations = tuple(entry.observation for entry in assigned)
+        origin = _make_origin(name, None, _find_fact(name, deployment), field_observations, stray)
         return Origins(field=name, origins=(origin,), listing=None, listed=(), stray=())
     listing = deployment.listing(listing_name)
-    of_items = tuple(_trace_item(name, listing_name, item, assigned, stray) for item in listing.items)
+    item_origins = tuple(_trace_item(name, listing_name, item, assigned, stray) for item in listing.items)
     complete_lists = tuple(entry for entry in listed if entry.listing == listing_name)
-    return Origins(field=name, origins=of_items, listing=listing, listed=complete_lists, stray=stray)
+    return Origins(field=name, origins=item_origins, listing=listing, listed=complete_lists, stray=stray)
 
 
 def _assign_to_items(
@@ -99,8 +99,8 @@ def _assign_to_items(
 def _trace_item(name: str, listing: str, item: Item, assigned: list[_Assigned], stray: tuple[Observation, ...]) -> Origin:
     """Return the origin of an item's fact, or of the item itself if `name` is its listing."""
     key = item_key(listing, item.name)
-    of_items = [(observation, owner) for observation, owner in assigned if owner is not None]
-    observations = tuple(observation for observation, owner in of_items if item_key(listing, owner) == key)
+    owned_observations = [(observation, owner) for observation, owner in assigned if owner is not None]
+    observations = tuple(observation for observation, owner in owned_observations if item_key(listing, owner) == key)
     sources = tuple(observation.source for observation in observations)
     fact = Known(item.name, sources) if name in LISTINGS else item.fact(name)
     return _make_origin(name, item.name, fact, observations, stray)
@@ -108,21 +108,21 @@ def _trace_item(name: str, listing: str, item: Item, assigned: list[_Assigned], 
 
 def _find_fact(name: str, deployment: Deployment) -> Fact:
     """Return a field's fact. If the number of fence devices is unknown but an agent is known, the reason says that there is one."""
-    if name in _SHOWS_ONE and name not in deployment.facts:
-        witness = deployment.fact(_SHOWS_ONE[name])
-        if isinstance(witness, Known):
-            return Unknown("there is at least one, but the evidence does not show all of them", witness.sources)
+    if name in _IMPLYING_FIELD_BY_COUNT and name not in deployment.facts:
+        implying_fact = deployment.fact(_IMPLYING_FIELD_BY_COUNT[name])
+        if isinstance(implying_fact, Known):
+            return Unknown("there is at least one, but the evidence does not show all of them", implying_fact.sources)
     return deployment.fact(name)
 
 
 def _make_origin(name: str, item: str | None, fact: Fact, observations: tuple[Observation, ...], stray: tuple[Observation, ...]) -> Origin:
-    why = None
+    why_unknown = None
     if isinstance(fact, Unknown):
         if len({observation.value for observation in observations}) > 1:
-            why = "sources-disagree"
+            why_unknown = "sources-disagree"
         elif fact.sources:
             # If all its observations agree, the conflict is with another fact.
-            why = "other-facts"
+            why_unknown = "other-facts"
         else:
-            why = "machine-not-named" if stray else "nobody-looked"
-    return Origin(field=name, item=item, fact=fact, observations=observations, why_unknown=why)
+            why_unknown = "machine-not-named" if stray else "nobody-looked"
+    return Origin(field=name, item=item, fact=fact, observations=observations, why_unknown=why_unknown)

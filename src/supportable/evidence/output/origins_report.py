@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.pages.words import printable, wrap_lines
 from supportable.redaction.text import redact_with_accounts
 
-_WHY = {
+_UNKNOWN_REASONS = {
     "nobody-looked": "unknown, because the evidence does not mention it",
     "sources-disagree": "unknown, because these sources disagree",
     "machine-not-named": "unknown, because the value that was found may belong to another machine",
@@ -80,7 +80,7 @@ def _write_heading(origin: Origin) -> str:
     subject = origin.field if origin.item is None else f"{origin.field} of {printable(origin.item)}"
     if origin.why_unknown is None:
         return f"{subject} = {shown(origin.fact)}"
-    heading = f"{subject}: {_WHY[origin.why_unknown]}"
+    heading = f"{subject}: {_UNKNOWN_REASONS[origin.why_unknown]}"
     if origin.why_unknown == "other-facts" and isinstance(origin.fact, Unknown):
         return f"{heading}: {printable(origin.fact.reason)}"
     return heading
@@ -88,11 +88,11 @@ def _write_heading(origin: Origin) -> str:
 
 def _render_observation(observation: Observation, readers: dict[str, str], width: int) -> Iterator[str]:
     reader = readers.get(observation.source.file)
-    by = f", read as {reader}" if reader else ", read in part"
-    yield from wrap_lines(f"`{_spell_value(observation)}` in {printable(str(observation.source))}{by}", width, 4, 6)
+    reader_note = f", read as {reader}" if reader else ", read in part"
+    yield from wrap_lines(f"`{_spell_value(observation)}` in {printable(str(observation.source))}{reader_note}", width, 4, 6)
     if observation.written is not None:
-        named = f", mapped by {printable(observation.named_by)}" if observation.named_by else ", mapped by its reader"
-        yield from wrap_lines(f"written as `{printable(redact_with_accounts(observation.written))}`{named}", width, 6, 8)
+        mapping_note = f", mapped by {printable(observation.named_by)}" if observation.named_by else ", mapped by its reader"
+        yield from wrap_lines(f"written as `{printable(redact_with_accounts(observation.written))}`{mapping_note}", width, 6, 8)
 
 
 def _spell_value(observation: Observation) -> str:
@@ -121,7 +121,7 @@ def _render_listing(report: Origins, readers: dict[str, str], width: int) -> Ite
 def render_json(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
     """Return the same report as JSON."""
     readers = dict(read)
-    unread_files = [{"file": skipped.file, "reason": skipped.reason} for skipped in unread]
+    unread_files = [{"file": unread_file.file, "reason": unread_file.reason} for unread_file in unread]
     document = {
         "schema": "supportable/facts-why/1",
         "field": report.field,

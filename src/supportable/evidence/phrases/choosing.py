@@ -74,13 +74,13 @@ def places_in(spans: Iterable[Span]) -> set[int]:
     return {place for first, last in spans for place in range(first, last)}
 
 
-def is_clustered(found: Sequence[Statement], cues: Cues, about: Fields | None = None) -> bool:
+def is_clustered(statements: Sequence[Statement], cues: Cues, known_facts: Fields | None = None) -> bool:
     """Return whether a question is about a cluster: it says so, counts nodes, or names a part of one."""
-    stated = [(field, value) for statement in found for field, value in statement.fields.items()]
-    stated += (about or {}).items()
-    if CLUSTER in cues or any(statement.differ for statement in found):
+    stated_facts = [(field, value) for statement in statements for field, value in statement.fields.items()]
+    stated_facts += (known_facts or {}).items()
+    if CLUSTER in cues or any(statement.differ for statement in statements):
         return True
-    return any(_is_of_a_cluster(field, value) for field, value in stated)
+    return any(_is_of_a_cluster(field, value) for field, value in stated_facts)
 
 
 def _is_of_a_cluster(field: str, value: Value | Absence) -> bool:
@@ -89,15 +89,20 @@ def _is_of_a_cluster(field: str, value: Value | Absence) -> bool:
     return field.startswith(("cluster.", TOPOLOGY)) and value is not ABSENT
 
 
-def choose_phrases(text: Text, phrases: Sequence[Phrase], about: Fields) -> tuple[list[tuple[Phrase, Match]], Cues, Context]:
-    """Return the chosen phrases with their positions, the cues, and the context in which they were chosen. `about` has known facts."""
-    entries, named = phrases_for("implied", text.stems), list(named_in(text))
+def choose_phrases(text: Text, phrases: Sequence[Phrase], known_facts: Fields) -> tuple[list[tuple[Phrase, Match]], Cues, Context]:
+    """Return the chosen phrases with their positions, the cues, and the context in which they were chosen."""
+    entries, name_facts = phrases_for("implied", text.stems), list(named_in(text))
     chosen: list[tuple[Phrase, Match]] = []
     cues: Cues = {}
     for _ in range(ROUNDS_MAX):
-        stated = [statement_of(phrase, match) for phrase, match in chosen]
-        facts = [*(statement.fields for statement in stated), *named, about, *(statement.implied for statement in stated)]
-        clustered = is_clustered(stated, cues, about) or any(TOPOLOGY in name for name in named)
+        statements = [statement_of(phrase, match) for phrase, match in chosen]
+        facts = [
+            *(statement.fields for statement in statements),
+            *name_facts,
+            known_facts,
+            *(statement.implied for statement in statements),
+        ]
+        clustered = is_clustered(statements, cues, known_facts) or any(TOPOLOGY in name for name in name_facts)
         context = implied_by(text, facts, {}, entries=entries, clustered=clustered).context
         all_matches = ((phrase, match) for phrase in phrases for match in context.matches(phrase))
         matches = [(phrase, match) for phrase, match in all_matches if _may_take(phrase, match, text)]
@@ -123,7 +128,7 @@ def _assign_words(matches: Iterable[tuple[Phrase, Match]]) -> tuple[list[tuple[P
     for phrase, match in matches:
         # In "two nodes", the word "nodes" is part of the count, and still shows a cluster.
         may_share_words = phrase.cue in (CLUSTER, OTHER_THING) and _is_cue(phrase) and _states_facts(match, chosen)
-        if not taken.isdisjoint(match.taken) and not may_share_words and not _adds_own_meaning(phrase, match, chosen):
+        if not taken.isdisjoint(match.taken) and not may_share_words and not _adds_user_meaning(phrase, match, chosen):
             continue
         if phrase.cue:
             cues.setdefault(phrase.cue, []).append((match.taken[0], match.taken[-1] + 1))
@@ -133,16 +138,16 @@ def _assign_words(matches: Iterable[tuple[Phrase, Match]]) -> tuple[list[tuple[P
     return chosen, cues
 
 
-def _adds_own_meaning(phrase: Phrase, match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
+def _adds_user_meaning(phrase: Phrase, match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
     """Return whether a user's phrase lost its words to a built-in one about other fields. A release may have added that, so both count."""
-    own_packs = [vocabulary.pack for vocabulary in own_vocabularies()]
-    if not own_packs or not phrase.sets or phrase.weak or _pack_of(phrase) not in own_packs:
+    user_packs = [vocabulary.pack for vocabulary in own_vocabularies()]
+    if not user_packs or not phrase.sets or phrase.weak or _pack_of(phrase) not in user_packs:
         return False
-    for other, its_match in chosen:
-        if set(its_match.taken).isdisjoint(match.taken):
+    for other, other_match in chosen:
+        if set(other_match.taken).isdisjoint(match.taken):
             continue
         shares_a_field = not dict(phrase.sets).keys().isdisjoint(dict(other.sets or ()))
-        if its_match.taken != match.taken or _pack_of(other) in own_packs or shares_a_field:
+        if other_match.taken != match.taken or _pack_of(other) in user_packs or shares_a_field:
             return False
     return True
 
@@ -153,12 +158,12 @@ def _pack_of(phrase: Phrase) -> str:
 
 def _drop_overruled(matches: Sequence[tuple[Phrase, Match]], text: Text) -> list[tuple[Phrase, Match]]:
     """Drop each match that needs words of another sentence, if its own sentence gives the same words another value."""
-    setting_facts = [(phrase, match) for phrase, match in matches if phrase.sets]
-    with_near = [(phrase, match) for phrase, match in setting_facts if phrase.near]
-    within_sentence = [(phrase, match) for phrase, match in with_near if _is_within_sentence(phrase, match, text)]
+    fact_matches = [(phrase, match) for phrase, match in matches if phrase.sets]
+    needing_neighbours = [(phrase, match) for phrase, match in fact_matches if phrase.near]
+    within_sentence = [(phrase, match) for phrase, match in needing_neighbours if _is_within_sentence(phrase, match, text)]
     overruled = []
-    for phrase, match in with_near:
-        rivals = [other for other, its_match in within_sentence if its_match.taken == match.taken]
+    for phrase, match in needing_neighbours:
+        rivals = [other for other, other_match in within_sentence if other_match.taken == match.taken]
         if phrase not in rivals and any(_disagree(phrase, other) for other in rivals):
             overruled.append((phrase, match))
     return [pair for pair in matches if pair not in overruled]

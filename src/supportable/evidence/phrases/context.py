@@ -40,9 +40,9 @@ class _NamedFacts(dict[str, Value | Absence]):
 class Context:
     """The named facts and those derived from them. If a field has several values, a phrase may match any of them."""
 
-    def __init__(self, text: Text, named: Iterable[Fields], *, clustered: bool) -> None:
+    def __init__(self, text: Text, named_facts: Iterable[Fields], *, clustered: bool) -> None:
         self.text, self.clustered = text, clustered
-        all_pairs = (pair for fields in named for pair in fields.items())
+        all_pairs = (pair for fields in named_facts for pair in fields.items())
         pairs = list(dict.fromkeys(pair for pair in all_pairs if pair[0] not in COUNTS))
         # The first variant has the first value of each field. Each other variant differs from it in one value.
         first = dict(reversed(pairs))
@@ -55,18 +55,18 @@ class Context:
 
     def allows(self, phrase: Phrase) -> bool:
         """Return whether a phrase counts in this question."""
-        return self._is_about(phrase) and self._has_its_neighbours(phrase)
+        return self._applies(phrase) and self._has_its_neighbours(phrase)
 
     def matches(self, phrase: Phrase) -> list[Match]:
         """Return the matches of a phrase, if it applies to this question."""
-        if not self._is_about(phrase):
+        if not self._applies(phrase):
             return []
         matches: list[Match] = []
         for template in phrase.say:
             matches += [match for match in self.text.matches(template) if match.taken]
         return matches if matches and self._has_its_neighbours(phrase) else []
 
-    def _is_about(self, phrase: Phrase) -> bool:
+    def _applies(self, phrase: Phrase) -> bool:
         return phrase.clustered in (None, self.clustered) and any(fits(phrase.when, variant) for variant in self.variants)
 
     def _has_its_neighbours(self, phrase: Phrase) -> bool:
@@ -82,13 +82,16 @@ class Context:
 
 
 @partial(per_catalogue, maxsize=64)
-def _with_derived(named: tuple[tuple[str, Value | Absence], ...]) -> _NamedFacts:
+def _with_derived(named_facts: tuple[tuple[str, Value | Absence], ...]) -> _NamedFacts:
     """Add what follows from the named facts. Each pass over a text comes back to the same few sets of them."""
-    facts: dict[str, Fact] = {field: Absent(()) if isinstance(value, Absence) else Known(value) for field, value in named}
-    node = {field: fact for field, fact in facts.items() if FIELDS[field].listing}
-    whole = {field: fact for field, fact in facts.items() if field not in node}
-    conclude(whole, [node], usual=True)
-    return _NamedFacts({field: fact.value if isinstance(fact, Known) else ABSENT for field, fact in (whole | node).items()} | dict(named))
+    facts: dict[str, Fact] = {field: Absent(()) if isinstance(value, Absence) else Known(value) for field, value in named_facts}
+    node_facts = {field: fact for field, fact in facts.items() if FIELDS[field].listing}
+    cluster_facts = {field: fact for field, fact in facts.items() if field not in node_facts}
+    conclude(cluster_facts, [node_facts], usual=True)
+    return _NamedFacts(
+        {field: fact.value if isinstance(fact, Known) else ABSENT for field, fact in (cluster_facts | node_facts).items()}
+        | dict(named_facts)
+    )
 
 
 def facts_of(settings: Settings, match: Match | None = None, nodes: int | None = None) -> dict[str, Value | Absence]:
@@ -101,8 +104,8 @@ def value_of(field: str, setting: Setting, slots: Sequence[Slot], nodes: int | N
     """Return the value of one setting, `None` where it has none. A formula is a sum of products of numbers, slots and `$nodes`."""
     if not isinstance(setting, Formula):
         return setting
-    given: dict[int | str, Slot | None] = {"$nodes": nodes, **{f"${number}": slot for number, slot in enumerate(slots, 1)}}
-    terms = [_fill_in(term, given) for term in setting.terms]
+    slot_values: dict[int | str, Slot | None] = {"$nodes": nodes, **{f"${number}": slot for number, slot in enumerate(slots, 1)}}
+    terms = [_fill_in(term, slot_values) for term in setting.terms]
     factors = [factor for term in terms for factor in term]
     numbers = [_keep_numbers(term) for term in terms]
     is_arithmetic = numbers == terms
@@ -118,8 +121,8 @@ def value_of(field: str, setting: Setting, slots: Sequence[Slot], nodes: int | N
         return None
 
 
-def _fill_in(term: Iterable[int | str], given: Mapping[int | str, Slot | None]) -> list[Slot | None]:
-    return [factor if isinstance(factor, int) else given.get(factor) for factor in term]
+def _fill_in(term: Iterable[int | str], slot_values: Mapping[int | str, Slot | None]) -> list[Slot | None]:
+    return [factor if isinstance(factor, int) else slot_values.get(factor) for factor in term]
 
 
 def _keep_numbers(factors: Iterable[Slot | None]) -> list[float]:

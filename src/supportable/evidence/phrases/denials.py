@@ -23,27 +23,27 @@ from supportable.language.phrases import (
 _FINAL_NO = re.compile(r"(?im)[ \t]*[:=][ \t]*no[ \t\r]*(?:$|[.?!)](?!\S))")
 
 
-def turn_final_denials(words: str, text: Text, cues: Cues, taken: set[int]) -> Cues:
+def turn_final_denials(typed_text: str, text: Text, cues: Cues, taken: set[int]) -> Cues:
     """Make the `no` of `credential guard: no` deny the phrase before it, where it ends a sentence or a line."""
-    following = cues.get(DENIES_NEXT, [])
-    final = []
-    for first, last in following:
+    forward_denials = cues.get(DENIES_NEXT, [])
+    final_denials = []
+    for first, last in forward_denials:
         is_one_word_after_phrase = first - 1 in taken and last == first + 1
-        if is_one_word_after_phrase and _FINAL_NO.match(words, text.tokens[first - 1].end):
-            final.append((first, last))
-    if not final:
+        if is_one_word_after_phrase and _FINAL_NO.match(typed_text, text.tokens[first - 1].end):
+            final_denials.append((first, last))
+    if not final_denials:
         return cues
-    rest = [span for span in following if span not in final]
-    return {**cues, DENIES_NEXT: rest, DENIES_PREVIOUS: [*cues.get(DENIES_PREVIOUS, ()), *final]}
+    other_denials = [span for span in forward_denials if span not in final_denials]
+    return {**cues, DENIES_NEXT: other_denials, DENIES_PREVIOUS: [*cues.get(DENIES_PREVIOUS, ()), *final_denials]}
 
 
-def apply_denials(found: Sequence[Statement], cues: Cues, text: Text) -> tuple[list[Statement], list[Span]]:
+def apply_denials(statements: Sequence[Statement], cues: Cues, text: Text) -> tuple[list[Statement], list[Span]]:
     """Invert each negated statement; also return the spans of negated statements that have no opposite."""
     # Each negation is found by the position at which it would touch a statement, and gives the position of its other end.
     denials_before = {last: first for first, last in sorted(cues.get(DENIES_NEXT, ()), reverse=True)}
     denials_after = dict(sorted(cues.get(DENIES_PREVIOUS, ())))
     kept, without_opposite = [], []
-    for statement in found:
+    for statement in statements:
         # The statement grows by the negations that touch it.
         first = denials_before.get(statement.first, statement.first)
         last = denials_after.get(statement.last, statement.last)

@@ -51,7 +51,7 @@ class Meaning(NamedTuple):
     """Whether an unread word, such as `backup`, may be what the others describe."""
 
 
-class _Matched(NamedTuple):
+class _MatchedText(NamedTuple):
     """Some words, followed by the names of the system's products, with the phrases that match. A position is the index of a token."""
 
     text: Text
@@ -81,19 +81,19 @@ def read_words(words: str, system: Fields, *, with_parts: bool = False) -> Meani
     text, end = matched.text, matched.end
     statements, without_opposite = apply_denials(_list_statements(matched), matched.cues, text)
 
-    in_phrases = _locate_phrases(matched)
-    read_positions = in_phrases | _locate_names_and_denials(statements) | _locate_cluster_words(matched)
+    phrase_positions = _locate_phrases(matched)
+    read_positions = phrase_positions | _locate_names_and_denials(statements) | _locate_cluster_words(matched)
     if with_parts:
         # Imported lazily for fast startup: most words are read without parts.
         from supportable.evidence.phrases.parts import add_parts
 
-        statements, in_parts = add_parts(statements, text, end, system)
-        read_positions |= in_parts
+        statements, part_positions = add_parts(statements, text, end, system)
+        read_positions |= part_positions
     # A negated statement that has no opposite gave no fact.
     read_positions -= places_in(without_opposite)
     read_positions |= _locate_but_before_denial(matched)
     if len(statements) == 1:
-        read_positions |= _locate_contrasts(matched, in_phrases)
+        read_positions |= _locate_contrasts(matched, phrase_positions)
 
     stated = {field: value for statement in statements for field, value in statement.fields.items()}
     is_consistent = all(statement.fields.items() <= stated.items() for statement in statements)
@@ -109,12 +109,12 @@ def read_words(words: str, system: Fields, *, with_parts: bool = False) -> Meani
         differ=differ,
         read=read,
         unread=frozenset(unread),
-        is_one_phrase=len(matched.meaningful) == 1 and in_phrases.issuperset(range(end)),
+        is_one_phrase=len(matched.meaningful) == 1 and phrase_positions.issuperset(range(end)),
         names_another_thing=not read_positions.issuperset(other_things),
     )
 
 
-def _match_phrases(words: str, system: Fields) -> _Matched:
+def _match_phrases(words: str, system: Fields) -> _MatchedText:
     """Choose the phrases for some words. The system's products are appended, because a phrase may ask for its product nearby."""
     extended = f"{words}. {product_names(system)}"
     if system.get(SERVICE) is not ABSENT:
@@ -127,20 +127,20 @@ def _match_phrases(words: str, system: Fields) -> _Matched:
     # The idioms (`reads_as`) have been replaced already.
     tried = [phrase for phrase in candidates if not (phrase.reads_as or phrase.release_of)]
     chosen, cues, context = choose_phrases(text, tried, system)
-    in_words = [(phrase, match) for phrase, match in chosen if match.taken[-1] < end]
-    taken = {position for _, match in in_words for position in match.taken}
-    return _Matched(
+    typed_matches = [(phrase, match) for phrase, match in chosen if match.taken[-1] < end]
+    taken = {position for _, match in typed_matches for position in match.taken}
+    return _MatchedText(
         text=text,
         end=end,
         tried=tried,
         taken=taken,
-        meaningful=[(phrase, match) for phrase, match in in_words if _has_meaning(phrase, match)],
+        meaningful=[(phrase, match) for phrase, match in typed_matches if _has_meaning(phrase, match)],
         cues=turn_final_denials(extended, text, cues, taken),
         context=context,
     )
 
 
-def _list_statements(matched: _Matched) -> list[Statement]:
+def _list_statements(matched: _MatchedText) -> list[Statement]:
     """Return the statements of the phrases, and of the names of features that no phrase took, in word order."""
     statements = [statement_of(phrase._replace(weak=False), match) for phrase, match in matched.meaningful]
     for name in matched.text.names:
@@ -150,7 +150,7 @@ def _list_statements(matched: _Matched) -> list[Statement]:
     return sorted(statements, key=lambda statement: statement.first)
 
 
-def _locate_phrases(matched: _Matched) -> set[int]:
+def _locate_phrases(matched: _MatchedText) -> set[int]:
     """Return the positions of the meaningful phrases, and of the other words that they account for."""
     positions: set[int] = set()
     for phrase, match in matched.meaningful:
@@ -168,30 +168,30 @@ def _locate_names_and_denials(statements: Iterable[Statement]) -> set[int]:
     return positions
 
 
-def _locate_cluster_words(matched: _Matched) -> set[int]:
+def _locate_cluster_words(matched: _MatchedText) -> set[int]:
     """Return the positions of the words that say that the system is a cluster."""
     phrases = [phrase for phrase in matched.tried if phrase.cue == CLUSTER]
     matches = [match for phrase in phrases for match in matched.context.matches(phrase)]
     return {position for match in matches for position in match.taken}
 
 
-def _locate_but_before_denial(matched: _Matched) -> set[int]:
+def _locate_but_before_denial(matched: _MatchedText) -> set[int]:
     """Return the positions of `but` in `A but no B`, which says no more than its two halves."""
     pairs = pairwise(token.text for token in matched.text.tokens[: matched.end])
     return {position for position, pair in enumerate(pairs) if pair in (("but", "no"), ("but", "without"))}
 
 
-def _locate_contrasts(matched: _Matched, of_phrase: set[int]) -> set[int]:
+def _locate_contrasts(matched: _MatchedText, phrase_positions: set[int]) -> set[int]:
     """Return the positions of `but` among the words of one phrase: `each part is certified, but not as a cluster system`."""
-    typed = [position for position in of_phrase if position < matched.end]
+    typed = [position for position in phrase_positions if position < matched.end]
     inside = range(min(typed, default=0), max(typed, default=0))
     return {position for position in inside if matched.text.tokens[position].text in _CONTRASTING}
 
 
-def _find_unread(matched: _Matched, read: set[int], system: Fields) -> set[str]:
-    """Return the words outside the `read` positions, except fillers and the names of the system's own products."""
-    own_products = places_in((name.first, name.last) for name in matched.text.names if _is_of(system, name))
-    accounted = read | own_products
+def _find_unread(matched: _MatchedText, read_positions: set[int], system: Fields) -> set[str]:
+    """Return the words outside the `read_positions` positions, except fillers and the names of the system's own products."""
+    own_products = places_in((name.first, name.last) for name in matched.text.names if _names_own_product(system, name))
+    accounted = read_positions | own_products
     tokens = matched.text.tokens[: matched.end]
     words = {token.text for position, token in enumerate(tokens) if position not in accounted}
     return {word for word in words if not _is_filler(word)}
@@ -201,7 +201,7 @@ def _is_feature(facts: Fields) -> bool:
     return bool(facts) and (PRODUCT_FIELDS - {"workload.file_system"}).isdisjoint(facts)
 
 
-def _is_of(system: Fields, name: Name) -> bool:
+def _names_own_product(system: Fields, name: Name) -> bool:
     return any(meaning.items() <= system.items() for meaning in name.meanings)
 
 

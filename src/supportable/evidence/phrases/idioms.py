@@ -18,20 +18,20 @@ def named_in(text: Text) -> Iterator[Fields]:
     """Yield the facts of each name. A family name, such as `RHEL`, means its newest release, unless the text names one of its releases."""
     exact_names = [name.meanings[0].items() for name in text.names if len(name.meanings) == 1]
     for name in text.names:
-        chosen = name.meanings[-1]
+        chosen_meaning = name.meanings[-1]
         for meaning in name.meanings:
             if any(meaning.items() <= exact for exact in exact_names):
-                chosen = meaning
+                chosen_meaning = meaning
                 break
-        yield {**name.implied, **chosen}
+        yield {**name.implied, **chosen_meaning}
 
 
-def text_of(words: str) -> Text:
+def text_of(typed_text: str) -> Text:
     """Return the tokens and names of some words."""
-    return Text(tokens_of(words), mentions_in(words))
+    return Text(tokens_of(typed_text), mentions_in(typed_text))
 
 
-def with_plain_words(words: str, text: Text, phrases: Sequence[Phrase]) -> tuple[Text, list[tuple[int, int]]]:
+def with_plain_words(typed_text: str, text: Text, phrases: Sequence[Phrase]) -> tuple[Text, list[tuple[int, int]]]:
     """Replace each phrase that has `reads_as` with that word; return the tokens and the replaced spans."""
     context = Context(text, named_in(text), clustered=False)
     idioms = [phrase for phrase in phrases if phrase.reads_as]
@@ -44,10 +44,10 @@ def with_plain_words(words: str, text: Text, phrases: Sequence[Phrase]) -> tuple
             replacements[match.taken[0]] = _plain_word(phrase, match, text)
     if not replacements:
         return text, []
-    replaced = [(text.tokens[place].start, text.tokens[place].end) for place in replacements]
+    replaced_spans = [(text.tokens[place].start, text.tokens[place].end) for place in replacements]
     tokens = [replacements.get(place, token) for place, token in enumerate(text.tokens)]
-    kept = [token for token in tokens if token is not None]
-    return Text(kept, mentions_in(blanked(words, replaced))), replaced
+    kept_tokens = [token for token in tokens if token is not None]
+    return Text(kept_tokens, mentions_in(blanked(typed_text, replaced_spans))), replaced_spans
 
 
 def _plain_word(phrase: Phrase, match: Match, text: Text) -> Token:
@@ -57,9 +57,9 @@ def _plain_word(phrase: Phrase, match: Match, text: Text) -> Token:
     return Token(stem_of(word), word, text.tokens[adjacent[0]].start, text.tokens[adjacent[-1]].end)
 
 
-def blanked(words: str, places: Sequence[tuple[int, int]]) -> str:
+def blanked(typed_text: str, spans: Sequence[tuple[int, int]]) -> str:
     """Replace some spans with spaces, so that all other offsets stay valid."""
-    letters = list(words)
-    for start, end in places:
+    letters = list(typed_text)
+    for start, end in spans:
         letters[start:end] = " " * (end - start)
     return "".join(letters)

@@ -29,7 +29,7 @@ class Implied(NamedTuple):
 
 def implied_by(
     text: Text,
-    named: Sequence[Fields],
+    named_facts: Sequence[Fields],
     families: Candidates,
     *,
     entries: Iterable[Phrase],
@@ -42,18 +42,18 @@ def implied_by(
     `families` are the candidates that the text gives itself: `RHEL` without a release is each release of RHEL. For the conditions of the
     entries, a family counts as its newest release that is not `unreleased`. `nodes` is the value of `$nodes` in an entry's formulas.
     """
-    candidates, unused = dict(families), list(entries)
+    candidates, unused_entries = dict(families), list(entries)
     implications: list[tuple[Phrase, Fields]] = []
     while True:
         implied_facts = [facts for _, facts in implications]
-        context = Context(text, [*named, *implied_facts, *_list_newest(candidates, unreleased)], clustered=clustered)
-        for entry in filter(context.allows, tuple(unused)):
-            unused.remove(entry)
+        context = Context(text, [*named_facts, *implied_facts, *_list_newest(candidates, unreleased)], clustered=clustered)
+        for entry in filter(context.allows, tuple(unused_entries)):
+            unused_entries.remove(entry)
             all_facts = facts_of(entry.sets or (), nodes=nodes)
             new_facts = {field: value for field, value in all_facts.items() if not context.knows(field)}
             open_fields = {field for field, _ in entry.tries if not context.knows(field)} - candidates.keys()
             for field in sorted(open_fields):
-                candidates[field] = tuple(values for its_field, values in entry.tries if its_field == field)
+                candidates[field] = tuple(values for tried_field, values in entry.tries if tried_field == field)
             if new_facts or open_fields:
                 implications.append((entry, new_facts))
                 break  # Begin again, with the new context.

@@ -49,20 +49,20 @@ def _read_line(key: str, value: str, facts: tuple[tuple[str, Value | Absence], .
         return (Meaning(read_value(value, topic).stated, {}, read=list_words(f"{key} {value}")),)
     if _ANY_PURCHASE in key and truth_of(value) is None:
         # Before the name of an offer, the key is only a label, although some vendors call their own offer so.
-        of_value = _read_line(key.replace(_ANY_PURCHASE, "").strip(), value, facts)
-        if not of_value[0].stated.keys().isdisjoint(EXTENDED_RELEASES):
-            return tuple(meaning._replace(read=meaning.read | list_words(_ANY_PURCHASE)) for meaning in of_value)
+        value_meanings = _read_line(key.replace(_ANY_PURCHASE, "").strip(), value, facts)
+        if not value_meanings[0].stated.keys().isdisjoint(EXTENDED_RELEASES):
+            return tuple(meaning._replace(read=meaning.read | list_words(_ANY_PURCHASE)) for meaning in value_meanings)
     system = dict(facts)
-    meanings = [read_words(words, system) for words in _list_wordings(key, value)]
-    of_key = list_words(key)
-    for words in _insert_key(key, value):
-        meaning = read_words(words, system)
+    meanings = [read_words(wording, system) for wording in _list_wordings(key, value)]
+    key_words = list_words(key)
+    for wording in _insert_key(key, value):
+        meaning = read_words(wording, system)
         # A key that is not read there only separates words that belong together.
-        if of_key <= meaning.read:
+        if key_words <= meaning.read:
             meanings.append(meaning)
     if not any(meaning.stated for meaning in meanings):
         meanings += _read_purchase(key, value)
-    return tuple(sorted(meanings, key=lambda meaning: (len(meaning.unread - of_key), len(meaning.unread), -len(meaning.stated))))
+    return tuple(sorted(meanings, key=lambda meaning: (len(meaning.unread - key_words), len(meaning.unread), -len(meaning.stated))))
 
 
 def _list_wordings(key: str, value: str) -> Iterator[str]:
@@ -87,9 +87,9 @@ def _read_purchase(key: str, value: str) -> Iterator[Meaning]:
     truth = truth_of(value)
     name = value if truth is None else key
     fields = [field for field in (SYSTEM_EXTENDED_SUPPORT, APPLICATION_EXTENDED_SUPPORT) if is_read_whole(name, field)]
-    read = list_words(name) | list_words(value)
+    understood_words = list_words(name) | list_words(value)
     if fields and truth is False:
-        yield Meaning(dict.fromkeys(fields, ABSENT), {}, read=read)
+        yield Meaning(dict.fromkeys(fields, ABSENT), {}, read=understood_words)
     elif fields and name.casefold() != _ANY_PURCHASE:
         # That is the name of some vendors' offer, and what people call any other.
-        yield Meaning(read_value(name, fields[0]).stated, {}, read=read, unread=list_words(key) - read)
+        yield Meaning(read_value(name, fields[0]).stated, {}, read=understood_words, unread=list_words(key) - understood_words)

@@ -90,12 +90,12 @@ class Match(NamedTuple):
 class Text:
     """The tokens of a question with the names among them."""
 
-    def __init__(self, tokens: Sequence[Token], understood: ParsedText) -> None:
+    def __init__(self, tokens: Sequence[Token], parsed: ParsedText) -> None:
         self.tokens = tokens
         self.stems, self._words = frozenset(token.stem for token in tokens), frozenset(token.text for token in tokens)
         mentions: list[tuple[int, int, tuple[Fields, ...], Fields]]
-        mentions = [(part.start, part.end, (part.fields,), part.implied) for part in understood.mentions]
-        mentions += [(part.start, part.end, part.meanings, {}) for part in understood.questions]
+        mentions = [(part.start, part.end, (part.fields,), part.implied) for part in parsed.mentions]
+        mentions += [(part.start, part.end, part.meanings, {}) for part in parsed.questions]
         self.names: list[Name] = []
         for start, end, meanings, implied in mentions:
             if span := self.span(start, end):
@@ -144,19 +144,19 @@ class Text:
 
     def matches(self, template: Template) -> list[Match]:
         """For each start token, return the match that consumes the most tokens, and among those the shortest."""
-        found = self._matches_by_template.get(template)
-        if found is None:
-            found = self._find(template) if self._has_words_for(template) else []
-            self._matches_by_template[template] = found
-        return found
+        matches = self._matches_by_template.get(template)
+        if matches is None:
+            matches = self._find(template) if self._has_words_for(template) else []
+            self._matches_by_template[template] = matches
+        return matches
 
     def _find(self, template: Template) -> list[Match]:
-        found = []
+        matches = []
         for place in self._list_starts(template):
             best = min(self._match_from(template, place), key=lambda match: (-len(match.taken), match.last), default=None)
             if best is not None and best.last > best.first:
-                found.append(best)
-        return found
+                matches.append(best)
+        return matches
 
     def _has_words_for(self, template: Template) -> bool:
         """Return whether the text has the words that a template needs, in any order. Most templates end here."""
@@ -170,13 +170,13 @@ class Text:
 
     def _list_starts(self, template: Template) -> Sequence[int]:
         """Return the tokens at which a template may begin."""
-        firsts = first_words(template)
-        if firsts is None:
+        possible_first_words = first_words(template)
+        if possible_first_words is None:
             return range(len(self.tokens))
-        slots = self._slot_starts if ANY_SLOT in firsts else ()
+        slots = self._slot_starts if ANY_SLOT in possible_first_words else ()
         starts = []
         for place, token in enumerate(self.tokens):
-            if token.stem in firsts or token.text in firsts or place in slots:
+            if token.stem in possible_first_words or token.text in possible_first_words or place in slots:
                 starts.append(place)
         return starts
 
@@ -212,12 +212,12 @@ class Text:
     def _match_gap(self, kind: str, match: Match) -> Iterator[Match]:
         """Skip from 0 to `GAP_MAX` tokens, within the sentence. Every gap skips names, and its `kind` says what else."""
         yield match
-        place, small = match.last, word_list("small")
+        place, small_words = match.last, word_list("small")
         for _ in range(GAP_MAX):
             if place >= len(self.tokens) or self.tokens[place].stem == STOP:
                 return
             name, word = self.name_at.get(place), self.tokens[place].text
-            is_small_word = word in small or word == COMMA
+            is_small_word = word in small_words or word == COMMA
             may_skip_word = kind == ANY_WORDS or (kind != NAMES and is_small_word)
             if name is None and not may_skip_word:
                 return
@@ -244,14 +244,14 @@ class Text:
         name = self.name_at.get(place)
         if name is None or name.first != place:
             return None
-        field, _, wanted = slot.partition("=")
+        field, _, required_value = slot.partition("=")
         for meaning in (name.implied, *reversed(name.meanings)):
             value = meaning.get(field, ABSENT)
             if value is ABSENT:
                 continue
-            if not wanted or wanted == value:
+            if not required_value or required_value == value:
                 return value, name.last
-            if FIELDS[field].ordered and FIELDS[field].family_called(wanted) == family_of(value, field):
+            if FIELDS[field].ordered and FIELDS[field].family_called(required_value) == family_of(value, field):
                 return value, name.last
         return None
 

@@ -32,33 +32,33 @@ class WithParts(NamedTuple):
 
 def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fields) -> WithParts:
     """Add the parts in the tokens before `end`. The name of a part replaces what was read from only some of its words."""
-    known = dict(system)
+    known_facts = dict(system)
     for statement in statements:
-        known = {**statement.fields, **known}
-    context = Context(text, [known], clustered=True)
-    chosen = _choose_parts(context, end)
+        known_facts = {**statement.fields, **known_facts}
+    context = Context(text, [known_facts], clustered=True)
+    chosen_parts = _choose_parts(context, end)
 
-    others = list(statements)
+    other_statements = list(statements)
     places: set[int] = set()
-    for part, match in chosen:
-        others = [statement for statement in others if not set(range(*statement.span)) < set(match.taken)]
+    for part, match in chosen_parts:
+        other_statements = [statement for statement in other_statements if not set(range(*statement.span)) < set(match.taken)]
         places |= context.accounted_for(part).union(match.taken)
-    if chosen:
+    if chosen_parts:
         # Beside a part, a general noun adds nothing: `pgbouncer service`.
         places.update(place for place, token in enumerate(text.tokens) if token.text in word_list("beside_parts"))
     # An entry with an empty `denied` says that its absence changes nothing, so the `no` of `no jumbo frames` counts as read.
-    may_be_denied = all(part.denied == () for part, _ in chosen)
-    if chosen and not others and may_be_denied:
+    may_be_denied = all(part.denied == () for part, _ in chosen_parts)
+    if chosen_parts and not other_statements and may_be_denied:
         places.update(place for place, token in enumerate(text.tokens) if token.text in DENYING)
-    others_have_facts = any(statement.fields or statement.implied for statement in others)
-    has_facts = others_have_facts or any(part.implies for part, _ in chosen)
-    all_statements = others + [statement_of(part, match) for part, match in chosen]
+    others_have_facts = any(statement.fields or statement.implied for statement in other_statements)
+    has_facts = others_have_facts or any(part.implies for part, _ in chosen_parts)
+    all_statements = other_statements + [statement_of(part, match) for part, match in chosen_parts]
 
     details = []
     if all_statements or any(name.last <= end for name in text.names):
         # These count beside anything that was read: `pgbouncer on port 6432`, but not `port 6432` alone.
         details += _list_matches(context, NEUTRAL, end)
-    if chosen and not has_facts:
+    if chosen_parts and not has_facts:
         # These count only beside parts: `nightly` is read in `nightly pgbackrest`, but not in `nightly pgbackrest and dynamic memory`.
         details += _list_matches(context, BESIDE_PARTS, end)
     for detail, match in details:
@@ -79,19 +79,19 @@ def _list_matches(context: Context, cue: str, end: int) -> list[tuple[Phrase, Ma
 def _choose_parts(context: Context, end: int) -> list[tuple[Phrase, Match]]:
     """Return the parts whose scope fits. If two match the same word, the longer wins, and then the first."""
     matches = _list_matches(context, "", end)
-    chosen = []
+    chosen_parts = []
     taken: set[int] = set()
     for part, match in sorted(matches, key=lambda pair: -len(pair[1].taken)):
         if taken.isdisjoint(match.taken):
-            chosen.append((part, match))
+            chosen_parts.append((part, match))
             taken.update(match.taken)
     # An `unknown` entry is no part. It only keeps its words from the others.
-    return [(part, match) for part, match in chosen if not part.unknown]
+    return [(part, match) for part, match in chosen_parts if not part.unknown]
 
 
-def remove_details(words: str, cue: str, system: Fields) -> str:
+def remove_details(typed_text: str, cue: str, system: Fields) -> str:
     """Return the words without the details at their end that have this cue: `qdevice` for `qdevice at another site`."""
-    text = text_of(words)
+    text = text_of(typed_text)
     end = len(text.tokens)
     matches = _list_matches(Context(text, [system], clustered=True), cue, end)
     # Cut off one detail at a time, with the comma before it, but never the first word.
@@ -103,12 +103,12 @@ def remove_details(words: str, cue: str, system: Fields) -> str:
         end = min(starts)
         if text.tokens[end - 1].text == COMMA:
             end -= 1
-    return words[: text.tokens[end - 1].end] if 0 < end < len(text.tokens) else words
+    return typed_text[: text.tokens[end - 1].end] if 0 < end < len(text.tokens) else typed_text
 
 
-def find_witness(words: str, system: Fields) -> Fields:
+def find_witness(typed_text: str, system: Fields) -> Fields:
     """Return the facts of words that name a witness only under the key for it, as `file server` does."""
-    text = text_of(words)
+    text = text_of(typed_text)
     end = len(text.tokens)
     for part, match in _list_matches(Context(text, [system], clustered=True), AS_WITNESS, end):
         if len(match.taken) == end:
@@ -120,10 +120,10 @@ def find_witness(words: str, system: Fields) -> Fields:
 def find_key_kinds(key: str, value: str, system: Fields) -> set[str]:
     """Return what may stand under a descriptive key, as `KEY_KINDS`; nothing for any other key. `unless` also sees the value."""
     text = text_of(f"{key}, {value}")
-    of_key = tuple(place for place, token in enumerate(text.tokens) if token.start < len(key))
+    key_positions = tuple(place for place, token in enumerate(text.tokens) if token.start < len(key))
     context = Context(text, [system], clustered=True)
     kinds = set()
     for part in phrases_for("parts", text.stems):
-        if part.key_for and any(match.taken == of_key for match in context.matches(part)):
+        if part.key_for and any(match.taken == key_positions for match in context.matches(part)):
             kinds.add(part.key_for)
     return kinds

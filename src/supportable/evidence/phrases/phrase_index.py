@@ -33,7 +33,7 @@ class StoredPhrases:
         self._file = file
         index = f"{file.removesuffix('s')}-places"
         self._entries = Entries(cache_folder(os.environ), [*PARSER, str(Path(__file__).parent)], [shipped.digest for shipped in SHIPPED])
-        self._read: dict[_Place, Phrase] = {}
+        self._loaded: dict[_Place, Phrase] = {}
         self._places: dict[str, dict[str, list[_Place]]] = self._entries.load(index)
         if self._places is None or self._entries.file(file) is None:
             data, self._places = _build_file(file)
@@ -42,47 +42,47 @@ class StoredPhrases:
 
     def matching(self, key: str, stems: Collection[str]) -> list[Phrase] | None:
         """Return the entries of a table that may match; `None` where the file is gone or damaged, or could not be written."""
-        wanted = sorted({place for stem in (_ANY_TEXT, *stems) for place in self._places[key].get(stem, ())})
-        unread = [place for place in wanted if place not in self._read]
+        wanted_places = sorted({place for stem in (_ANY_TEXT, *stems) for place in self._places[key].get(stem, ())})
+        unloaded_places = [place for place in wanted_places if place not in self._loaded]
         try:
-            if unread and (file := self._entries.file(self._file)):
+            if unloaded_places and (file := self._entries.file(self._file)):
                 with file.open("rb", buffering=0) as stream:
-                    for start, length in unread:
+                    for start, length in unloaded_places:
                         stream.seek(start)
-                        self._read[start, length] = loads(stream.read(length))  # noqa: S301 - only from a trusted file
-            return [self._read[place] for place in wanted]
+                        self._loaded[start, length] = loads(stream.read(length))  # noqa: S301 - only from a trusted file
+            return [self._loaded[place] for place in wanted_places]
         except Exception:  # what is damaged can raise anything
             return None
 
 
-_stored = per_catalogue(StoredPhrases)
+_stored_phrases = per_catalogue(StoredPhrases)
 
 
 def phrases_for(key: str, stems: Collection[str] | None = None) -> list[Phrase]:
     """Return the entries of a table that may match a text with these stems; without stems, all."""
     # The cache file lacks the phrases that a user has added.
     if stems is not None and not added_vocabularies():
-        stored = _stored(_FILES[key]).matching(key, stems)
+        stored = _stored_phrases(_FILES[key]).matching(key, stems)
         if stored is not None:
             return stored
     phrases = []
-    for its_stems, data in word_table(key):
-        if its_stems is None or stems is None or not its_stems.isdisjoint(stems):
+    for phrase_stems, data in word_table(key):
+        if phrase_stems is None or stems is None or not phrase_stems.isdisjoint(stems):
             phrases.append(_load_phrase(data))
     return phrases
 
 
 def _build_file(file: str) -> tuple[bytes, dict[str, dict[str, list[_Place]]]]:
     """Return the content of a cache file, and for each of its tables the places of the phrases by stem."""
-    every = bytearray()
+    content = bytearray()
     places: dict[str, dict[str, list[_Place]]] = {key: {} for key in _FILES if _FILES[key] == file}
     for key in places:
         for stems, data in word_table(key):
-            place = (len(every), len(data))
-            every += data
+            place = (len(content), len(data))
+            content += data
             for stem in (_ANY_TEXT,) if stems is None else sorted(stems):
                 places[key].setdefault(stem, []).append(place)
-    return bytes(every), places
+    return bytes(content), places
 
 
 @lru_cache(maxsize=4096)

@@ -22,20 +22,20 @@ def aliases_in(text: Text) -> dict[str, list[Name]]:
     """Return the aliases in a text by the usual name of their product, without those that say more than that name."""
     aliases: dict[str, list[Name]] = {}
     for name in text.names:
-        usual = _usual_name(name)
-        if not usual:
+        usual_name = _usual_name(name)
+        if not usual_name:
             continue
         written_stems = [token.stem for token in text.tokens[name.first : name.last]]
-        if written_stems != [token.stem for token in tokens_of(usual)]:
-            aliases.setdefault(usual, []).append(name)
+        if written_stems != [token.stem for token in tokens_of(usual_name)]:
+            aliases.setdefault(usual_name, []).append(name)
     return aliases
 
 
-def with_usual_name(words: str, text: Text, usual: str, aliases: Iterable[Name]) -> str:
+def with_usual_name(typed_text: str, text: Text, usual_name: str, aliases: Iterable[Name]) -> str:
     """Return the words with the usual name in place of each of these aliases."""
     for alias in sorted(aliases, key=lambda alias: -alias.first):
-        words = words[: text.tokens[alias.first].start] + usual + words[text.tokens[alias.last - 1].end :]
-    return words
+        typed_text = typed_text[: text.tokens[alias.first].start] + usual_name + typed_text[text.tokens[alias.last - 1].end :]
+    return typed_text
 
 
 def is_of_a_product(name: Name) -> bool:
@@ -56,5 +56,5 @@ def _usual_name(name: Name) -> str | None:
 
 
 @per_catalogue
-def _read_name(usual: str) -> list[Fields]:
-    return [mention.fields for mention in mentions_in(usual).mentions]
+def _read_name(usual_name: str) -> list[Fields]:
+    return [mention.fields for mention in mentions_in(usual_name).mentions]
