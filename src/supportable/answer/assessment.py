@@ -1,4 +1,8 @@
-"""Runs the rules for an answer. Plans, changes and fleets read its lists of failures and end dates."""
+"""Runs the rules for one system, and keeps the results. Answers, plans, changes and fleets read its failures and end dates.
+
+There are three steps: `normalise` completes the facts, `evaluate` runs the rules on them, and `assume` runs the rules with defaults for the
+missing facts. "Programs" are the software on the system besides its main application; each is judged separately.
+"""
 
 from __future__ import annotations
 
@@ -30,10 +34,12 @@ if TYPE_CHECKING:
 
 
 class Assessment:
-    """The records of steps 1 to 3, and what follows.
+    """The results of the three steps, and what follows from them. Most parts are computed on first use.
 
     Without `counts_partners`, the releases that send data to the system, such as the source of log shipping, are not judged.
-    The steps read no program. So `alike`, an assessment of the same facts without programs, may supply their records: see `assess`.
+
+    The steps do not read the programs. So `alike`, an evaluation of the same facts without programs, may supply their results. `assess`
+    passes it for the systems of a fleet.
     """
 
     def __init__(
@@ -49,11 +55,11 @@ class Assessment:
         self.evaluated = evaluated
         self._counts_partners, self._alike, self._sharing = counts_partners, alike, sharing
         self.own_problems: dict[str, tuple[Problem, ...]] = alike.own_problems if alike else {}
-        """By day, the `failures` in words. `decide` fills this."""
+        """A cache of the `failures` in words, by the day of the answer. `decide` fills it."""
 
     @cached_property
     def assumed(self) -> Assumed:
-        """The record of step 3."""
+        """What the rules say with defaults for the missing facts."""
         return self._alike.assumed if self._alike else assume(self.normalised, self.evaluated)
 
     @cached_property
@@ -66,20 +72,24 @@ class Assessment:
             # A doubt concerns the fields that the input speaks of, and those that it might set.
             doubted_fields.update(doubt.record.fields)
             doubted_fields.update(field for field, _value in doubt.record.might)
-        listed = list(collect_assumptions(self.context, self.evaluated, self.assumed.review, doubted_fields))
+        assumptions = list(collect_assumptions(self.context, self.evaluated, self.assumed.review, doubted_fields))
         if self.assumed.review is None or self.evaluated.ends_all_support:
-            return tuple(listed)
-        # What is usual for one kind of member, such as a virtual machine, is assumed of those nodes only.
+            return tuple(assumptions)
+        # A default for one kind of node, such as a virtual machine, is assumed of those nodes only.
         not_assumed = {ROLLING, *doubted_fields, *self.assumed.review.with_defaults.unsolved}
         for kind, evaluated, assumed in zip(self.normalised.kinds, self.evaluated.of_kinds, self.assumed.of_kinds, strict=True):
-            taken = not_assumed.union(self.context.known.values, *(entry.fields for entry in listed))
-            of_kind = collect_assumptions(kind.context, evaluated, assumed.review, doubted_fields)
-            listed += [entry for entry in of_kind if taken.isdisjoint(entry.fields) and entry not in listed]
-        return tuple(listed)
+            excluded_fields = not_assumed.union(self.context.known.values, *(assumption.fields for assumption in assumptions))
+            kind_assumptions = collect_assumptions(kind.context, evaluated, assumed.review, doubted_fields)
+            assumptions += [
+                assumption
+                for assumption in kind_assumptions
+                if excluded_fields.isdisjoint(assumption.fields) and assumption not in assumptions
+            ]
+        return tuple(assumptions)
 
     @cached_property
     def doubts(self) -> tuple[Doubt, ...]:
-        """The unsettled input that could make the status worse."""
+        """The unclear input that could make the status worse."""
         if self._alike:
             return self._alike.doubts
         if not self.evaluated.unsettled:
@@ -109,9 +119,9 @@ class Assessment:
     @cached_property
     def _assessed_programs(self) -> tuple[RuledProgram[Assessment], ...]:
         assess_alone = partial(assess, context_for=self.normalised.context_for, sharing=self._sharing)
-        judged = judge_ruled_programs(self.sorted_programs.ruled, self, assess_alone)
-        partners = [program for program in judged if program.is_on_other_machine and program.field != SYSTEM]
-        return tuple(program for program in judged if self._counts_partners or program not in partners)
+        programs = judge_ruled_programs(self.sorted_programs.ruled, self, assess_alone)
+        partners = [program for program in programs if program.is_on_other_machine and program.field != SYSTEM]
+        return tuple(program for program in programs if self._counts_partners or program not in partners)
 
     @cached_property
     def ruled_programs(self) -> tuple[RuledProgram[Assessment], ...]:
@@ -120,7 +130,7 @@ class Assessment:
 
     @cached_property
     def dated_programs(self) -> tuple[DatedProgram, ...]:
-        """The programs that the table dates. The first is the main application, if it is a distribution's package."""
+        """The programs that have only end dates, and no rules. The main application is first, if it is a distribution's package."""
         main, others = self.normalised.main_package, list(self.sorted_programs.dated)
         for ruled in self._assessed_programs:
             if ruled not in self.ruled_programs and (package := ruled.assessment.normalised.main_package):
@@ -153,10 +163,10 @@ class Assessment:
 
     @cached_property
     def evaluated_with_programs(self) -> Evaluated:
-        """The record of step 2, with the failures of the programs too. It decides the status."""
+        """What the rules say without defaults, including the failures of the programs. This decides the status."""
         if not self.programs:
             return self.evaluated
-        of_programs = [failure for application in self.programs for failure in application.failures]
+        of_programs = [failure for program in self.programs for failure in program.failures]
         return self.evaluated._replace(failures=(*self.failures, *of_programs))
 
     @property
@@ -164,13 +174,13 @@ class Assessment:
         """The `end_dates`, and those of the programs."""
         if not self.programs:
             return self.end_dates
-        of_programs = [end for application in self.programs for end in application.end_dates]
+        of_programs = [end for program in self.programs for end in program.end_dates]
         return earliest_first([*self.end_dates, *of_programs])
 
     @property
     def involved(self) -> tuple[str, ...]:
-        """The vendors whose rules count, also for a program."""
-        of_programs = [issuer for application in self.programs for issuer in application.issuers]
+        """The vendors whose rules count, for the system or for one of its programs."""
+        of_programs = [issuer for program in self.programs for issuer in program.issuers]
         return tuple(dict.fromkeys((*self.context.involved, *of_programs)))
 
     @property
@@ -196,7 +206,7 @@ class Assessment:
 
     @property
     def stated(self) -> Deployment:
-        """The normalised deployment."""
+        """The deployment with every node by name, and without defaults."""
         return self.normalised.stated
 
     @property
@@ -208,22 +218,23 @@ class Assessment:
 def assess(deployment: Deployment, context_for: ContextFor, sharing: Hashable = None) -> Assessment:
     """Return the assessment of a deployment as it was read.
 
-    With `sharing`, systems that differ only in their programs run steps 2 and 3 once, and so does a program that many of them have.
-    It is any key that tells this `context_for` from others with the same memory.
+    With `sharing`, the rules run once for systems that differ only in their programs, and once for a program that many of them have.
+    `sharing` is any key that tells this `context_for` from others that use the same cache.
     """
     normalised = normalise(deployment, context_for)
-    memory = normalised.context.memory
-    if sharing is None or memory is None:
+    cache = normalised.context.memory
+    if sharing is None or cache is None:
         return Assessment(normalised, evaluate(normalised))
     # Imported lazily for fast startup: only fleets share.
     from supportable.answer.evaluation.same_facts import identify_facts
 
-    # In step 1, a program can become the main application, or take the rules on operating systems away.
+    # The key has the facts before and after `normalise`, where a program can become the main application, or turn off the rules on
+    # operating systems.
     key = (sharing, identify_facts(deployment), identify_facts(normalised.stated), normalised.context.os_elsewhere)
-    if key not in memory.assessments:
+    if key not in cache.assessments:
         without_programs = normalised._replace(programs=())
-        memory.assessments[key] = Assessment(without_programs, evaluate(without_programs))
-    alike = memory.assessments[key]
+        cache.assessments[key] = Assessment(without_programs, evaluate(without_programs))
+    alike = cache.assessments[key]
     return Assessment(normalised, alike.evaluated, alike=alike, sharing=sharing)
 
 

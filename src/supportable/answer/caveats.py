@@ -27,7 +27,7 @@ class EndKind(Enum):
 
 
 class End(NamedTuple):
-    """An `EndDate` with the id of its rule in place of the rule, so that the ends of two systems can be compared."""
+    """A coming end of support. It has the id of its rule, not the rule itself, so that the ends of two systems can be compared."""
 
     day: str
     kind: EndKind
@@ -40,15 +40,16 @@ class End(NamedTuple):
     soon_days: int = SOON_DAYS
     """For how many days before it the group is "Ends soon"."""
     is_margin: bool = False
-    """Whether the day is ours: a planned end counts as reached only some time later."""
+    """Whether the day is not the vendor's, but includes the margin after which a planned end counts as reached."""
     field: str = ""
     """The field of the release that ends, if there is one."""
 
 
 class Machine(NamedTuple):
-    """The first end of each release of a machine, the earliest first."""
+    """The life cycles of a machine that is not known to be in a cluster."""
 
     releases: tuple[End, ...]
+    """The first end of each of its releases, the earliest first."""
     unknown: tuple[str, ...]
     """The unknown fields that would name a product with a life cycle of its own."""
     may_be_clustered: bool
@@ -85,6 +86,7 @@ class PossibleEdition(NamedTuple):
     until: str = ""
     ended: str = ""
     plain_name: str = ""
+    """The name of the release without this edition."""
     plain_until: str = ""
     """The last day without this edition, if it lies ahead."""
     lifts: tuple[str, ...] = ()
@@ -94,7 +96,7 @@ class PossibleEdition(NamedTuple):
 
 
 class OpenRelease(NamedTuple):
-    """Words that name several releases: those that have `ended`, or else the first end that is possible."""
+    """Typed words that stand for several releases, with those that have `ended`, or else the first possible end."""
 
     words: str
     ended: tuple[str, ...]
@@ -173,7 +175,7 @@ class HalfUpgraded(NamedTuple):
     limits: tuple[Passage, ...]
     """What vendors say about that time."""
     rows_meanwhile: tuple[StackRow, ...] = ()
-    """The stack, if stating the upgrade is all that a yes still needs."""
+    """The rows of the products, if the system would be supported as soon as the upgrade is stated."""
     is_level: bool = False
     """Whether the last node is done, although the upgrade is still stated."""
 
@@ -186,9 +188,12 @@ class Caveats(NamedTuple):
     offer_scope: str = ""
     """What the only bought offer gives, in the words of its rule."""
     has_failed_items: bool = False
+    """Whether a collector failed to get some items, although the system is supported."""
     lacks_fence_device: bool = False
     is_only_announced: bool = False
+    """Whether the documents only announce the stated update."""
     is_about_hosts: bool = False
+    """Whether the nodes are hosts that run a hypervisor."""
     is_missing_witness_unchecked: bool = False
     ended_fixes: tuple[EndedFixes, ...] = ()
     editions: tuple[PossibleEdition, ...] = ()

@@ -47,7 +47,7 @@ if TYPE_CHECKING:
     from supportable.answer.targets import Targets
 
 
-class _Due(NamedTuple):
+class _DueRelease(NamedTuple):
     """A release that has to be replaced, the nodes that have it, and the rule that dates it."""
 
     field: str
@@ -67,9 +67,9 @@ class _Product(NamedTuple):
 
 
 def may_have_next_steps(decision: Decision) -> bool:
-    """Return whether a decision has a problem, or an end within a year. It saves assessing a system again."""
-    last = add_days(decision.as_of, NOTICE_DAYS)
-    return bool(decision.findings) or any(end.day <= last for end in decision.ends)
+    """Return whether a decision has a problem, or an end within a year. If not, the system need not be assessed again."""
+    last_notice_day = add_days(decision.as_of, NOTICE_DAYS)
+    return bool(decision.findings) or any(end.day <= last_notice_day for end in decision.ends)
 
 
 def find_next_steps(
@@ -77,26 +77,27 @@ def find_next_steps(
 ) -> tuple[NextStep, ...]:
     """Return a step for each release that has ended, and for each end within a year.
 
-    `among_many` systems, hosts get a step only once their end is soon. Until then, a fleet's plan has one task for all their guests.
+    Fleets pass `among_many`. Hosts then get a step only once their end is soon; until then, a fleet's plan has one task for all their
+    guests.
     """
-    own = decision._replace(findings=decision.problems_of(""))
-    moves = _find_moves(own, assessment, waivers, among_many=among_many)
+    own_decision = decision._replace(findings=decision.problems_of(application=""))
+    moves = _find_moves(own_decision, assessment, waivers, among_many=among_many)
     fixes = _find_fixes(assessment, moves, decision.as_of)
     steps = recommend(sorted((*(step for _, step in moves), *fixes), key=_order_step), decision.as_of)
     return tuple(sorted((*steps, *_find_steps_of_programs(decision, assessment, waivers)), key=_order_step))
 
 
 def _find_steps_of_programs(decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus] = ()) -> Iterator[NextStep]:
-    """Yield the step for the release of each further application that needs one. Its route is its own: it need not follow the cluster."""
-    for application in assessment.ruled_programs:
-        own = decision._replace(findings=decision.problems_of(application.name))
-        moves = _find_moves(own, application.assessment, waivers, among_many=True)
-        steps = [step._replace(application=application.name, is_cluster=False) for field, step in moves if field == RELEASE]
+    """Yield the step for each program whose release is due. A program is upgraded by itself, not as part of the cluster."""
+    for program in assessment.ruled_programs:
+        own_decision = decision._replace(findings=decision.problems_of(program.name))
+        moves = _find_moves(own_decision, program.assessment, waivers, among_many=True)
+        steps = [step._replace(application=program.name, is_cluster=False) for field, step in moves if field == RELEASE]
         yield from recommend(steps, decision.as_of)
 
 
 def _order_step(step: NextStep) -> str:
-    """What has ended or was begun comes first, and then each end by its day."""
+    """Return a sort key: first what has ended or is half upgraded, and then each end by its day."""
     if step.ended or step.behind is not None:
         return ""
     return step.day or ""
@@ -139,38 +140,38 @@ def _choose_fix(clause: Clause) -> str:
 def _find_moves(
     decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus], *, among_many: bool
 ) -> list[tuple[str, NextStep]]:
-    """Return a step for each release that is due, after its field, with the later releases that fit the system."""
+    """Return the field and the step for each release that is due. Each step has the later releases that fit the system."""
     as_of = decision.as_of
-    dues = _choose_first((*_find_ended(decision, assessment), *_find_ending(assessment, as_of)))
-    if not dues:
+    due_releases = _choose_first((*_find_ended(decision, assessment), *_find_ending(assessment, as_of)))
+    if not due_releases:
         return []
     # Imported lazily for fast startup: a system that lasts needs no targets.
     from supportable.answer.targets import Targets
 
     context_for = partial(_context_after, assessment.context, waivers, assessment.context.memory or SharedCache())
-    targets = Targets(assessment, context_for, due={product.field for product in dues}, as_of=as_of)
-    steps = {product: _describe_due(due, assessment, as_of) for product, due in dues.items()}
+    target_chooser = Targets(assessment, context_for, due={product.field for product in due_releases}, as_of=as_of)
+    steps = {product: _describe_due(due, assessment, as_of) for product, due in due_releases.items()}
 
     # Where nodes differ, an upgrade may have begun. Finishing it comes before all other moves.
     finishing: dict[_Product, NextStep] = {}
     if assessment.normalised.kinds:
         for product in sorted(steps, key=_rank_product):
-            if among_many and not _is_named_among_many(steps[product], as_of):
+            if among_many and not _is_shown_in_fleet(steps[product], as_of):
                 continue
-            if finished := _finish_upgrade(steps[product], dues[product], targets, assessment, as_of):
+            if finished := _finish_upgrade(steps[product], due_releases[product], target_chooser, assessment, as_of):
                 finishing[product] = finished
                 del steps[product]
     if finishing:
         # The release that the nodes catch up with may be due itself.
-        for product, due in _choose_first(_find_ending(targets.start, as_of)).items():
+        for product, due in _choose_first(_find_ending(target_chooser.start, as_of)).items():
             if product in finishing:
-                dues[product] = due
-                steps[product] = _describe_due(due, targets.start, as_of)
-                targets.add_due(due.field)
+                due_releases[product] = due
+                steps[product] = _describe_due(due, target_chooser.start, as_of)
+                target_chooser.add_due(due.field)
 
     if among_many:
-        steps = {product: step for product, step in steps.items() if _is_named_among_many(step, as_of)}
-    _add_targets(steps, dues, targets, as_of)
+        steps = {product: step for product, step in steps.items() if _is_shown_in_fleet(step, as_of)}
+    _add_targets(steps, due_releases, target_chooser, as_of)
     return [(product.field, _name_vendor(step, product.issuer)) for product, step in (*finishing.items(), *steps.items())]
 
 
@@ -179,38 +180,40 @@ def _rank_product(product: _Product) -> tuple[bool, bool]:
     return product.field != RELEASE, product.field != SYSTEM
 
 
-def _add_targets(steps: dict[_Product, NextStep], dues: Mapping[_Product, _Due], targets: Targets, as_of: str) -> None:
+def _add_targets(
+    steps: dict[_Product, NextStep], due_releases: Mapping[_Product, _DueRelease], target_chooser: Targets, as_of: str
+) -> None:
     """Give each step the releases to move to. The order matters: each choice can change those after it."""
-    products = [product for product in sorted(dues, key=_rank_product) if product in steps]
+    products = [product for product in sorted(due_releases, key=_rank_product) if product in steps]
     ended_hosts: list[_Product] = []
     if any(product.field == SYSTEM for product in products):
         # A new operating system is installed on hosts that are already upgraded.
         hosts = [product for product in products if steps[product].on_hosts]
         ended_hosts = [product for product in hosts if steps[product].ended]
     for product in dict.fromkeys((*ended_hosts, *products)):
-        due = dues[product]
+        due = due_releases[product]
         deadline = max(due.day or "", as_of)
-        found = targets.choose(due.field, due.nodes, deadline)
+        found = target_chooser.choose(due.field, due.nodes, deadline)
         steps[product] = steps[product]._replace(targets=found)
         if product in ended_hosts and found:
-            targets.start_after_first_stop(found[0], due.nodes)
+            target_chooser.start_after_first_stop(found[0], due.nodes)
 
 
-def _choose_first(dues: Iterable[_Due]) -> dict[_Product, _Due]:
+def _choose_first(due_releases: Iterable[_DueRelease]) -> dict[_Product, _DueRelease]:
     """Return the release of each product that is due first."""
-    chosen: dict[_Product, _Due] = {}
-    for due in dues:
+    first_due: dict[_Product, _DueRelease] = {}
+    for due in due_releases:
         product = _Product(due.field, due.rule.pack.issuer)
-        first = chosen.setdefault(product, due)
-        # Of several ended releases, the oldest has the longest way. A later one may add a stop to it.
+        first = first_due.setdefault(product, due)
+        # Of several ended releases, the oldest has the longest upgrade path. A later one may add a stop to it.
         if due.ended and is_behind(due.nodes[0], first.nodes[0], due.field):
-            chosen[product] = due._replace(nodes=[*due.nodes, *first.nodes])
+            first_due[product] = due._replace(nodes=[*due.nodes, *first.nodes])
         elif due.ended and is_behind(first.nodes[0], due.nodes[0], due.field):
-            chosen[product] = first._replace(nodes=[*first.nodes, *due.nodes])
-    return chosen
+            first_due[product] = first._replace(nodes=[*first.nodes, *due.nodes])
+    return first_due
 
 
-def _is_named_among_many(step: NextStep, as_of: str) -> bool:
+def _is_shown_in_fleet(step: NextStep, as_of: str) -> bool:
     return not step.on_hosts or step.ended or is_soon(step.day, as_of)
 
 
@@ -218,7 +221,7 @@ def _name_vendor(step: NextStep, issuer: str) -> NextStep:
     return step._replace(targets=tuple(target._replace(vendor=issuer_name(issuer)) for target in step.targets))
 
 
-def _describe_due(due: _Due, assessment: Assessment, as_of: str) -> NextStep:
+def _describe_due(due: _DueRelease, assessment: Assessment, as_of: str) -> NextStep:
     """Return the step for a release that is due, still without its targets."""
     known, numbered = assessment.context.known, releases_for(due.field, due.nodes[0])
     extension = None if due.is_extended else _find_extension(due, known, as_of)
@@ -234,27 +237,29 @@ def _describe_due(due: _Due, assessment: Assessment, as_of: str) -> NextStep:
     )
 
 
-def _finish_upgrade(step: NextStep, due: _Due, targets: Targets, assessment: Assessment, as_of: str) -> NextStep | None:
+def _finish_upgrade(step: NextStep, due: _DueRelease, target_chooser: Targets, assessment: Assessment, as_of: str) -> NextStep | None:
     """Return the step with the release that other nodes have already, if that will do."""
-    begun = find_catch_up(due.field, with_derived(assessment.stated))
-    if begun is None or begun.target is None:
+    catch_up = find_catch_up(due.field, with_derived(assessment.stated))
+    if catch_up is None or catch_up.target is None:
         return None
-    reached = targets.finish_upgrade(due.field, due.nodes, begun.target, max(due.day or "", as_of))
-    if not reached:
+    reached_targets = target_chooser.finish_upgrade(due.field, due.nodes, catch_up.target, max(due.day or "", as_of))
+    if not reached_targets:
         return None
     are_guests = step.on_hosts and any(node.get(VIRTUAL) for node in due.nodes)
-    return step._replace(targets=reached, behind=() if assessment.stated.from_question else begun.behind, may_be_replaced=not are_guests)
+    return step._replace(
+        targets=reached_targets, behind=() if assessment.stated.from_question else catch_up.behind, may_be_replaced=not are_guests
+    )
 
 
-def _list_failed_rules(due: _Due, assessment: Assessment) -> tuple[str, ...]:
+def _list_failed_rules(due: _DueRelease, assessment: Assessment) -> tuple[str, ...]:
     """Return the life-cycle rules of its vendor that an ended release fails."""
     if not due.ended:
         return ()
-    of_vendor = [failure.judged for failure in assessment.failures if failure.judged.pack.issuer == due.rule.pack.issuer]
-    return tuple(rule.clause.id for rule in of_vendor if dated_field(rule) == due.field)
+    vendor_rules = [failure.judged for failure in assessment.failures if failure.judged.pack.issuer == due.rule.pack.issuer]
+    return tuple(rule.clause.id for rule in vendor_rules if dated_field(rule) == due.field)
 
 
-def _find_ended(decision: Decision, assessment: Assessment) -> Iterator[_Due]:
+def _find_ended(decision: Decision, assessment: Assessment) -> Iterator[_DueRelease]:
     """Yield the releases whose support has ended, unless an extension was bought or an update is enough."""
     for failure in assessment.evaluated.counting:
         rule = failure.judged
@@ -268,27 +273,29 @@ def _find_ended(decision: Decision, assessment: Assessment) -> Iterator[_Due]:
         last_day = min((problem.last_day for problem in problems if problem.last_day), default=None)
         values = dict(nodes[0])
         one_node = assessment.stated.with_nodes([Item("", {}, values)])._replace(values=values)
-        yield _Due(field, release_name(rule, one_node), last_day, ended=True, nodes=nodes, rule=rule)
+        yield _DueRelease(field, release_name(rule, one_node), last_day, ended=True, nodes=nodes, rule=rule)
 
 
-def _find_ending(assessment: Assessment, as_of: str) -> Iterator[_Due]:
+def _find_ending(assessment: Assessment, as_of: str) -> Iterator[_DueRelease]:
     """Yield the releases whose support, or its extension, ends within a year."""
     known = assessment.context.known
     for end in assessment.end_dates:
         if end.kind not in (EndKind.LIFE_CYCLE, EndKind.OFFER) or end.day > add_days(as_of, NOTICE_DAYS) or not dated_field(end.rule):
             continue
-        concerned = known if end.nodes is None else only_nodes(known, end.nodes)
-        if nodes := oldest_first(concerned.node_views(), end.field):
-            yield _Due(end.field, end.product, end.day, ended=False, nodes=nodes, rule=end.rule, is_extended=end.kind is EndKind.OFFER)
+        affected = known if end.nodes is None else only_nodes(known, end.nodes)
+        if nodes := oldest_first(affected.node_views(), end.field):
+            yield _DueRelease(
+                end.field, end.product, end.day, ended=False, nodes=nodes, rule=end.rule, is_extended=end.kind is EndKind.OFFER
+            )
 
 
-def _context_after(before: Context, waivers: Sequence[WaiverStatus], memory: SharedCache, deployment: Deployment) -> Context:
+def _context_after(before: Context, waivers: Sequence[WaiverStatus], cache: SharedCache, deployment: Deployment) -> Context:
     """Return the context of a system with other releases, to which more packs may apply."""
     packs = reopened(before.available, deployment)
-    return context_for_packs(deployment, packs, applying=before.involved, waivers=waivers, memory=memory)._replace(as_of=before.as_of)
+    return context_for_packs(deployment, packs, applying=before.involved, waivers=waivers, memory=cache)._replace(as_of=before.as_of)
 
 
-def _find_extension(due: _Due, known: Deployment, as_of: str) -> Extension | None:
+def _find_extension(due: _DueRelease, known: Deployment, as_of: str) -> Extension | None:
     """Return the offer that would continue support for a release, unless the system has it or cannot buy it."""
     until = extension_end(due.field, due.nodes[0])
     if differ_in(known, due.field):

@@ -32,7 +32,7 @@ from supportable.verdict.waivers import status_of
 
 
 def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuery, issuers: Sequence[str] = ()) -> Judgement:
-    """Return the strict verdicts for evidence, with its waivers applied, and without an answer."""
+    """Return the strict verdicts for evidence, with its waivers applied. They assume nothing, and have no answer yet."""
     deployment = reading.deployment
     packs = for_topics(packs, deployment)
     # Waivers are looked up in all packs, so that one from a vendor who was not selected is still recognised.
@@ -48,7 +48,8 @@ def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQue
 def complete_decision(decision: Decision, assessment: Assessment, judgement: Judgement, asides: Asides = NO_ASIDES) -> Decision:
     """Add all that `check` shows for a single system.
 
-    `asides` are what the evidence says beside its facts, such as a release that is only mentioned. Only they can withhold a yes.
+    `asides` are what the evidence holds besides facts, such as a release that is only mentioned. Of all that is added here, only they can
+    take the status "supported" away.
     """
     decision = add_details(decision, assessment, judgement)
     decision = add_outlook(decision, assessment, judgement)
@@ -56,14 +57,16 @@ def complete_decision(decision: Decision, assessment: Assessment, judgement: Jud
         # Imported lazily for fast startup: few systems have limited support.
         from supportable.answer.apart_from_limits import assess_apart_from_limits
 
-        apart = assess_apart_from_limits(assessment, judgement.in_effect)
-        without_limits = with_asides(decide(apart, as_of=judgement.as_of), asides, judgement.in_effect, apart.normalised.context_for)
+        ignoring_limits = assess_apart_from_limits(assessment, judgement.in_effect)
+        without_limits = with_asides(
+            decide(ignoring_limits, as_of=judgement.as_of), asides, judgement.in_effect, ignoring_limits.normalised.context_for
+        )
         decision = decision._replace(apart_from_limits=without_limits)
     return with_asides(decision, asides, judgement.in_effect, assessment.normalised.context_for)
 
 
 def with_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
-    """Add the releases that the input has beside those which were judged."""
+    """Add what the evidence holds besides the facts that were judged, such as other releases."""
     if asides == NO_ASIDES and not deployment.is_disputed(SYSTEM):
         return decision
     # Imported lazily for fast startup: most evidence has none.
@@ -102,8 +105,9 @@ def answer_in_context(
 ) -> Answer:
     """Return the answer for a row of a fleet, which needs no strict verdicts or details.
 
-    With `names_releases`, an urgent system gets the releases to move to, which takes several times as long as the rest.
-    They depend on the day, so a check without one names none. For `needs_rows`, see `decide`; for `sharing`, `assess`.
+    With `names_releases`, an urgent system gets the releases to move to, which takes several times as long as the rest. They depend on the
+    day, so there are none without `as_of`. Without `needs_rows`, an unsupported system may lack its rows of products. `sharing` is a cache
+    key under which systems with the same facts share their evaluation.
     """
     in_effect, context_for = with_active_contracts(deployment, as_of), on_day(context_for, as_of)
     assessment = assess(in_effect, context_for, sharing)

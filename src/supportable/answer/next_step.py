@@ -46,7 +46,7 @@ class Target(NamedTuple):
     fixes_problem: bool = False
     """Whether a rule rejects the present release today, for another reason than its age, and accepts this one."""
     is_way_confirmed: bool = True
-    """False for a way in place that no vendor's document allows."""
+    """False for an upgrade in place that no vendor's document allows."""
     reinstalls: bool = False
     """Whether the nodes are installed anew, on the same machines."""
     vendor: str = ""
@@ -127,7 +127,7 @@ class NextStep(NamedTuple):
     """The name of the further application that it is for, as in a `Problem`."""
 
     def is_fix_of(self, problem: Problem) -> bool:
-        """Return whether it cures a problem."""
+        """Return whether this step fixes a problem."""
         return problem.clause in self.cures and problem.application == self.application
 
 

@@ -47,7 +47,7 @@ class NotChecked(NamedTuple):
 
 
 class PassedCheck(NamedTuple):
-    """A passed check; `by_waiver` is true if it failed and was waived, `in_stack` if a row of the stack stands for it."""
+    """A passed check. `by_waiver` is true if it failed and was waived, `in_stack` if a row in the table of products shows it."""
 
     issuer: str
     clause: str
@@ -71,7 +71,7 @@ class Passage(NamedTuple):
     address: str
     is_recommendation: bool = False
     in_short: str = ""
-    """For a headline, where the text goes on to a fix and its source."""
+    """A shorter form for a headline, if `text` goes on to a fix and its source."""
 
 
 class Rule(NamedTuple):
@@ -164,9 +164,10 @@ class OpenQuestion(NamedTuple):
 
 
 class Assumption(NamedTuple):
-    """An assumption. `value` is `None` for "whatever the documents require".
+    """A fact that nobody stated, and that the answer takes to be true. `value` is `None` for "whatever the documents require".
 
-    With `ask` it is often wrong. It is then a requirement, worded by `if_so`, or else a situation that only decides which rules apply.
+    `ask` is true if it is often wrong. It is then either a requirement, which `if_so` words as a condition, or a situation that only
+    decides which rules apply.
     """
 
     text: str
@@ -176,7 +177,7 @@ class Assumption(NamedTuple):
     why: str
     if_so: str = ""
     is_release_choice: bool = False
-    """Whether it stands for the unnamed release of the application or the hosts, of which some have ended."""
+    """Whether it assumes a release for an application or for hosts whose release was not named, and some releases have ended."""
     is_from_line: bool = False
     """Whether it stands for releases that only a labelled line in the evidence states."""
     example: Value | None = None
@@ -213,7 +214,7 @@ class EvidenceNotes(NamedTuple):
     problems_from: tuple[Collected, ...] = ()
     """The older or damaged reports on which a problem rests."""
     spare_copies: tuple[str, ...] = ()
-    """The backups and examples that gave way to a live file."""
+    """The backups and examples that were ignored in favour of a live file."""
     without_facts: tuple[str, ...] = ()
     """The files that were given by name, and gave no fact."""
     non_members: tuple[str, ...] = ()
@@ -238,7 +239,7 @@ class InHeadline(NamedTuple):
     asked_date: bool = False
     """Whether it gives the date that a question asked for. A row or a passed check would only repeat it."""
     until: bool = False
-    """Whether it gives the last day of a yes, if there is one."""
+    """Whether it gives the last day of support, if there is one."""
     upgrade: bool = False
     """Whether it says that the system is supported during a rolling upgrade."""
 
@@ -252,12 +253,12 @@ class ApartFromEnd(NamedTuple):
 
 def list_requirements(assumed: Iterable[Assumption]) -> tuple[str, ...]:
     """Return the assumptions that are often wrong, and without which support is lost."""
-    return tuple(dict.fromkeys(entry.if_so for entry in assumed if entry.ask and entry.if_so))
+    return tuple(dict.fromkeys(assumption.if_so for assumption in assumed if assumption.ask and assumption.if_so))
 
 
 def list_situations(assumed: Iterable[Assumption]) -> tuple[str, ...]:
     """Return the assumptions that are often wrong, and that only decide which rules apply."""
-    return tuple(dict.fromkeys(entry.text for entry in assumed if entry.ask and not entry.if_so))
+    return tuple(dict.fromkeys(assumption.text for assumption in assumed if assumption.ask and not assumption.if_so))
 
 
 class Update(NamedTuple):

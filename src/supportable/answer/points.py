@@ -1,4 +1,4 @@
-"""What a decision or a reply is about, where that is not the status of one system. `output/point_words.py` words each."""
+"""The subjects that a headline can have other than the status of one system, such as a life cycle or a limit on nodes."""
 
 from enum import Enum, auto
 from typing import NamedTuple
@@ -55,22 +55,22 @@ class Pairings(NamedTuple):
 
 
 class Worst(NamedTuple):
-    """Those of several systems that decide the status of all."""
+    """The names of the systems, among several, that decide the overall status."""
 
     names: tuple[str, ...]
 
 
 class Opposite(Enum):
-    """The system that is checked for a question about what is required: one without the thing, or one whose parts differ."""
+    """The system that is checked to find out whether something is required: one without it, or one whose parts differ."""
 
     WITHOUT = auto()
     DIFFERENT = auto()
 
 
 class DirectAnswer(NamedTuple):
-    """What a headline begins with: yes or no if a rule decides, and whether the status is that of the `opposite` system.
+    """The start of a headline that answers a question: yes or no, if a rule decides.
 
-    With `problems` of that system, the thing is required.
+    With `opposite`, the status is that of the opposite system. If that system has `problems`, what was asked about is required.
     """
 
     is_yes: bool | None = None
@@ -79,7 +79,7 @@ class DirectAnswer(NamedTuple):
 
 
 class Route(NamedTuple):
-    """The way to a release, and the names of the `stops` on it. With `skips`, its procedure is not known to reach that far."""
+    """The upgrade path to a release, and the names of the `stops` on it. With `skips`, its procedure is not known to reach that far."""
 
     way: Way
     stops: tuple[str, ...]

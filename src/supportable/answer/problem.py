@@ -20,10 +20,12 @@ class Problem(NamedTuple):
     fix: str | None
     unless: str | None
     words: str
+    """The quotation from the vendor's document."""
     document: str
     address: str
     where: tuple[Location, ...]
     part_of: str = ""
+    """The id of the parent clause, if the rule is about one of its topics."""
     last_day: str = ""
     """The last date of support, if the problem is an end of support whose date is known."""
     basis: Basis = Basis.GRADE
@@ -57,20 +59,20 @@ class Problem(NamedTuple):
     second_route: str = ""
     """The end of `fix`, if that names another route than the recommended one."""
     application: str = ""
-    """The name of the further application that has it; empty for the main one, and for what that runs on."""
+    """The name of the program that has the problem; empty for the main application, and for what that runs on."""
     is_end_of_hosts: bool = False
     """Whether it is the end of support of the hosts on which the nodes run as guests."""
     is_on_every_system: bool = False
     """Whether it was found by trying operating systems, because the real one is unknown. It then decides no status."""
     waits_for: int = 0
-    """How many of the next problems must be fixed before it. It stands above them only because it is worse."""
+    """How many of the following problems must be fixed first. This one is listed above them only because it is worse."""
 
     def with_fix(self, fix: Fix) -> "Problem":
         """Return the problem with another fix."""
         return self._replace(fix=fix.describe(), remedy=None if fix.effects == NOT_STATED else fix)
 
     def with_move(self, move: str) -> "Problem":
-        """Begin a life cycle's fix with a more specific move. All else that the pack says stays."""
+        """Return the problem with a more specific `move` at the start of its fix. The rest of the fix stays."""
         fix = self.remedy or Fix(self.fix or "")
         remarks = fix.text.removeprefix(self.move).strip()
         return self.with_fix(fix._replace(text=f"{move} {remarks}".strip()))._replace(move=move)
@@ -97,7 +99,7 @@ class Problem(NamedTuple):
         """The text without its full stop, for a line that already speaks of support."""
         text = self.text.removesuffix(".")
         release = text.removeprefix("Support for ")
-        # Beside "Limited support", a bare "ended" would deny it.
+        # Next to the status "Limited support", a bare "ended" would read as a contradiction.
         return f"Full support for {release}" if release != text and self.status == LIMITED and not self.unless else release
 
     @property
@@ -119,19 +121,19 @@ class Problem(NamedTuple):
         return self.part_of or self.clause
 
 
-def group_alike(findings: Iterable[Problem]) -> tuple[tuple[Problem, ...], ...]:
+def group_alike(problems: Iterable[Problem]) -> tuple[tuple[Problem, ...], ...]:
     """Return the distinct problems. Several vendors may find the same."""
     groups: dict[tuple[str, str, str | None], list[Problem]] = {}
-    for finding in findings:
-        groups.setdefault((finding.status, finding.text, finding.unless), []).append(finding)
+    for problem in problems:
+        groups.setdefault((problem.status, problem.text, problem.unless), []).append(problem)
     return tuple(map(tuple, groups.values()))
 
 
-def depends_on_purchase(status: Status, findings: Iterable[Problem]) -> bool:
+def depends_on_purchase(status: Status, problems: Iterable[Problem]) -> bool:
     """Return whether a status is open because nobody said whether extended support was bought."""
-    return status == OPEN and any(finding.unless for finding in findings)
+    return status == OPEN and any(problem.unless for problem in problems)
 
 
-def needs_action(status: Status, findings: Iterable[Problem]) -> bool:
+def needs_action(status: Status, problems: Iterable[Problem]) -> bool:
     """Return whether support is lost or limited, or has ended unless an extension was bought."""
-    return status in (NOT_SUPPORTED, LIMITED) or depends_on_purchase(status, findings)
+    return status in (NOT_SUPPORTED, LIMITED) or depends_on_purchase(status, problems)

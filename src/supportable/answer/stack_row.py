@@ -1,4 +1,4 @@
-"""A row of the stack: one product of a system, and who supports it."""
+"""A row of the stack, which is the table of products below the headline: one product of a system, and who supports it."""
 
 from collections.abc import Sequence
 from enum import StrEnum

@@ -1,7 +1,10 @@
-"""Describes the trial of a later release as a `Target`: how to reach it, what it cures, and what further work it needs.
+"""Describes the trial of a later release as a `Target`: how to reach it, what it fixes, and what further work it needs.
 
 For a SQL Server 2019 availability group on Windows Server 2016, Windows Server 2019 is reached by a rolling upgrade, and Windows Server
-2025 on a new cluster. A way is the chain of upgrades (hops) that leads to a release. `target_trials.py` explains moves and trials.
+2025 on a new cluster. An upgrade path is the chain of upgrades (hops) that leads to a release.
+
+A trial assesses the system as if it had made some moves, each of which gives one product a later release. The main move is that of the
+product that has to change, and its companions are those of other products. A conflict is a rule that fails because of the moves.
 """
 
 from collections.abc import Sequence
@@ -24,7 +27,7 @@ from supportable.upgrades.releases import UPDATES_OF, release_name
 from supportable.upgrades.way import is_way_confirmed, view_after
 
 _RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *UPDATES_OF, "workload.version", PRODUCT, SERVICE, NODES, HYPERVISOR, CLOUD})
-"""What a rule reads that is only about which releases run together."""
+"""A rule that reads only these fields is about nothing but which releases run together."""
 
 
 def describe_target(
@@ -36,23 +39,23 @@ def describe_target(
     tries proposals without that. `application_first` is a move of the application that can be made in place before any other.
     """
     proposal = trial.proposal
-    ways = _find_way_of_each_move(trial, nodes)
-    method = _choose_method(trial, ways, nodes[0], application_first)
+    paths = _find_path_of_each_move(trial, nodes)
+    method = _choose_method(trial, paths, nodes[0], application_first)
     if method is Method.NEW_CLUSTER:
-        ways = _find_way_of_each_move(trial, nodes, new_cluster=True)
+        paths = _find_path_of_each_move(trial, nodes, new_cluster=True)
         conflicts = trial.list_new_conflicts()
     else:
         conflicts = [conflict for conflict in trial.conflicts if not _is_fixed_anyway(conflict, trial.before)]
 
     stops: list[str] = []
     legs: list[Leg] = []
-    for way in reversed(ways):  # The companions are installed first.
-        legs_of_way = _list_legs(way, nodes[0])
-        legs += legs_of_way
-        stops += [leg.name for leg in legs_of_way[:-1]]
-    prerequisites = [needed for way in ways for needed in way.prerequisites]
-    purchases = [needed.purchase for needed in prerequisites if needed.purchase]
-    is_confirmed = method not in IN_PLACE or all(is_way_confirmed(nodes[0], way) for way in ways)
+    for path in reversed(paths):  # The companions are installed first.
+        path_legs = _list_legs(path, nodes[0])
+        legs += path_legs
+        stops += [leg.name for leg in path_legs[:-1]]
+    prerequisites = [prerequisite for path in paths for prerequisite in path.prerequisites]
+    purchases = [prerequisite.purchase for prerequisite in prerequisites if prerequisite.purchase]
+    is_confirmed = method not in IN_PLACE or all(is_way_confirmed(nodes[0], path) for path in paths)
     return Target(
         release=proposal.main.successor.name,
         until=None if trial.until == NO_DATE else trial.until,
@@ -60,47 +63,47 @@ def describe_target(
         facts=tuple(proposal.facts.items()),
         through=tuple(dict.fromkeys(stops)),
         legs=tuple(legs),
-        also_cures=_list_cured(trial, today),
+        also_cures=_list_fixed_rules(trial, today),
         needs_newer_hosts=_needs_newer_hosts(trial, on_present_hosts),
         together_with=tuple(move.successor.name for move in proposal.companions),
-        also=_list_further_work(conflicts, ways, trial.after.stated),
+        also=_list_further_work(conflicts, paths, trial.after.stated),
         is_way_confirmed=is_confirmed,
-        reinstalls=any(way.reinstalls for way in ways),
+        reinstalls=any(path.reinstalls for path in paths),
         purchases=tuple(dict.fromkeys(purchases)),
         is_covered=not trial.new_gaps,
         fixes_problem=trial.fits and _rejects_release(trial.before, proposal.main.field),
     )
 
 
-def _find_way_of_each_move(trial: Trial, nodes: Sequence[Known], *, new_cluster: bool = False) -> list[Way]:
-    """Return a way for each move, that of the main move first. Each has the other moves as its goal."""
+def _find_path_of_each_move(trial: Trial, nodes: Sequence[Known], *, new_cluster: bool = False) -> list[Way]:
+    """Return an upgrade path for each move, that of the main move first. Each has the other moves as its goal."""
     moves = trial.proposal.moves
-    ways = []
-    for place, move in enumerate(moves):
-        others = (*moves[place + 1 :], *moves[:place])
-        ways.append(find_way(trial.before, nodes, Proposal(move, others), new_cluster=new_cluster))
-    return ways
+    paths = []
+    for index, move in enumerate(moves):
+        others = (*moves[index + 1 :], *moves[:index])
+        paths.append(find_way(trial.before, nodes, Proposal(move, others), new_cluster=new_cluster))
+    return paths
 
 
-def _choose_method(trial: Trial, ways: Sequence[Way], node: Known, application_first: Move | None) -> Method:
-    """Return the method of the hardest hop on the ways, or a new cluster if no order in place is known to work."""
+def _choose_method(trial: Trial, paths: Sequence[Way], node: Known, application_first: Move | None) -> Method:
+    """Return the method of the hardest hop on the paths, or a new cluster if no order in place is known to work."""
     proposal = trial.proposal
-    hardest = max((hop.method for way in ways for hop in way.hops), key=BY_EFFORT.index, default=Method.UNKNOWN)
+    hardest = max((hop.method for path in paths for hop in path.hops), key=BY_EFFORT.index, default=Method.UNKNOWN)
     moves_os_and_application = {SYSTEM, RELEASE} <= proposal.facts.keys()
     application_can_go_first = hardest in IN_PLACE and application_first in proposal.moves
     if moves_os_and_application and not application_can_go_first:
         return Method.NEW_CLUSTER
     if proposal.main.field == SYSTEM:
-        main_way = ways[0]
+        main_path = paths[0]
         node_with_companions = {**node, **facts_of(proposal.companions)}
-        if _passes_omitted_pair(main_way, node_with_companions, trial.before):
+        if _passes_omitted_pair(main_path, node_with_companions, trial.before):
             return Method.NEW_CLUSTER
     return hardest
 
 
-def _passes_omitted_pair(way: Way, node: Known, before: Assessment) -> bool:
-    """Return whether a way leads through an operating system that the application's table omits."""
-    stops = [{**node, **hop.change} for hop in way.through if SYSTEM in hop.change]
+def _passes_omitted_pair(path: Way, node: Known, before: Assessment) -> bool:
+    """Return whether an upgrade path leads through an operating system that the application's table omits."""
+    stops = [{**node, **hop.change} for hop in path.through if SYSTEM in hop.change]
     if RELEASE not in node:
         # Only some nodes state a release.
         stops = [{**stop, RELEASE: release} for stop in stops for release in before.stated.nodes_by_release()]
@@ -113,35 +116,35 @@ def _is_fixed_anyway(conflict: Failure, before: Assessment) -> bool:
     return bool(settings) and any(settings == old.judged.clause.general_fix.effects.sets for old in before.failures)
 
 
-def _list_legs(way: Way, node: Known) -> list[Leg]:
+def _list_legs(path: Way, node: Known) -> list[Leg]:
     legs = []
-    for hop in way.hops:
+    for hop in path.hops:
         node = view_after(node, hop.change)
-        changed = list(hop.change)[-1]
-        field = UPDATES_OF.get(changed, changed)
+        changed_field = list(hop.change)[-1]
+        field = UPDATES_OF.get(changed_field, changed_field)
         facts = tuple((level, node[level]) for level in list_levels(field) if level in node)
-        legs.append(Leg(release_name(changed, node) or name_of(changed, node[changed]), field, facts, hop.method))
+        legs.append(Leg(release_name(changed_field, node) or name_of(changed_field, node[changed_field]), field, facts, hop.method))
     return legs
 
 
-def _list_cured(trial: Trial, today: Assessment) -> tuple[str, ...]:
-    """Return the ids of the rules that fail today, and that the new releases cure."""
+def _list_fixed_rules(trial: Trial, today: Assessment) -> tuple[str, ...]:
+    """Return the ids of the rules that fail today, and that the new releases fix."""
     if trial.conflicts or trial.is_omitted:
         return ()
     still_failing = {failure.judged.clause.id for failure in trial.after.failures}
-    gone = [failure.judged for failure in today.evaluated.counting if failure.judged.clause.id not in still_failing]
-    return tuple(rule.clause.id for rule in gone if _is_cured(rule, trial))
+    no_longer_failing = [failure.judged for failure in today.evaluated.counting if failure.judged.clause.id not in still_failing]
+    return tuple(rule.clause.id for rule in no_longer_failing if _is_fixed_by_upgrade(rule, trial))
 
 
-def _is_cured(rule: ClauseOutcome, trial: Trial) -> bool:
+def _is_fixed_by_upgrade(rule: ClauseOutcome, trial: Trial) -> bool:
     """Return whether a rule that no longer fails asked for another release.
 
     Any other may be merely escaped, as a rule on shared disks is by a move to hosts whose guide is not known.
     """
-    read = rule.required or frozenset(rule.fields)
-    if not read <= _RELEASE_FIELDS:
+    read_fields = rule.required or frozenset(rule.fields)
+    if not read_fields <= _RELEASE_FIELDS:
         return False
-    products = {UPDATES_OF.get(field, field) for field in read}.intersection(PRODUCT_FIELDS)
+    products = {UPDATES_OF.get(field, field) for field in read_fields}.intersection(PRODUCT_FIELDS)
     if products.isdisjoint(trial.proposal.fields):
         return False
     # A table of two products may be silent on the new pair.
@@ -152,20 +155,20 @@ def _needs_newer_hosts(trial: Trial, on_present_hosts: Trials | None) -> bool:
     """Return whether the same moves meet more obstacles on the present hosts, and their hypervisor is among these."""
     if on_present_hosts is None or HYPERVISOR_VERSION in trial.proposal.fields:
         return False
-    there = on_present_hosts.run(trial.proposal)
-    return there.obstacles > trial.obstacles and there.is_hindered_by(HYPERVISOR_VERSION)
+    present_trial = on_present_hosts.run(trial.proposal)
+    return present_trial.obstacles > trial.obstacles and present_trial.is_hindered_by(HYPERVISOR_VERSION)
 
 
-def _list_further_work(conflicts: Sequence[Failure], ways: Sequence[Way], after: Deployment) -> tuple[str, ...]:
-    """Return the fixes of the rules that a move would break, and the unmet prerequisites of its ways, each once."""
+def _list_further_work(conflicts: Sequence[Failure], paths: Sequence[Way], after: Deployment) -> tuple[str, ...]:
+    """Return the fixes of the rules that a move would break, and the unmet prerequisites of its paths, each once."""
     problems = [problem_of(failure, Evaluator(after)) for failure in conflicts]
     work = [problem.fix or problem.text for problem in problems]
-    for way in ways:
-        work += [needed.says for needed in way.prerequisites if needed.state is State.CONTRADICTED]
-    for way in ways:
+    for path in paths:
+        work += [prerequisite.says for prerequisite in path.prerequisites if prerequisite.state is State.CONTRADICTED]
+    for path in paths:
         # A procedure that repeats its migration leads through releases that only its text names.
-        if way.procedure and way.procedure.beside and way.procedure.times > 1:
-            work.append(way.procedure.how)
+        if path.procedure and path.procedure.beside and path.procedure.times > 1:
+            work.append(path.procedure.how)
     return tuple(dict.fromkeys(work))
 
 

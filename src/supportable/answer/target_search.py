@@ -4,7 +4,7 @@ For a SQL Server 2019 availability group on Windows Server 2016, the easiest ope
 2025 lasts longer.
 
 Each candidate gets a trial (`target_trials.py`). One that does not fit alone is tried again with companions: later releases of the
-other products. A way is the chain of upgrades (hops) that leads to a release.
+other products. An upgrade path is the chain of upgrades (hops) that leads to a release.
 """
 
 from collections.abc import Iterator, Sequence
@@ -54,14 +54,14 @@ class Search:
 
     def _choose_lasting_until(self, needed_until: str, *, accept_omitted: bool) -> Choice | None:
         candidates = [Proposal(move) for move in self._list_moves(self._field, self._nodes[0], needed_until)]
-        ways = {candidate: self._find_way(candidate) for candidate in candidates}
-        by_effort = sorted(candidates, key=lambda candidate: _rank_by_effort(ways[candidate]))
+        paths = {candidate: self._find_path(candidate) for candidate in candidates}
+        by_effort = sorted(candidates, key=lambda candidate: _rank_by_effort(paths[candidate]))
         easiest = self._find_easiest(by_effort, needed_until)
         if easiest is None or (easiest.is_omitted and not accept_omitted):
             return None
         if not easiest.fits:
             return Choice(easiest, longer_lasting=None)
-        direct = [candidate for candidate in candidates if _is_direct(ways[candidate])]
+        direct = [candidate for candidate in candidates if _is_direct(paths[candidate])]
         return Choice(easiest, self._find_longer_lasting(direct, easiest))
 
     def _list_moves(self, field: str, node: Known, needed_until: str) -> list[Move]:
@@ -79,51 +79,51 @@ class Search:
 
     def _find_easiest(self, candidates: Sequence[Proposal], needed_until: str) -> Trial | None:
         """Return the first candidate that fits alone, or else with other releases, or else that with the fewest obstacles."""
-        hindered: list[Trial] = []
+        hindered_trials: list[Trial] = []
         for trial in self._try_first_few(candidates, needed_until):
             if trial.fits:
-                return self._find_better_stop(trial, hindered) or trial
-            hindered.append(trial)
+                return self._find_better_stop(trial, hindered_trials) or trial
+            hindered_trials.append(trial)
 
         if self._field == SYSTEM and self._application_first is not None:
-            after_application = self._find_upgrade_after(self._application_first, hindered)
+            after_application = self._find_upgrade_after(self._application_first, hindered_trials)
             if after_application is not None:
                 return after_application
         if self._field == RELEASE:
             # Other products change anyway, so only the upgrades that even a new cluster needs first still count.
             # Among equals, the release that lasts longest comes first.
-            hindered.sort(key=lambda trial: trial.until, reverse=True)
-            hindered.sort(key=self._count_interim_releases)
+            hindered_trials.sort(key=lambda trial: trial.until, reverse=True)
+            hindered_trials.sort(key=self._count_interim_releases)
 
         with_companions = []
-        for trial in hindered:
-            together = self._add_companions(trial, PRODUCT_FIELDS, needed_until)
-            with_companions.append(together)
-            if together.fits:
+        for trial in hindered_trials:
+            combined = self._add_companions(trial, PRODUCT_FIELDS, needed_until)
+            with_companions.append(combined)
+            if combined.fits:
                 break
         return min(with_companions, key=lambda trial: trial.obstacles, default=None)
 
-    def _find_better_stop(self, fitting: Trial, hindered: Sequence[Trial]) -> Trial | None:
-        """Return a release that the way to the fitting one passes anyway, that lasts longer, and that has only gaps against it."""
-        for stop in hindered:
+    def _find_better_stop(self, fitting: Trial, hindered_trials: Sequence[Trial]) -> Trial | None:
+        """Return a release that lies on the path to the fitting one, that lasts longer, and whose only obstacles are gaps."""
+        for stop in hindered_trials:
             if stop.conflicts or stop.is_omitted or stop.until <= fitting.until:
                 continue
-            if any(hop.change == stop.proposal.facts for hop in self._find_way(fitting.proposal).through):
+            if any(hop.change == stop.proposal.facts for hop in self._find_path(fitting.proposal).through):
                 return stop
         return None
 
-    def _find_upgrade_after(self, application: Move, hindered: Sequence[Trial]) -> Trial | None:
+    def _find_upgrade_after(self, application: Move, hindered_trials: Sequence[Trial]) -> Trial | None:
         """Return the first upgrade of the operating system in place that adds no obstacle once the application has moved."""
-        for trial in hindered:
-            if self._find_way(trial.proposal).method in IN_PLACE:
-                both = self._trials.run(trial.proposal.with_companion(application))
-                if both.obstacles <= self._trials.run(Proposal(application)).obstacles:
-                    return both
+        for trial in hindered_trials:
+            if self._find_path(trial.proposal).method in IN_PLACE:
+                combined = self._trials.run(trial.proposal.with_companion(application))
+                if combined.obstacles <= self._trials.run(Proposal(application)).obstacles:
+                    return combined
         return None
 
     def _count_interim_releases(self, trial: Trial) -> int:
         """Return how many releases of the application even a new cluster cannot skip."""
-        return sum(RELEASE in hop.change for hop in self._find_way(trial.proposal, new_cluster=True).through)
+        return sum(RELEASE in hop.change for hop in self._find_path(trial.proposal, new_cluster=True).through)
 
     def _find_longer_lasting(self, candidates: Sequence[Proposal], easiest: Trial) -> Trial | None:
         """Return a release that fits and lasts a year longer. It may take along only what is due, or adds little work."""
@@ -131,13 +131,13 @@ class Search:
         lasting = [candidate for candidate in candidates if candidate.main.successor.until >= needed_until]
         later = [candidate for candidate in lasting if candidate.main.successor.until > easiest.proposal.main.successor.until]
         may_move = {*self._trials.due, CLUSTER_VERSION}
-        if self._find_way(easiest.proposal).method is Method.NEW_CLUSTER:
+        if self._find_path(easiest.proposal).method is Method.NEW_CLUSTER:
             may_move.add(RELEASE)  # The application is installed anew anyway.
         companion_fields = [field for field in PRODUCT_FIELDS if field in may_move]
         for trial in self._try_first_few(later, needed_until):
-            together = self._add_companions(trial, companion_fields, needed_until)
-            if together.fits:
-                return together
+            combined = self._add_companions(trial, companion_fields, needed_until)
+            if combined.fits:
+                return combined
         return None
 
     def _add_companions(self, trial: Trial, fields: Sequence[str], needed_until: str) -> Trial:
@@ -149,19 +149,19 @@ class Search:
                 continue
             companions = self._keep_best_prepared(self._list_moves(field, nodes[0], needed_until), nodes[0], best.proposal)
             proposals = [best.proposal.with_companion(companion) for companion in companions]
-            for tried in self._try_first_few(proposals, needed_until):
-                together = tried
-                if field == SYSTEM and tried.conflicts and HYPERVISOR_VERSION in self._trials.due:
+            for companion_trial in self._try_first_few(proposals, needed_until):
+                combined = companion_trial
+                if field == SYSTEM and companion_trial.conflicts and HYPERVISOR_VERSION in self._trials.due:
                     # Hosts that are replaced anyway are no reason to build on an older operating system.
-                    together = self._add_companions(tried, [HYPERVISOR_VERSION], needed_until)
-                if together.obstacles < best.obstacles:
-                    best = together
+                    combined = self._add_companions(companion_trial, [HYPERVISOR_VERSION], needed_until)
+                if combined.obstacles < best.obstacles:
+                    best = combined
                 if best.fits:
                     return best
         return best
 
     def _keep_best_prepared(self, companions: Sequence[Move], node: Known, proposal: Proposal) -> list[Move]:
-        """Return the companions after which the fewest prerequisites of the proposal's way are unmet."""
+        """Return the companions after which the fewest prerequisites of the proposal's path are unmet."""
         unmet = {}
         for companion in companions:
             node_after = view_after(node, facts_of([companion]))
@@ -173,22 +173,22 @@ class Search:
         trials = map(self._trials.run, proposals)
         return islice((trial for trial in trials if trial.until >= needed_until), TRIES_MAX)
 
-    def _find_way(self, proposal: Proposal, *, new_cluster: bool = False) -> Way:
+    def _find_path(self, proposal: Proposal, *, new_cluster: bool = False) -> Way:
         return find_way(self._trials.start, self._nodes, proposal, new_cluster=new_cluster)
 
 
-def _rank_by_effort(way: Way) -> tuple[int, int, bool]:
-    """Return a key that sorts the easiest way first."""
-    if way.hops and RELEASE in way.hops[-1].change:
+def _rank_by_effort(path: Way) -> tuple[int, int, bool]:
+    """Return a key that sorts the easiest upgrade path first."""
+    if path.hops and RELEASE in path.hops[-1].change:
         # An update on the way is no reason to buy an older release.
-        way = way._replace(hops=tuple(hop for hop in way.hops if UPDATES_OF.get(next(iter(hop.change))) != RELEASE))
-    hardest_method = max((BY_EFFORT.index(hop.method) for hop in way.hops), default=0)
-    return hardest_method, len(way.hops), not _is_direct(way)
+        path = path._replace(hops=tuple(hop for hop in path.hops if UPDATES_OF.get(next(iter(hop.change))) != RELEASE))
+    hardest_method = max((BY_EFFORT.index(hop.method) for hop in path.hops), default=0)
+    return hardest_method, len(path.hops), not _is_direct(path)
 
 
-def _is_direct(way: Way) -> bool:
-    return not way.through and not _count_unmet(way)
+def _is_direct(path: Way) -> bool:
+    return not path.through and not _count_unmet(path)
 
 
-def _count_unmet(way: Way) -> int:
-    return sum(needed.state is State.CONTRADICTED for needed in way.prerequisites)
+def _count_unmet(path: Way) -> int:
+    return sum(prerequisite.state is State.CONTRADICTED for prerequisite in path.prerequisites)

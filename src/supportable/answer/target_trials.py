@@ -99,12 +99,12 @@ class Trial(NamedTuple):
 
         A present failure already has a fix for this cluster; the fix for the later release would not fit it.
         """
-        present, new_facts = self.before.failures, self.proposal.facts
-        new = []
+        present_failures, new_facts = self.before.failures, self.proposal.facts
+        new_conflicts = []
         for conflict in self.conflicts:
-            if not any(conflict.repeats(old, new_facts) for old in present):
-                new.append(conflict)
-        return new
+            if not any(conflict.repeats(old, new_facts) for old in present_failures):
+                new_conflicts.append(conflict)
+        return new_conflicts
 
 
 class Trials:
@@ -154,8 +154,8 @@ class Trials:
 
     def _leaves_half_of_pair(self, proposal: Proposal) -> bool:
         """Return whether only one of the operating system and the application moves, though the other is due."""
-        staying = {SYSTEM, RELEASE} - proposal.fields
-        return len(staying) == 1 and staying <= self.due
+        unmoved_fields = {SYSTEM, RELEASE} - proposal.fields
+        return len(unmoved_fields) == 1 and unmoved_fields <= self.due
 
 
 def facts_of(moves: Sequence[Move]) -> dict[str, Value]:
@@ -165,22 +165,22 @@ def facts_of(moves: Sequence[Move]) -> dict[str, Value]:
 
 def find_way(start: Assessment, nodes: Sequence[Known], proposal: Proposal, *, new_cluster: bool = False) -> Way:
     """Return the chain of upgrades (hops) that takes nodes to the release of the main move, with the companions as its goal."""
-    listed = start.stated.node_list
-    node_count = len(listed.items) if listed.complete else 0
+    node_list = start.stated.node_list
+    node_count = len(node_list.items) if node_list.complete else 0
     change = facts_of([proposal.main])
     goal = facts_of(proposal.companions)
-    has_begun = SYSTEM in change and any(node.values.get(SYSTEM) == change[SYSTEM] for node in listed.items)
+    has_begun = SYSTEM in change and any(node.values.get(SYSTEM) == change[SYSTEM] for node in node_list.items)
     return way_between(nodes, change, goal=goal, new_cluster=new_cluster, node_count=node_count, any_source=has_begun)
 
 
 def _find_cluster_software_needed(start: Assessment, proposal: Proposal) -> Known:
-    """Return the version of the cluster software that the way to a new application installs first, if it does."""
+    """Return the version of the cluster software that the upgrade path to a new application installs first, if it does."""
     known = start.context.known
     application = next((move for move in proposal.moves if move.field == RELEASE), None)
     if application is None or CLUSTER_VERSION not in known.values:
         return {}
-    way = find_way(start, known.node_views(), Proposal(application))
-    versions = [hop.change[CLUSTER_VERSION] for hop in way.through if CLUSTER_VERSION in hop.change]
+    path = find_way(start, known.node_views(), Proposal(application))
+    versions = [hop.change[CLUSTER_VERSION] for hop in path.through if CLUSTER_VERSION in hop.change]
     return {CLUSTER_VERSION: versions[-1]} if versions else {}
 
 
@@ -228,8 +228,8 @@ def _makes_omitted_pair(proposal: Proposal, after: Assessment) -> bool:
 def _find_silent_rules(assessment: Assessment, proposal: Proposal) -> set[str]:
     """Return the ids of the rules on the moved releases that no further fact can decide."""
     new_facts = proposal.facts
-    on_releases = [rule for rule in assessment.evaluated.strict if not rule.required.isdisjoint(new_facts)]
-    undecided = list_undecided(on_releases, Evaluator(assessment.context.known, assessment.context.memory))
+    release_rules = [rule for rule in assessment.evaluated.strict if not rule.required.isdisjoint(new_facts)]
+    undecided = list_undecided(release_rules, Evaluator(assessment.context.known, assessment.context.memory))
     return {rule.clause.id for rule, missing in undecided if not missing}
 
 

@@ -1,7 +1,7 @@
 """Lists the assumptions that could still change the status, the most influential first.
 
-For a RHEL cluster with Pacemaker, one is "the machines are physical". Each comes from a default of a pack (an entry), and is weighed
-by the rules that would be undecided without it. `strict` are the outcomes of the rules without any default.
+For a RHEL cluster with Pacemaker, one is "the machines are physical". Each comes from a default in a pack, and is weighed by the
+rules that would be undecided without it. A default that is "as required" has no usual value: any acceptable one is assumed.
 """
 
 from __future__ import annotations
@@ -55,86 +55,93 @@ class Weight(IntEnum):
 def assumptions(
     context: Context, with_defaults: WithDefaults, strict: Sequence[ClauseOutcome], *, failed: Sequence[ClauseOutcome], answered: set[str]
 ) -> tuple[Assumption, ...]:
-    """Return one assumption per wording and value. `failed` are the problems found, `answered` the fields that passing clauses read."""
-    derived = derived_defaults(context.known)
-    entries = {**with_defaults.defaulted.entries, **derived}
+    """Return one assumption for each wording and value.
+
+    `failed` are the rules that fail, and `answered` the fields that passing rules read.
+    """
+    derived_fields = derived_defaults(context.known)
+    defaults_by_field = {**with_defaults.defaulted.entries, **derived_fields}
     if EDITION in with_defaults.defaulted.entries:
-        entries[EDITION] = name_needed_edition(context, with_defaults, strict)
-    weights = _weigh_fields(with_defaults, strict) | dict.fromkeys(derived, Weight.DERIVED)
-    for name in ALWAYS_NAMED:
-        if name in entries:
-            weights.setdefault(name, Weight.DECIDES_WHICH_RULES_APPLY)
-    unnamed = entries.keys() - weights.keys()
+        defaults_by_field[EDITION] = name_needed_edition(context, with_defaults, strict)
+    weights = _weigh_fields(with_defaults, strict) | dict.fromkeys(derived_fields, Weight.DERIVED)
+    for field in ALWAYS_NAMED:
+        if field in defaults_by_field:
+            weights.setdefault(field, Weight.DECIDES_WHICH_RULES_APPLY)
+    unlisted_fields = defaults_by_field.keys() - weights.keys()
     if not are_hosts(context.known):
         # No document would cover any other value of these fields.
-        weights |= {name: Weight.READ_BY_NO_RULE for name in unnamed - answered if entries[name].values[name] is not AS_REQUIRED}
+        weights |= {
+            field: Weight.READ_BY_NO_RULE
+            for field in unlisted_fields - answered
+            if defaults_by_field[field].values[field] is not AS_REQUIRED
+        }
     # Assumptions that quote a `{field}` of the evidence come first, because the user expects it to have been read.
-    weighed = [name for name in entries if name in weights]
-    ordered = sorted(weighed, key=lambda name: ("{" not in entries[name].says, weights[name]))
-    objected = {name for judged in failed for name in judged.fields}
-    listed = _make_assumptions(ordered, entries, context.known, objected)
-    nodes = [_ALL_NODES] if with_defaults.defaulted.nodes and "nodes" in weights else []
-    return (*listed, *nodes, *assume_released(strict, unnamed))
+    weighed_fields = [field for field in defaults_by_field if field in weights]
+    ordered_fields = sorted(weighed_fields, key=lambda field: ("{" not in defaults_by_field[field].says, weights[field]))
+    failed_fields = {field for judged in failed for field in judged.fields}
+    from_defaults = _make_assumptions(ordered_fields, defaults_by_field, context.known, failed_fields)
+    about_nodes = [_ALL_NODES] if with_defaults.defaulted.nodes and "nodes" in weights else []
+    return (*from_defaults, *about_nodes, *assume_released(strict, unlisted_fields))
 
 
 def _make_assumptions(
-    fields: Sequence[str], entries: Mapping[str, Default], known: Deployment, objected: Collection[str]
+    fields: Sequence[str], defaults_by_field: Mapping[str, Default], known: Deployment, failed_fields: Collection[str]
 ) -> Iterator[Assumption]:
     """Yield the assumptions for these fields, in their order. Fields with the same wording and value share one."""
-    together: dict[tuple[str, object], tuple[Default, list[str]]] = {}
+    groups: dict[tuple[str, object], tuple[Default, list[str]]] = {}
     for field in fields:
-        entry = entries[field]
-        if entry.is_known_to_be_unmet(known.values):
+        default = defaults_by_field[field]
+        if default.is_known_to_be_unmet(known.values):
             continue
-        first_usual = next(iter(entry.usual(field)), None)
-        _, names = together.setdefault((entry.says, first_usual), (entry, []))
-        names.append(field)
-    for (says, value), (entry, names) in together.items():
+        first_usual = next(iter(default.usual(field)), None)
+        _, group_fields = groups.setdefault((default.says, first_usual), (default, []))
+        group_fields.append(field)
+    for (says, value), (default, group_fields) in groups.items():
         text = says
         if "{" in says:
             text = re.sub(r"\{([\w.]+)\}", lambda field: str(known.values.get(field[1], "unknown")), says)
-        if _is_contradicted(entry, known, objected):
+        if _is_contradicted(default, known, failed_fields):
             text += " (except as stated)"
-        if_so = entry.if_so
-        if _is_stated_for_some_nodes(entry, known):
+        if_so = default.if_so
+        if _is_stated_for_some_nodes(default, known):
             if_so += FOR_OTHER_NODES
-        is_asked = _is_asked(entry, known)
-        assumption = Assumption(text=text, fields=tuple(names), value=value, ask=is_asked, why=entry.why, if_so=if_so)  # type: ignore[arg-type]
-        yield assumption._replace(is_release_choice=is_asked and RELEASE in names)
+        is_asked = _is_asked(default, known)
+        assumption = Assumption(text=text, fields=tuple(group_fields), value=value, ask=is_asked, why=default.why, if_so=if_so)  # type: ignore[arg-type]
+        yield assumption._replace(is_release_choice=is_asked and RELEASE in group_fields)
 
 
-def _is_asked(entry: Default, known: Deployment) -> bool:
-    """Return whether a default has an unanswered question. The question is about the default's first field."""
-    if not entry.question:
+def _is_asked(default: Default, known: Deployment) -> bool:
+    """Return whether a default has a question that the facts do not answer. The question is about the default's first field."""
+    if not default.question:
         return False
-    subject = entry.subject
-    owners = known.nodes if subject in FIELDS and FIELDS[subject].listing else (known,)
-    return not owners or any(subject not in owner.values for owner in owners)
+    subject = default.subject
+    fact_holders = known.nodes if subject in FIELDS and FIELDS[subject].listing else (known,)
+    return not fact_holders or any(subject not in owner.values for owner in fact_holders)
 
 
-def _is_contradicted(entry: Default, known: Deployment, objected: Collection[str]) -> bool:
+def _is_contradicted(default: Default, known: Deployment, failed_fields: Collection[str]) -> bool:
     """Return whether a known fact differs from a default that is still assumed for other fields or other nodes.
 
-    `objected` are the fields that a failed rule reads; a stated value of one of them is not "as required".
+    `failed_fields` are the fields that a failed rule reads; a stated value of one of them is not "as required".
     """
-    if entry.admits_exceptions:
+    if default.admits_exceptions:
         return False
     for values in (known.values, *(node.values for node in known.nodes)):
-        for name in entry.values:
+        for name in default.values:
             if name not in values:
                 continue
-            usual = entry.usual(name)
-            contradicts = _differs(values[name], usual) if usual else name in objected
+            usual = default.usual(name)
+            contradicts = _differs(values[name], usual) if usual else name in failed_fields
             if contradicts:
                 return True
     return False
 
 
-def _is_stated_for_some_nodes(entry: Default, known: Deployment) -> bool:
+def _is_stated_for_some_nodes(default: Default, known: Deployment) -> bool:
     """Return whether a condition is "as required" for only some nodes. The others' values are judged, and may fail."""
-    if not entry.if_so or entry.usual(entry.subject):
+    if not default.if_so or default.usual(default.subject):
         return False
-    return {entry.subject in node.values for node in known.nodes} == {True, False}
+    return {default.subject in node.values for node in known.nodes} == {True, False}
 
 
 def _differs(value: Value | Absence, usual: Sequence[Value | Absence]) -> bool:
@@ -149,33 +156,33 @@ def _weigh_fields(with_defaults: WithDefaults, strict: Sequence[ClauseOutcome]) 
     If several assumed fields each stop a clause from applying, only one is listed, because none can change the result alone. A field that
     has a question is preferred.
     """
-    entries = with_defaults.defaulted.entries
+    defaults_by_field = with_defaults.defaulted.entries
     weights: dict[str, Weight] = {}
     exclusions: list[frozenset[str]] = []
     for judged in strict:
         if judged.code in (CODE_TRUE, CODE_FALSE) or not judged.can_lower_status:
             continue
-        weight, fields = with_defaults.evaluator.of(judged, _assumed_for)
+        weight, fields = with_defaults.evaluator.of(judged, _weigh_clause)
         if weight is None:
             exclusions.append(fields)
         else:
             weights |= {name: min(weight, weights.get(name, weight)) for name in fields}
-    for choice in exclusions:
-        if choice and choice.isdisjoint(weights):
-            with_question = [name for name in choice.intersection(entries) if entries[name].question]
-            weights[min(with_question or choice)] = Weight.DECIDES_WHICH_RULES_APPLY
+    for excluding_fields in exclusions:
+        if excluding_fields and excluding_fields.isdisjoint(weights):
+            with_question = [name for name in excluding_fields.intersection(defaults_by_field) if defaults_by_field[name].question]
+            weights[min(with_question or excluding_fields)] = Weight.DECIDES_WHICH_RULES_APPLY
     return weights
 
 
-def _assumed_for(judged: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight | None, frozenset[str]]:
+def _weigh_clause(judged: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight | None, frozenset[str]]:
     """Return the weight and the assumed fields behind a clause's outcome; the weight is `None` if they stop it from applying."""
     applies, requires = evaluator.at(judged)
-    scope = assumed_fields(applies.reads)
-    fields = frozenset(scope | assumed_fields(requires.reads))
+    scope_fields = assumed_fields(applies.reads)
+    fields = frozenset(scope_fields | assumed_fields(requires.reads))
     if applies.truth is FALSE:
         # If a node's fact already excludes the clause, the completeness of the node list is irrelevant.
         return None, fields.difference(LISTINGS) or fields
-    if scope.difference(LISTINGS):
+    if scope_fields.difference(LISTINGS):
         return Weight.DECIDES_WHICH_RULES_APPLY, fields
     if judged.clause.life_cycle:
         return Weight.LIFE_CYCLE, fields
@@ -186,18 +193,20 @@ def _assumed_for(judged: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight | 
 
 def name_needed_edition(context: Context, with_defaults: WithDefaults, strict: Sequence[ClauseOutcome]) -> Default:
     """Return the default for the edition, as a visible condition if the stated design does not fit the Standard edition."""
-    entry = with_defaults.defaulted.entries[EDITION]
+    default = with_defaults.defaulted.entries[EDITION]
     rules = [rule for rule in strict if rule.code == CODE_UNKNOWN and EDITION in rule.fields and rule.can_lower_status]
-    if entry.if_so or not rules:
-        return entry
-    run, usual = context.runner(rules), with_defaults.defaulted.deployment
-    if CODE_FALSE not in run(usual.with_facts(_STANDARD)) or CODE_FALSE in run(usual.with_facts(_ENTERPRISE)):
-        return entry
+    if default.if_so or not rules:
+        return default
+    run_codes, usual_deployment = context.runner(rules), with_defaults.defaulted.deployment
+    if CODE_FALSE not in run_codes(usual_deployment.with_facts(_STANDARD)) or CODE_FALSE in run_codes(
+        usual_deployment.with_facts(_ENTERPRISE)
+    ):
+        return default
     # Standard edition has defaults of its own, which may meet these rules.
     standard = apply_defaults(context.with_deployment(context.known.with_facts(_STANDARD)))
-    if CODE_FALSE not in run(standard.deployment) and standard.unsolved <= with_defaults.unsolved:
-        return entry
-    return entry._replace(
+    if CODE_FALSE not in run_codes(standard.deployment) and standard.unsolved <= with_defaults.unsolved:
+        return default
+    return default._replace(
         says="it is Enterprise edition",
         values={EDITION: ("enterprise",)},
         question="Which edition of the application is installed?",

@@ -24,13 +24,16 @@ ROUNDS_MAX = 25
 
 
 class WithDefaults(NamedTuple):
-    """The deployment with its defaults, the outcomes of its clauses, and the fields (`unsolved`) that have no acceptable default."""
+    """A deployment with its defaults, and the outcomes of its clauses."""
 
     defaulted: Defaulted
+    """The deployment with the usual values, and the default behind each."""
     deployment: Deployment
+    """The same deployment, with values also for the fields that are assumed to be "as required"."""
     evaluator: Evaluator
     judged: tuple[ClauseOutcome, ...]
     unsolved: frozenset[str]
+    """The fields that have no acceptable default."""
     would_break: Mapping[str, ClauseOutcome]
     """For each field whose default was withdrawn, the rule that it would fail."""
 
@@ -47,33 +50,32 @@ def list_undecided(outcomes: Iterable[ClauseOutcome], evaluator: Evaluator) -> I
 
 
 def apply_defaults(context: Context, *, fixing: bool = False, strict: Sequence[ClauseOutcome] = ()) -> WithDefaults:
-    """Apply the defaults that break no clause. `strict` are the outcomes by known facts, if already computed.
+    """Apply the defaults that break no clause. `strict` are the outcomes by known facts, if they are already computed.
 
-    With `fixing`, used for plans, defaults that only make a clause apply are kept, because the plan will fix the known facts that break
-    it.
+    Plans pass `fixing`. Defaults that only make a clause apply are then kept, because the plan will fix the known facts that break it.
     """
     strict = strict or context.run(context.known)
-    failing = {outcome.clause.id for outcome in strict if outcome.code == CODE_FALSE}
+    already_failing = {outcome.clause.id for outcome in strict if outcome.code == CODE_FALSE}
     unsolved = {*doubted(context.known), *list_withheld(context.known)}
     would_break: dict[str, ClauseOutcome] = {}
     # Each round withdraws the defaults that break a clause, until a round finds no new one.
     for _ in range(ROUNDS_MAX):
         defaulted = with_updates_of_the_day(fill_defaults(context.known, unsolved), context, strict=strict)
         evaluator = Evaluator(defaulted.deployment, context.memory)
-        judged = _run(context, defaulted.deployment, failing)
-        by_usual_values = _find_breaking_fields(judged, failing, evaluator, fixing)
+        judged = _run_with_defaults(context, defaulted.deployment, already_failing)
+        by_usual_values = _find_breaking_fields(judged, already_failing, evaluator, fixing=fixing)
         would_break = by_usual_values | would_break
-        broken = set(by_usual_values)
-        if not broken:
+        breaking_fields = set(by_usual_values)
+        if not breaking_fields:
             # The usual values hold. The fields that are only "as required" still need values that fit together.
-            values, broken = solve(evaluator, list(_list_waiting(judged, evaluator)), context)
-            if not broken and values:
+            values, breaking_fields = solve(evaluator, list(_list_waiting(judged, evaluator)), context)
+            if not breaking_fields and values:
                 evaluator = Evaluator(with_values(evaluator.deployment, values), context.memory)
-                judged = _run(context, evaluator.deployment, failing)
-                broken = set(_find_breaking_fields(judged, failing, evaluator, fixing))
-        if not broken - unsolved:
+                judged = _run_with_defaults(context, evaluator.deployment, already_failing)
+                breaking_fields = set(_find_breaking_fields(judged, already_failing, evaluator, fixing=fixing))
+        if not breaking_fields - unsolved:
             break
-        unsolved |= broken
+        unsolved |= breaking_fields
     return WithDefaults(
         defaulted=defaulted,
         deployment=evaluator.deployment,
@@ -84,19 +86,19 @@ def apply_defaults(context: Context, *, fixing: bool = False, strict: Sequence[C
     )
 
 
-def _run(context: Context, deployment: Deployment, failing: set[str]) -> list[ClauseOutcome]:
+def _run_with_defaults(context: Context, deployment: Deployment, already_failing: set[str]) -> list[ClauseOutcome]:
     """Run the rules with defaults. An assumed minor release stands for later ones too, so its own end does not count."""
-    left_out = minor_release_rules() - failing
-    return [rule for rule in context.run(deployment) if rule.clause.id not in left_out]
+    ignored_clauses = minor_release_rules() - already_failing
+    return [rule for rule in context.run(deployment) if rule.clause.id not in ignored_clauses]
 
 
 def _find_breaking_fields(
-    judged: Iterable[ClauseOutcome], failing: set[str], evaluator: Evaluator, fixing: bool
+    judged: Iterable[ClauseOutcome], already_failing: set[str], evaluator: Evaluator, *, fixing: bool
 ) -> dict[str, ClauseOutcome]:
     """Return the assumed fields that make an otherwise undecided requirement fail, each with the first such requirement."""
     by_field: dict[str, ClauseOutcome] = {}
     for outcome in judged:
-        if outcome.code == CODE_FALSE and outcome.can_lower_status and outcome.clause.id not in failing:
+        if outcome.code == CODE_FALSE and outcome.can_lower_status and outcome.clause.id not in already_failing:
             applies, requires = evaluator.at(outcome)
             fields = assumed_fields(requires.reads)
             if not fields and not fixing:

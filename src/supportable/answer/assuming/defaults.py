@@ -1,6 +1,6 @@
 """Fills unstated facts with defaults, marked by their source.
 
-A default (`Default`, also called an entry) comes from a pack, and gives usual values where its condition holds. A RHEL cluster that
+A default comes from a pack, and gives usual values where its condition holds. A RHEL cluster that
 says nothing of a hypervisor gets "the machines are physical". A listing is a list of items in a deployment, such as its nodes.
 
 A fact on which sources disagree gets no default. A possibly incomplete node list is assumed complete, and a single machine is assumed to be
@@ -33,8 +33,8 @@ REQUIRED = Unknown("whatever the documents require")
 @per_catalogue
 def _defaults_for(product: Value | Absence | None, service: Value | Absence | None) -> list[Default]:
     """Return the defaults that are not for another application or other cluster software, as most are."""
-    known = {field: value for field, value in ((PRODUCT, product), (SERVICE, service)) if value is not None}
-    return [entry for entry in defaults() if not is_ruled_out(entry.when, known)]
+    known_values = {field: value for field, value in ((PRODUCT, product), (SERVICE, service)) if value is not None}
+    return [default for default in defaults() if not is_ruled_out(default.when, known_values)]
 
 
 @per_catalogue
@@ -44,59 +44,59 @@ def _defaults_about(
     """Return the defaults with the facts that they assume of the items of a listing, or of the whole deployment."""
     fields = {name for name, field in FIELDS.items() if field.listing == listing}
     table = []
-    for entry in _defaults_for(product, service):
+    for default in _defaults_for(product, service):
         facts: dict[str, Fact] = {}
-        for name, usual in entry.values.items():
+        for name, usual in default.values.items():
             if name in fields:
                 facts[name] = REQUIRED if isinstance(usual, AsRequired) else fact_for(usual[0], ASSUMED)
         if facts:
-            table.append((entry, facts))
+            table.append((default, facts))
     return table
 
 
 @per_catalogue
-def _doubts() -> list[Default]:
+def _defaults_that_ask() -> list[Default]:
     """Return the defaults with `ask_for`. Those with their own question come last, so that their question is used."""
-    doubts = [entry for entry in defaults() if entry.ask_for]
-    return sorted(doubts, key=lambda entry: bool(entry.question))
+    asking_defaults = [default for default in defaults() if default.ask_for]
+    return sorted(asking_defaults, key=lambda default: bool(default.question))
 
 
 def doubted(known: Deployment) -> dict[str, Default]:
-    """Return the fields whose default is made unlikely by known facts, each with the entry that says so."""
-    around = known.node_views()
+    """Return the fields whose usual value is unlikely in view of the known facts, each with the default that says so."""
+    node_views = known.node_views()
     by_field: dict[str, Default] = {}
-    for entry in _doubts():
-        is_disputed = any(map(known.is_disputed, entry.builds))
-        for values in around:
-            # An entry with `builds` doubts only a build that is stated or disputed, and not listed as current.
-            lacks_build = entry.builds and not is_disputed and not has_build(entry.builds, values)
-            if lacks_build or not fits(entry.when, values):
+    for default in _defaults_that_ask():
+        is_disputed = any(map(known.is_disputed, default.builds))
+        for values in node_views:
+            # A default with `builds` doubts only a build that is stated or disputed, and not listed as current.
+            lacks_build = default.builds and not is_disputed and not has_build(default.builds, values)
+            if lacks_build or not fits(default.when, values):
                 continue
-            for name in entry.ask_for:
-                if not entry.builds or not is_shown_current(name, values):
-                    by_field[name] = entry
+            for name in default.ask_for:
+                if not default.builds or not is_shown_current(name, values):
+                    by_field[name] = default
     return by_field
 
 
 @per_catalogue
 def _listed_if_derived() -> list[Default]:
-    return [entry for entry in defaults() if entry.list_if_derived]
+    return [default for default in defaults() if default.list_if_derived]
 
 
 def derived_defaults(known: Deployment) -> dict[str, Default]:
-    """Return the derived fields that count as assumptions, each with the entry that says so."""
+    """Return the derived fields that count as assumptions, each with the default that says so."""
     nodes = known.nodes
-    around = known.node_views()
+    node_views = known.node_views()
     by_field: dict[str, Default] = {}
-    for entry in _listed_if_derived():
-        if not any(fits(entry.when, values) for values in around):
+    for default in _listed_if_derived():
+        if not any(fits(default.when, values) for values in node_views):
             continue
         derived = {}
         for facts in (known.facts, *(node.facts for node in nodes)):
-            for name in entry.values:
+            for name in default.values:
                 if name in facts and is_derived(name, facts[name]):
-                    derived[name] = entry
-        by_field = derived | by_field  # An earlier entry keeps its fields.
+                    derived[name] = default
+        by_field = derived | by_field  # An earlier default keeps its fields.
     return by_field
 
 
@@ -104,54 +104,56 @@ def derived_defaults(known: Deployment) -> dict[str, Default]:
 def _empty_listings() -> list[tuple[Default, str]]:
     """Return the defaults that assume a listing to be empty, each with the name of that listing."""
     pairs: list[tuple[Default, str]] = []
-    for entry in defaults():
-        pairs += [(entry, name) for name in entry.values if name in LISTINGS]
+    for default in defaults():
+        pairs += [(default, name) for name in default.values if name in LISTINGS]
     return pairs
 
 
 class Defaulted(NamedTuple):
-    """A deployment with defaults. `entries` maps each filled field to its default; `nodes` is true if the node list was completed."""
+    """A deployment whose missing facts are filled with defaults."""
 
     deployment: Deployment
     entries: Mapping[str, Default]
+    """The default behind each filled field."""
     nodes: bool
+    """Whether the list of nodes was assumed to be complete."""
 
 
 def fill_defaults(known: Deployment, withdrawn: Collection[str] = ()) -> Defaulted:
     """Return the deployment with defaults for unstated facts, except for the `withdrawn` fields and listings."""
-    entries: dict[str, Default] = {}
-    nodes, completed = _complete_node_list(known.node_list, withdrawn, fewest=fewest_nodes(known.values))
+    defaults_by_field: dict[str, Default] = {}
+    nodes, was_completed = _complete_node_list(known.node_list, withdrawn, fewest=fewest_nodes(known.values))
     filled_by_facts: dict[tuple[tuple[str, object], ...], Item] = {}
     items = []
     for node in nodes.items:
         # Nodes with the same known facts get the same defaults, computed once.
         key = _key_of_facts(node)
         if key not in filled_by_facts:
-            facts, of_node = _choose_defaults(known, NODES, [node], skip={*node.facts, *withdrawn})
+            facts, node_defaults = _choose_defaults(known, NODES, [node], skip={*node.facts, *withdrawn})
             filled_by_facts[key] = item_of(node.name, {**node.facts, **facts})
-            for name, entry in of_node.items():
-                entries.setdefault(name, entry)
+            for name, default in node_defaults.items():
+                defaults_by_field.setdefault(name, default)
         items.append(filled_by_facts[key]._replace(name=node.name))
 
     # The defaults of the whole deployment see those of its nodes.
-    facts, of_whole = _choose_defaults(known, None, filled_by_facts.values(), skip={*known.facts, *withdrawn})
-    entries |= of_whole
+    facts, cluster_defaults = _choose_defaults(known, listing=None, nodes=filled_by_facts.values(), skip={*known.facts, *withdrawn})
+    defaults_by_field |= cluster_defaults
     filled_nodes = nodes._replace(items=keeping_count(nodes.items, items))
     filled = known.with_own_facts({**known.facts, **facts}).with_listing(NODES, filled_nodes)
 
-    for entry, name in _empty_listings():
-        if name not in filled.listings and name not in withdrawn and fits(entry.when, known.values):
+    for default, name in _empty_listings():
+        if name not in filled.listings and name not in withdrawn and fits(default.when, known.values):
             filled = filled.with_listing(name, Listing(items=(), complete=True, reason="", sources=(ASSUMED,)))
-            entries.setdefault(name, entry)
+            defaults_by_field.setdefault(name, default)
     # Derive from the defaults too: a machine assumed to be physical has no hypervisor.
-    return Defaulted(with_derived(filled), entries, completed)
+    return Defaulted(with_derived(filled), defaults_by_field, was_completed)
 
 
-def _complete_node_list(found: Listing, withdrawn: Collection[str], *, fewest: int) -> tuple[Listing, bool]:
+def _complete_node_list(listing: Listing, withdrawn: Collection[str], *, fewest: int) -> tuple[Listing, bool]:
     """Return the node list marked complete and padded to `fewest`, and whether it was changed."""
-    if found.complete or found.disputed or "nodes" in withdrawn:
-        return found, False
-    items = found.items or (Item(UNNAMED, {}, {}),)
+    if listing.complete or listing.disputed or "nodes" in withdrawn:
+        return listing, False
+    items = listing.items or (Item(UNNAMED, {}, {}),)
     if len(items) < fewest:
         # The known nodes represent the missing ones.
         items = CollapsedNodes(items, fewest)
@@ -167,25 +169,27 @@ def _key_of_facts(node: Item) -> tuple[tuple[str, object], ...]:
 def _choose_defaults(
     known: Deployment, listing: str | None, nodes: Iterable[Item], *, skip: Collection[str]
 ) -> tuple[dict[str, Fact], dict[str, Default]]:
-    """Return the assumed facts of a listing, or with `None` of the whole deployment, and the default behind each. None is for `skip`.
+    """Return the assumed facts, and the default behind each. The fields in `skip` get none.
+
+    The facts are about the items of `listing`, or about the whole deployment if that is `None`.
 
     A field gets the first default whose condition holds on all these nodes. The conditions of later defaults see the earlier ones.
     """
     views = [{**known.values, **node.values} for node in nodes]
     facts: dict[str, Fact] = {}
-    entries: dict[str, Default] = {}
-    for entry, usual in _defaults_about(listing, known.values.get(PRODUCT), known.values.get(SERVICE)):
+    defaults_by_field: dict[str, Default] = {}
+    for default, usual in _defaults_about(listing, known.values.get(PRODUCT), known.values.get(SERVICE)):
         for view in views:
-            if not fits(entry.when, view):
+            if not fits(default.when, view):
                 break
         else:
             new_facts = {name: fact for name, fact in usual.items() if name not in skip and name not in facts}
             facts |= new_facts
-            entries |= dict.fromkeys(new_facts, entry)
+            defaults_by_field |= dict.fromkeys(new_facts, default)
             new_values = values_of(new_facts)
             for view in views:
                 view.update(new_values)
-    return facts, entries
+    return facts, defaults_by_field
 
 
 def with_values(deployment: Deployment, values: Mapping[str, Value | Absence]) -> Deployment:

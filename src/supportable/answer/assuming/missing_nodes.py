@@ -17,7 +17,7 @@ from supportable.facts.unsettled import list_unread_values
 from supportable.pages.words import joined, shortened
 
 NAMED_MAX = 6
-_HOW = "Check the evidence of all nodes together. Until then, this is assumed"
+_HOW_TO_CONFIRM = "Check the evidence of all nodes together. Until then, this is assumed"
 
 
 class FilledNodes(NamedTuple):
@@ -36,16 +36,16 @@ def fill_missing_nodes(deployment: Deployment) -> FilledNodes:
     is_disputed = len(machine.values) < len(machine.facts)
     if is_disputed or any(_differs(node, machine) for node in deployment.nodes):
         # The input shows that the nodes are not alike.
-        return FilledNodes(_with_disputed_system(deployment, machine))
+        return FilledNodes(_with_disputed_os(deployment, machine))
     return _copy_from_other_nodes(_copy_from_unnamed_machine(deployment, machine))
 
 
 def missing_nodes(deployment: Deployment) -> list[Item]:
-    """Return the nodes without a word on their operating system, if another node has one."""
+    """Return the nodes of which the input says nothing about the operating system, if it does for another node."""
     if SYSTEM in _find_unrecognised_fields(deployment):
         return []
-    missing = [node for node in deployment.nodes if SYSTEM not in node.facts]
-    return missing if any(SYSTEM in node.facts for node in deployment.nodes) else []
+    undescribed_nodes = [node for node in deployment.nodes if SYSTEM not in node.facts]
+    return undescribed_nodes if any(SYSTEM in node.facts for node in deployment.nodes) else []
 
 
 def _find_unrecognised_fields(deployment: Deployment) -> set[str]:
@@ -53,13 +53,13 @@ def _find_unrecognised_fields(deployment: Deployment) -> set[str]:
     return {record.field for record in list_unread_values(deployment) if record.field.startswith(f"{NODES}.")}
 
 
-def _with_disputed_system(deployment: Deployment, machine: Item) -> Deployment:
-    """Where files without a host name show different systems, give the nodes that doubt, so that the question names the files."""
-    system = machine.facts.get(SYSTEM)
-    if not isinstance(system, Unknown):
+def _with_disputed_os(deployment: Deployment, machine: Item) -> Deployment:
+    """If files without a host name show different operating systems, mark that of the nodes as disputed, naming the files."""
+    os_facts = machine.facts.get(SYSTEM)
+    if not isinstance(os_facts, Unknown):
         return deployment
-    doubt = system._replace(reason=f"{system.reason}. Put each node's files in a folder with its name")
-    return _copy_facts(deployment, item_of(machine.name, {SYSTEM: doubt}), deployment.nodes)
+    disputed_fact = os_facts._replace(reason=f"{os_facts.reason}. Put each node's files in a folder with its name")
+    return _copy_facts(deployment, item_of(machine.name, {SYSTEM: disputed_fact}), deployment.nodes)
 
 
 def _copy_from_unnamed_machine(deployment: Deployment, machine: Item) -> FilledNodes:
@@ -70,9 +70,9 @@ def _copy_from_unnamed_machine(deployment: Deployment, machine: Item) -> FilledN
     names = _name_nodes(nodes, "the nodes")
     file = deployment.unattributed[0].source.file
     # A deployment file states facts about nodes, and is not the output of a machine.
-    is_written = all(entry.source.file.endswith((".yaml", ".yml")) for entry in deployment.unattributed)
+    is_deployment_file = all(observation.source.file.endswith((".yaml", ".yml")) for observation in deployment.unattributed)
     assumption = Assumption(
-        text=f"what {file} states is true of {names}" if is_written else f"{names} {_verb(nodes)} set up like {machine.name}",
+        text=f"what {file} states is true of {names}" if is_deployment_file else f"{names} {_is_or_are(nodes)} set up like {machine.name}",
         fields=(NODES, *fields),
         value=None,
         ask=False,
@@ -83,45 +83,45 @@ def _copy_from_unnamed_machine(deployment: Deployment, machine: Item) -> FilledN
 
 def _copy_from_other_nodes(filled: FilledNodes) -> FilledNodes:
     deployment = filled.deployment
-    missing = missing_nodes(deployment)
-    if not missing:
+    undescribed_nodes = missing_nodes(deployment)
+    if not undescribed_nodes:
         return filled
-    described = [node for node in deployment.nodes if SYSTEM in node.facts]
-    model = item_of(_name_nodes(described, "the others"), _common_facts(described, deployment))
-    system = model.keeping(lambda field, _: field.startswith(OF_THE_SYSTEM))
-    nodes = [node for node in missing if not _differs(node, system)]
+    described_nodes = [node for node in deployment.nodes if SYSTEM in node.facts]
+    model = item_of(_name_nodes(described_nodes, "the others"), _common_facts(described_nodes, deployment))
+    os_facts = model.keeping(lambda field, _: field.startswith(OF_THE_SYSTEM))
+    nodes = [node for node in undescribed_nodes if not _differs(node, os_facts)]
     if SYSTEM not in model.values or not nodes:
         return filled
     # Facts depend on each other: a node on another hypervisor must not get the version of this one.
     if not _find_unrecognised_fields(deployment):
         deployment = _copy_facts(deployment, model, [node for node in nodes if not _differs(node, model)])
-    deployment = _copy_facts(deployment, system, nodes)
-    names, verb = _name_nodes(nodes, "the nodes without a known operating system"), _verb(nodes)
+    deployment = _copy_facts(deployment, os_facts, nodes)
+    names, verb = _name_nodes(nodes, "the nodes without a known operating system"), _is_or_are(nodes)
     text = f"{names} {verb} set up like {model.name}"
     assumption = Assumption(text=text, fields=(NODES,), value=None, ask=True, why="The input does not describe every node.", if_so=text)
-    question = OpenQuestion(f"{verb.capitalize()} {names} set up like {model.name}?", (NODES,), _HOW)
+    question = OpenQuestion(f"{verb.capitalize()} {names} set up like {model.name}?", (NODES,), _HOW_TO_CONFIRM)
     return FilledNodes(deployment, (assumption, *filled.assumed), (question,))
 
 
-def _common_facts(described: Sequence[Item], deployment: Deployment) -> Mapping[str, Fact]:
+def _common_facts(described_nodes: Sequence[Item], deployment: Deployment) -> Mapping[str, Fact]:
     """Return the facts on which the described nodes agree. A doubt about one of them stays a doubt, so that no default replaces it."""
-    first = described[0]
+    first = described_nodes[0]
     # Where the cluster's configuration says something of some nodes only, that may be a real difference.
-    configuration = {source.file for source in deployment.node_list.sources} - _files(first.fact(SYSTEM))
-    common = {}
+    configuration_files = {source.file for source in deployment.node_list.sources} - _source_files(first.fact(SYSTEM))
+    common_facts = {}
     for field, fact in first.facts.items():
-        is_shared = all(node.values.get(field) == first.values.get(field) for node in described)
-        if is_shared and not (fact.sources and _files(fact) <= configuration):
-            common[field] = fact
-    for node in described:
-        common |= {field: fact for field, fact in node.facts.items() if isinstance(fact, Unknown)}
+        is_shared = all(node.values.get(field) == first.values.get(field) for node in described_nodes)
+        if is_shared and not (fact.sources and _source_files(fact) <= configuration_files):
+            common_facts[field] = fact
+    for node in described_nodes:
+        common_facts |= {field: fact for field, fact in node.facts.items() if isinstance(fact, Unknown)}
     if FENCING_OBSTACLE in first.facts:
         # The configuration has decided these for each node.
-        common = {field: fact for field, fact in common.items() if field not in FROM_ANY_MEMBER}
-    return common
+        common_facts = {field: fact for field, fact in common_facts.items() if field not in FROM_ANY_MEMBER}
+    return common_facts
 
 
-def _files(fact: Fact) -> set[str]:
+def _source_files(fact: Fact) -> set[str]:
     return {source.file for source in fact.sources}
 
 
@@ -146,5 +146,5 @@ def _name_nodes(nodes: Sequence[Item], without_names: str) -> str:
     return joined(shortened([node.name for node in nodes], NAMED_MAX, spare=1))
 
 
-def _verb(nodes: Sequence[Item]) -> str:
+def _is_or_are(nodes: Sequence[Item]) -> str:
     return "is" if len(nodes) == 1 and nodes[0].is_named else "are"

@@ -1,7 +1,7 @@
 """Gives a cluster, or some of its nodes, the version of the application that rules read: that of the node furthest behind.
 
-Rules read the application's release, updates and purchases from the cluster, but each node may state its own (`ON_NODE` pairs the
-fields). With SQL Server 2022 on one node and SQL Server 2016 on the other, the cluster is judged as SQL Server 2016.
+Rules read the application's release, updates and purchases from the cluster, but each node may state its own, in fields of the
+node. With SQL Server 2022 on one node and SQL Server 2016 on the other, the cluster is judged as SQL Server 2016.
 A level is the release or one of its updates; a service pack is finer than its release.
 """
 
@@ -24,17 +24,17 @@ from supportable.upgrades.unfinished import differ_in
 
 
 def find_own_facts(node: Item) -> dict[str, Fact]:
-    """Return what is stated of the application on a node, by the fields of the cluster."""
+    """Return what is stated of the application on a node, keyed by the corresponding fields of the cluster."""
     if node.values.get(ON_NODE[RELEASE]) is ABSENT:
         return {}  # A node without the application has no version of it.
-    stated = {}
-    for field, own in ON_NODE.items():
-        if own not in node.facts:
+    own_facts = {}
+    for field, node_field in ON_NODE.items():
+        if node_field not in node.facts:
             continue
-        fact = node.facts[own]
+        fact = node.facts[node_field]
         if not is_open(fact) and not is_assumed(fact):
-            stated[field] = fact
-    return stated
+            own_facts[field] = fact
+    return own_facts
 
 
 def has_own_version(node: Item, deployment: Deployment) -> bool:
@@ -46,17 +46,17 @@ def has_own_version(node: Item, deployment: Deployment) -> bool:
 
 
 def with_oldest_version(deployment: Deployment) -> Deployment:
-    """Fill the cluster's fields from the node that is furthest behind. A dispute stays, and the nodes keep their own."""
-    deployment = _hand_down_foreign_build(deployment)
+    """Fill the cluster's fields from the node that is furthest behind. Disputed facts and those of the nodes stay as they are."""
+    deployment = _copy_conflicting_build_to_nodes(deployment)
     builds_tell_more = _do_builds_tell_more(deployment)
     if not builds_tell_more and not any(has_own_version(node, deployment) for node in deployment.nodes):
         return deployment
     if builds_tell_more:
         deployment = _add_levels_of_builds(deployment)
-    deployment = _hand_down(deployment)
-    oldest = _find_oldest(deployment)
+    deployment = _copy_version_to_nodes(deployment)
+    oldest_facts = _find_oldest(deployment)
     facts = dict(deployment.facts)
-    for field, fact in oldest.items():
+    for field, fact in oldest_facts.items():
         if is_open(facts.get(field)):
             facts[field] = fact
         elif not _has_value_of(fact, facts[field]):
@@ -79,8 +79,8 @@ def _is_of_another_release(build: object, deployment: Deployment) -> bool:
     return release is not None and release != deployment.values.get(RELEASE)
 
 
-def _hand_down_foreign_build(deployment: Deployment) -> Deployment:
-    """Where the cluster's build contradicts its release, let the build stand for the nodes that state none, so that both are judged."""
+def _copy_conflicting_build_to_nodes(deployment: Deployment) -> Deployment:
+    """If the cluster's build contradicts its release, copy the build to the nodes that state none, so that both are judged."""
     if RELEASE not in deployment.values or not _is_of_another_release(deployment.values.get(VERSION), deployment):
         return deployment
     build = {NODE_BUILD: deployment.facts[VERSION]}
@@ -89,41 +89,43 @@ def _hand_down_foreign_build(deployment: Deployment) -> Deployment:
 
 def only_nodes(deployment: Deployment, names: Collection[str]) -> Deployment:
     """Return the deployment with only these nodes, and with the version that they run."""
-    part = deployment.with_nodes([node for node in deployment.nodes if node.name in names])
-    if not differ_in(deployment, NODE_BUILD) and not any(has_own_version(node, deployment) for node in part.nodes):
-        return part
-    oldest = _find_oldest(part)
-    outdated: set[str] = set()
-    for field, fact in oldest.items():
-        if field in part.facts and not _has_value_of(fact, part.facts[field]):
-            outdated.update(list_finer_fields(field))
-    kept = {}
-    for field, fact in part.facts.items():
+    subset = deployment.with_nodes([node for node in deployment.nodes if node.name in names])
+    if not differ_in(deployment, NODE_BUILD) and not any(has_own_version(node, deployment) for node in subset.nodes):
+        return subset
+    oldest_facts = _find_oldest(subset)
+    outdated_fields: set[str] = set()
+    for field, fact in oldest_facts.items():
+        if field in subset.facts and not _has_value_of(fact, subset.facts[field]):
+            outdated_fields.update(list_finer_fields(field))
+    kept_facts = {}
+    for field, fact in subset.facts.items():
         # A usual update stands for the current one of any release, but a stated one does not.
-        if field not in outdated or is_assumed(fact):
-            kept[field] = fact
-    return part.with_own_facts(kept | oldest)
+        if field not in outdated_fields or is_assumed(fact):
+            kept_facts[field] = fact
+    return subset.with_own_facts(kept_facts | oldest_facts)
 
 
-def _hand_down(deployment: Deployment) -> Deployment:
-    """Where a node differs from the version that is stated for the cluster, let that stand for the nodes which state none."""
+def _copy_version_to_nodes(deployment: Deployment) -> Deployment:
+    """If a node differs from the version that is stated for the cluster, copy that version to the nodes that state none."""
     views = deployment.member_views()
-    found = _find_differing_level(deployment, views)
-    if found is None:
+    difference = _find_differing_level(deployment, views)
+    if difference is None:
         return deployment
-    differing, stated = found
-    having = [node.name for node, view in zip(deployment.nodes, views, strict=False) if view.get(differing) == stated.value]
-    if not having:
-        return _dispute(deployment, differing) if deployment.node_list.complete else deployment
+    differing_field, cluster_fact = difference
+    nodes_with_cluster_value = [
+        node.name for node, view in zip(deployment.nodes, views, strict=False) if view.get(differing_field) == cluster_fact.value
+    ]
+    if not nodes_with_cluster_value:
+        return _mark_disputed(deployment, differing_field) if deployment.node_list.complete else deployment
 
-    handed = [field for field in (differing, *list_finer_fields(differing)) if field in deployment.facts]
-    version = {ON_NODE[field]: deployment.facts[field] for field in handed if field in ON_NODE}
-    deployment = deployment.map_items(NODES, lambda node: node.with_facts({**version, **node.facts}), on=set(having))
-    oldest = _find_oldest(deployment).get(differing, stated)
-    if _has_value_of(oldest, stated):
+    copied_fields = [field for field in (differing_field, *list_finer_fields(differing_field)) if field in deployment.facts]
+    version = {ON_NODE[field]: deployment.facts[field] for field in copied_fields if field in ON_NODE}
+    deployment = deployment.map_items(NODES, lambda node: node.with_facts({**version, **node.facts}), on=set(nodes_with_cluster_value))
+    oldest_facts = _find_oldest(deployment).get(differing_field, cluster_fact)
+    if _has_value_of(oldest_facts, cluster_fact):
         return deployment
     # Another node is further behind, so its version has to take the place of the stated one.
-    return deployment.with_own_facts({field: fact for field, fact in deployment.facts.items() if field not in handed})
+    return deployment.with_own_facts({field: fact for field, fact in deployment.facts.items() if field not in copied_fields})
 
 
 def _find_differing_level(deployment: Deployment, views: Sequence[Values]) -> tuple[str, Known] | None:
@@ -137,7 +139,7 @@ def _find_differing_level(deployment: Deployment, views: Sequence[Values]) -> tu
     return None
 
 
-def _dispute(deployment: Deployment, field: str) -> Deployment:
+def _mark_disputed(deployment: Deployment, field: str) -> Deployment:
     """Return the deployment with a dispute between the cluster's value and those of its nodes."""
     facts = [deployment.fact(field), *(node.fact(ON_NODE[field]) for node in deployment.nodes)]
     claims = []
@@ -146,11 +148,11 @@ def _dispute(deployment: Deployment, field: str) -> Deployment:
             source = next(iter(fact.sources), Source(deployment.name))
             claims.append(Observation(field, fact.value, source))
     # What only followed from the cluster's value, such as that it has no service pack, goes with it.
-    kept = dict(deployment.facts)
+    kept_facts = dict(deployment.facts)
     for name in list_finer_fields(field):
-        if name in kept and is_derived(name, kept[name]):
-            del kept[name]
-    return deployment.with_own_facts({**kept, field: fact_of(claims)})
+        if name in kept_facts and is_derived(name, kept_facts[name]):
+            del kept_facts[name]
+    return deployment.with_own_facts({**kept_facts, field: fact_of(claims)})
 
 
 def _has_value_of(fact: Fact, other: Fact) -> bool:
@@ -159,21 +161,21 @@ def _has_value_of(fact: Fact, other: Fact) -> bool:
 
 def _find_oldest(deployment: Deployment) -> dict[str, Fact]:
     """Return the version and purchase of the node that is furthest behind, as far as the nodes show which that is."""
-    behind: Sequence[Mapping[str, Fact]] = list(map(find_own_facts, deployment.nodes))
-    oldest: dict[str, Fact] = {}
-    # Field by field, only the nodes with the oldest value stay in `behind`.
+    oldest_nodes: Sequence[Mapping[str, Fact]] = list(map(find_own_facts, deployment.nodes))
+    oldest_facts: dict[str, Fact] = {}
+    # Field by field, only the nodes with the oldest value stay in `oldest_nodes`.
     for field in ON_NODE:
-        stated = [facts[field] for facts in behind if field in facts]
-        if not stated:
+        node_facts = [facts[field] for facts in oldest_nodes if field in facts]
+        if not node_facts:
             continue
-        if len(stated) < len(behind):
+        if len(node_facts) < len(oldest_nodes):
             # The other nodes have the cluster's value.
-            if field in LEVELS_ON_NODE and not all(_has_value_of(fact, deployment.fact(field)) for fact in stated):
+            if field in LEVELS_ON_NODE and not all(_has_value_of(fact, deployment.fact(field)) for fact in node_facts):
                 break
             continue
-        oldest[field] = min(stated, key=lambda fact: _rank(field, fact))
-        behind = [facts for facts in behind if _has_value_of(facts[field], oldest[field])]
-    return oldest
+        oldest_facts[field] = min(node_facts, key=lambda fact: _rank(field, fact))
+        oldest_nodes = [facts for facts in oldest_nodes if _has_value_of(facts[field], oldest_facts[field])]
+    return oldest_facts
 
 
 def _rank(field: str, fact: Fact) -> tuple[object, ...]:
@@ -191,11 +193,15 @@ def _add_levels_of_builds(deployment: Deployment) -> Deployment:
         if NODE_BUILD not in node.values:
             return node
         facts = {PRODUCT: deployment.fact(PRODUCT), **find_own_facts(node)}
-        alone = derive(deployment_of("", facts))
-        if RELEASE not in alone.facts:
+        node_deployment = derive(deployment_of("", facts))
+        if RELEASE not in node_deployment.facts:
             # Most open-source releases are only named after their version.
             levels = find_levels(str(deployment.values.get(PRODUCT)), str(node.values[NODE_BUILD]))
-            alone = alone.with_facts({field: Known(value, node.fact(NODE_BUILD).sources) for field, value in levels.items()})
-        return node.with_facts({own: alone.facts[field] for field, own in LEVELS_ON_NODE.items() if field in alone.values})
+            node_deployment = node_deployment.with_facts(
+                {field: Known(value, node.fact(NODE_BUILD).sources) for field, value in levels.items()}
+            )
+        return node.with_facts(
+            {node_field: node_deployment.facts[field] for field, node_field in LEVELS_ON_NODE.items() if field in node_deployment.values}
+        )
 
     return deployment.map_nodes(add_levels)

@@ -34,65 +34,65 @@ class Waiting(NamedTuple):
 
 
 def solve(evaluator: Evaluator, waiting: Sequence[Waiting], context: Context) -> tuple[Values, set[str]]:
-    """Return values for the fields that clauses wait for, and the fields for which none were found."""
+    """Return values with which the `waiting` clauses pass, and the fields for which none were found."""
     values: Values = {}
     unsolved: set[str] = set()
     for group in _group_by_shared_fields(waiting):
-        rules = [member.judged for member in group]
+        rules = [rule.judged for rule in group]
         task = (_search, context.ignores_ends and any(rule.clause.life_cycle for rule in rules))
-        fitting = evaluator.recalled(task, rules, work=partial(_search, evaluator.deployment, group, context))
-        if fitting is None:
-            unsolved |= {name for member in group for name in member.fields}
+        solution = evaluator.recalled(task, rules, work=partial(_search, evaluator.deployment, group, context))
+        if solution is None:
+            unsolved |= {field for rule in group for field in rule.fields}
         else:
-            values |= fitting
+            values |= solution
     return values, unsolved
 
 
 def _group_by_shared_fields(waiting: Sequence[Waiting]) -> list[list[Waiting]]:
     """Return the clauses in groups that share no field."""
     groups: list[list[Waiting]] = []
-    for member in waiting:
-        apart: list[list[Waiting]] = []
-        joined: list[Waiting] = []
+    for rule in waiting:
+        separate_groups: list[list[Waiting]] = []
+        merged_group: list[Waiting] = []
         for group in groups:
-            if all(member.fields.isdisjoint(other.fields) for other in group):
-                apart.append(group)
+            if all(rule.fields.isdisjoint(other.fields) for other in group):
+                separate_groups.append(group)
             else:
-                joined += group
-        groups = [*apart, [*joined, member]]
+                merged_group += group
+        groups = [*separate_groups, [*merged_group, rule]]
     return groups
 
 
 def _search(deployment: Deployment, group: Sequence[Waiting], context: Context) -> Values | None:
     """Return a value for each field with which no clause of a group is unmet; `None` if none is found in `TRIES_MAX` tries."""
-    fields = sorted({name for member in group for name in member.fields})
-    candidates = {name: list(_list_candidates(name, group, deployment)) for name in fields}
+    fields = sorted({field for rule in group for field in rule.fields})
+    candidates = {field: list(_list_candidates(field, group, deployment)) for field in fields}
     # The field with the fewest values first: a dead end shows early.
-    fields.sort(key=lambda name: len(candidates[name]))
-    narrow_first = sorted(group, key=lambda member: len(member.fields))
-    codes_of = context.runner([member.judged for member in narrow_first])
+    fields.sort(key=lambda field: len(candidates[field]))
+    narrow_first = sorted(group, key=lambda rule: len(rule.fields))
+    codes_of = context.runner([rule.judged for rule in narrow_first])
     tries = 0
     # Partial assignments that failed a clause; they fail whatever the other fields are.
     dead_ends: list[Values] = []
 
-    def assign_next_field(so_far: Values, made: Deployment) -> Values | None:
+    def assign_next_field(assigned: Values, partial_deployment: Deployment) -> Values | None:
         nonlocal tries
-        name = fields[len(so_far)]
-        for value in candidates[name]:
+        field = fields[len(assigned)]
+        for value in candidates[field]:
             tries += 1
             if tries > TRIES_MAX:
                 return None
-            values = {**so_far, name: value}
+            values = {**assigned, field: value}
             if any(dead_end.items() <= values.items() for dead_end in dead_ends):
                 continue
-            longer = with_values(made, {name: value})
-            unmet = _find_unmet(narrow_first, codes_of(longer), longer, values)
+            extended = with_values(partial_deployment, {field: value})
+            unmet = _find_unmet(narrow_first, codes_of(extended), extended, values)
             if unmet is not None:
                 dead_ends.append({field: values[field] for field in unmet.fields if field in values})
                 continue
             if len(values) == len(fields):
                 return values
-            solution = assign_next_field(values, longer)
+            solution = assign_next_field(values, extended)
             if solution is not None:
                 return solution
         return None
@@ -102,16 +102,16 @@ def _search(deployment: Deployment, group: Sequence[Waiting], context: Context) 
 
 def _find_unmet(group: Sequence[Waiting], codes: Iterator[int], deployment: Deployment, values: Values) -> Waiting | None:
     """Return the first clause that fails, or else one that stays unknown although all its fields have a value."""
-    unknown = []
-    for member, code in zip(group, codes, strict=True):
+    undecided = []
+    for rule, code in zip(group, codes, strict=True):
         if code == CODE_FALSE:
-            return member
-        if code == CODE_UNKNOWN and member.fields <= values.keys():
-            unknown.append(member)
-    if not unknown:
+            return rule
+        if code == CODE_UNKNOWN and rule.fields <= values.keys():
+            undecided.append(rule)
+    if not undecided:
         return None
     evaluator = Evaluator(deployment)
-    return next((member for member in unknown if not _waits_for_others(member, evaluator)), None)
+    return next((rule for rule in undecided if not _waits_for_others(rule, evaluator)), None)
 
 
 def _waits_for_others(waiting: Waiting, evaluator: Evaluator) -> bool:
@@ -120,15 +120,15 @@ def _waits_for_others(waiting: Waiting, evaluator: Evaluator) -> bool:
     return any(read.field not in waiting.fields for read in (*applies.missing, *requires.missing))
 
 
-def _list_candidates(name: str, group: Sequence[Waiting], deployment: Deployment) -> Iterator[Value | Absence]:
+def _list_candidates(field: str, group: Sequence[Waiting], deployment: Deployment) -> Iterator[Value | Absence]:
     """Yield the values of a field that these clauses distinguish: those they name first, in descending order."""
-    reading = [member.judged for member in group if name in member.fields]
-    atoms = [atom for judged in reading for atom in judged.tests.get(name, ())]
+    outcomes = [rule.judged for rule in group if field in rule.fields]
+    atoms = [atom for judged in outcomes for atom in judged.tests.get(field, ())]
     equalities = [atom for atom in atoms if isinstance(atom, Is)]
-    named = {value for atom in equalities for value in atom.values}
-    candidates = list(dict.fromkeys(candidate_values(name, list(dict.fromkeys(atoms)))))
-    yield from (value for value in reversed(candidates) if value in named)
-    yield from (value for value in reversed(candidates) if value not in named)
+    named_values = {value for atom in equalities for value in atom.values}
+    candidates = list(dict.fromkeys(candidate_values(field, list(dict.fromkeys(atoms)))))
+    yield from (value for value in reversed(candidates) if value in named_values)
+    yield from (value for value in reversed(candidates) if value not in named_values)
     # A clause that compares the nodes names no value, and only that of another node meets it.
-    of_nodes = dict.fromkeys(node.values[name] for node in deployment.nodes if name in node.values)
-    yield from (value for value in of_nodes if value not in candidates)
+    node_values = dict.fromkeys(node.values[field] for node in deployment.nodes if field in node.values)
+    yield from (value for value in node_values if value not in candidates)

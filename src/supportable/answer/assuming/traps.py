@@ -1,4 +1,7 @@
-"""Finds what most often ends support for a design, and is not settled by the input."""
+"""Finds the traps of a design that the input does not rule out. A trap is a common mistake that ends support.
+
+Each has a sentence that states the good case, and may have a `fault`: the facts of the bad case.
+"""
 
 from collections.abc import Sequence
 
@@ -13,36 +16,36 @@ from supportable.policy.tables.defaults import TRAPS_MAX, Trap, traps
 def find_traps(
     known: Deployment, with_defaults: Deployment, assumed: Sequence[Assumption], in_doubt: Sequence[str] = ()
 ) -> dict[str, Choice | None]:
-    """Return the good case of each trap with its fault, the likeliest first, except those that the answer asks to confirm."""
-    stated = known.node_views()
-    settled = set.intersection(*map(set, stated)).union(in_doubt)
-    settled.update(field for assumption in assumed if assumption.ask for field in assumption.fields)
+    """Return each trap's sentence with its fault, the likeliest first. Those that the answer asks to confirm are left out."""
+    stated_views = known.node_views()
+    settled_fields = set.intersection(*map(set, stated_views)).union(in_doubt)
+    settled_fields.update(field for assumption in assumed if assumption.ask for field in assumption.fields)
     nodes = with_defaults.node_views()
-    of_design: dict[str, Trap] = {}
+    design_traps: dict[str, Trap] = {}
     for trap in traps():
         if _may_have_size(known, trap.nodes) and any(fits(trap.when, node) for node in nodes):
-            of_design.setdefault(trap.says, trap)
-    unsettled = []
+            design_traps.setdefault(trap.says, trap)
+    open_traps = []
     # Settled traps count towards the limit, or each reply would bring up new ones.
-    for trap in list(of_design.values())[:TRAPS_MAX]:
-        is_settled = bool(trap.settled_by) and settled.issuperset(trap.settled_by)
+    for trap in list(design_traps.values())[:TRAPS_MAX]:
+        is_settled = bool(trap.settled_by) and settled_fields.issuperset(trap.settled_by)
         # Every node may have another value for one of the fault's facts.
-        is_ruled_out = any(all(node.get(field, value) != value for node in stated) for field, value in _list_facts(trap))
+        is_ruled_out = any(all(node.get(field, value) != value for node in stated_views) for field, value in _list_facts(trap))
         if not is_settled and not is_ruled_out:
-            unsettled.append(trap)
-    return {trap.says: trap.fault for trap in unsettled if not _is_case_of_another(trap, unsettled)}
+            open_traps.append(trap)
+    return {trap.says: trap.fault for trap in open_traps if not _is_case_of_another(trap, open_traps)}
 
 
 def _may_have_size(known: Deployment, size: int) -> bool:
     """Return whether the cluster may have this number of nodes; 0 is any. A partial list can only grow."""
     if not size:
         return True
-    listed = len(known.nodes)
-    return listed == size if known.node_list.complete else listed <= size
+    node_count = len(known.nodes)
+    return node_count == size if known.node_list.complete else node_count <= size
 
 
 def _is_case_of_another(trap: Trap, others: Sequence[Trap]) -> bool:
-    """Return whether a circumstance of the fault is another trap's fault. Whoever has none of a thing needs no word on one kind of it."""
+    """Return whether the trap only arises where another trap's fault is present. Warning of that other trap is then enough."""
     circumstances = _list_facts(trap)[1:]
     return any(fault in circumstances for other in others for fault in _list_facts(other)[:1])
 

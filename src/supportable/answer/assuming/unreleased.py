@@ -32,13 +32,13 @@ _UPDATE_PREFIXES = {"workload.service_pack": "SP", "workload.cumulative_update":
 
 
 def unreleased(judged: Iterable[ClauseOutcome]) -> list[str]:
-    """Return a question for each statement by which the update that was named does not exist."""
+    """Return a question for each statement of a pack that says that the named update does not exist."""
     questions = []
     for outcome in _select_statements(judged, CODE_TRUE):
         if _is_dated(outcome):
             questions.append(outcome.clause.says)
         else:
-            subject = next((what for field, what in _NOT_UPDATES.items() if field in outcome.fields), "an update")
+            subject = next((noun for field, noun in _NOT_UPDATES.items() if field in outcome.fields), "an update")
             questions.append(f"Is there such {subject}? {outcome.clause.says}")
     return questions
 
@@ -53,8 +53,8 @@ def _select_statements(judged: Iterable[ClauseOutcome], code: int) -> Iterator[C
 def unknown_versions(known: Deployment) -> Iterator[str]:
     """Yield a question for each version that `known_releases` does not know, of products that have no life cycle in the packs."""
     for values in known.node_views():
-        for entry, version in unknown_releases(values):
-            yield f"Is there such a release as {entry.name} {version}? The newest known release is {entry.newest}."
+        for product, version in unknown_releases(values):
+            yield f"Is there such a release as {product.name} {version}? The newest known release is {product.newest}."
 
 
 def find_early_fields(judged: Iterable[ClauseOutcome]) -> set[str]:
@@ -63,11 +63,11 @@ def find_early_fields(judged: Iterable[ClauseOutcome]) -> set[str]:
     return {field for outcome in announced for field in outcome.fields}
 
 
-def assume_released(judged: Iterable[ClauseOutcome], unnamed: Collection[str]) -> Iterator[Assumption]:
+def assume_released(judged: Iterable[ClauseOutcome], unlisted_fields: Collection[str]) -> Iterator[Assumption]:
     """Yield the assumption that only released updates are installed, for assumed fields that no other assumption lists."""
-    read = {name for outcome in _select_statements(judged, CODE_UNKNOWN) for name in outcome.fields}
-    numbers = {name for name in read if name.endswith(_UPDATE_FIELDS)}
-    fields = numbers.intersection(unnamed)
+    read_fields = {name for outcome in _select_statements(judged, CODE_UNKNOWN) for name in outcome.fields}
+    update_fields = {name for name in read_fields if name.endswith(_UPDATE_FIELDS)}
+    fields = update_fields.intersection(unlisted_fields)
     if fields:
         yield Assumption(
             text="only released updates are installed",
@@ -88,29 +88,29 @@ def with_updates_of_the_day(defaulted: Defaulted, context: Context, *, strict: I
     waiting = [outcome for outcome in _select_statements(strict, CODE_UNKNOWN) if _is_dated(outcome)]
     if not waiting:
         return defaulted
-    deployment, entries = defaulted.deployment, dict(defaulted.entries)
+    deployment, defaults_by_field = defaulted.deployment, dict(defaulted.entries)
     evaluator = Evaluator(context.known, context.memory)
     for field, prefix in _UPDATE_PREFIXES.items():
-        if field not in entries:
+        if field not in defaults_by_field:
             continue
-        latest = evaluator.recalled((_latest, field), waiting, work=partial(_latest, field, context, waiting))
+        latest = evaluator.recalled((_find_latest_released, field), waiting, work=partial(_find_latest_released, field, context, waiting))
         if latest is None:
             continue
         deployment = with_values(deployment, {field: latest})
-        if entries[field].values[field] is not AS_REQUIRED:
+        if defaults_by_field[field].values[field] is not AS_REQUIRED:
             name = f"{prefix}{latest}" if latest else "no update"
-            entries[field] = entries[field]._replace(
+            defaults_by_field[field] = defaults_by_field[field]._replace(
                 says=f"{name} is installed, as of that date", values={field: (latest,)}, if_so=f"{name} is installed"
             )
-    return defaulted._replace(deployment=deployment, entries=entries)
+    return defaulted._replace(deployment=deployment, entries=defaults_by_field)
 
 
-def _latest(field: str, context: Context, waiting: Sequence[ClauseOutcome]) -> int | None:
+def _find_latest_released(field: str, context: Context, waiting: Sequence[ClauseOutcome]) -> int | None:
     """Return the number before the first one that these statements mark as unreleased."""
-    codes = context.runner(waiting)
+    run_codes = context.runner(waiting)
     for number in range(UPDATES_MAX):
         with_next = with_values(context.known, {field: number + 1})
-        if CODE_TRUE in codes(with_next):
+        if CODE_TRUE in run_codes(with_next):
             return number
     return None
 

@@ -1,1 +1,1 @@
-"""Finds which products and questions the rules cover, and builds the rows of the stack."""
+"""Finds which products and questions the rules cover, and builds the stack: the table of products with their statuses."""

@@ -52,7 +52,7 @@ _PARTS_OF_A_RELEASE = ("nodes.os.minor_release", "nodes.os.service_pack")
 
 
 class Answered(NamedTuple):
-    """A required question and the passing clauses that answer it. `is_awaited` if another clause on it still needs a fact."""
+    """A required question and the passing clauses that answer it. With `is_awaited`, another clause on it still needs a fact."""
 
     question: RequiredQuestion
     clauses: Sequence[ClauseOutcome]
@@ -65,14 +65,14 @@ class Gap(NamedTuple):
     text: str
     fields: frozenset[str] = frozenset()
     compares_nodes: bool = False
-    """Whether only the whole cluster can raise it, and no kind of member alone."""
+    """Whether it arises only for the whole cluster, and not for one kind of node alone."""
 
 
 class Completeness(NamedTuple):
     """The result of checking the required questions."""
 
     fine: tuple[PassedCheck, ...]
-    """The allowed topics."""
+    """The passed checks of the topics, that is, of the named features that the system uses."""
     conditions: tuple[Assumption, ...]
     """The conditions under which they are allowed."""
     answered: tuple[Answered, ...]
@@ -96,13 +96,13 @@ class Completeness(NamedTuple):
         return {field for gap in self.gaps for field in gap.fields}
 
 
-class _Questions:
-    """Sorts the required questions of a deployment, one after the other."""
+class _QuestionClassifier:
+    """Classifies the required questions of a deployment one by one, and collects the results."""
 
     def __init__(self, with_defaults: WithDefaults, context: Context) -> None:
         self._deployment, self._known = with_defaults.deployment, context.known
-        self._left_out = context.left_out
-        self._products = products_of(context.known, context.known, context.involved, ()) if context.left_out else []
+        self._unselected_vendors = context.left_out
+        self._products = products_of(context.known, context.known, context.involved, unknown=()) if context.left_out else []
         self.passing = Passing(with_defaults.judged)
         undecided = list(with_defaults.undecided())
         self.waiting = [rule for rule, missing in undecided if missing]
@@ -116,53 +116,54 @@ class _Questions:
         self.undated: set[str] = set()
         self.fields_accounted_for: set[str] = set()
 
-    def sort(self, question: RequiredQuestion) -> None:
+    def classify(self, question: RequiredQuestion) -> None:
         """Record a question as answered, as uncovered, or as waiting for facts."""
         answers = self.passing.find_answers(question)
         vendors = [rule.pack.issuer for rule in answers]
         is_awaited = any(would_answer(question, rule) for rule in self.waiting)
         silent = [rule for rule in self.unclaimed if would_answer(question, rule)]
-        claimed = [rule for rule in silent if not _about_more(rule, question, known=self._known)]
-        self.unclaimed = [rule for rule in self.unclaimed if rule not in claimed]
+        rules_of_question = [rule for rule in silent if not _reads_more_than_question(rule, question, known=self._known)]
+        self.unclaimed = [rule for rule in self.unclaimed if rule not in rules_of_question]
 
         if any(rule.pack.issuer not in vendors for rule in silent):
-            # One vendor's yes does not answer for another.
+            # One vendor's support does not answer for another vendor.
             self._add_uncovered(question, vendors[0] if vendors else "")
-        elif any(predates_a_release(rule, self._deployment) for rule in claimed):
-            # Its list is complete, so a rule that merely has no objection does not answer for it.
-            self._add_uncovered(question, "")
+        elif any(predates_a_release(rule, self._deployment) for rule in rules_of_question):
+            # The rule lists all accepted releases, and cannot know this one. Another rule that merely has no objection does not answer for
+            # it.
+            self._add_uncovered(question, issuer="")
         elif answers:
             self.answered.append(Answered(question, answers, is_awaited))
-            self.silent = [rule for rule in self.silent if rule not in claimed]
-            self.fields_accounted_for |= _covered_by_an_answer(question)
+            self.silent = [rule for rule in self.silent if rule not in rules_of_question]
+            self.fields_accounted_for |= _fields_covered_by_answer(question)
         elif is_awaited:
             # A rule that could answer needs a fact, so the question and the facts that raised it stay open.
-            self.fields_accounted_for |= _raised_by(question)
+            self.fields_accounted_for |= _triggering_fields(question)
         elif _is_confirmed(question, self._deployment):
-            self.fields_accounted_for |= _covered_by_an_answer(question)
-        elif self._find_addressee(question) in self._left_out:
+            self.fields_accounted_for |= _fields_covered_by_answer(question)
+        elif self._find_responsible_vendor(question) in self._unselected_vendors:
             # The vendor who would have to answer is not part of this check.
             self.fields_accounted_for |= fields_of(question)
         elif missing := _list_missing_fields(question, self._deployment):
             self.lacking += missing
             self.fields_accounted_for |= fields_of(question)
         else:
-            self._add_uncovered(question, "")
+            self._add_uncovered(question, issuer="")
             if question.life_cycle:
                 self.undated.update(question.reads)
 
     def list_fields_left_out(self) -> set[str]:
         """Return the known fields of the application, if its vendor was left out. No other vendor need have a rule on them."""
-        if not any(product.layer is Layer.APPLICATION and product.issuer in self._left_out for product in self._products):
+        if not any(product.layer is Layer.APPLICATION and product.issuer in self._unselected_vendors for product in self._products):
             return set()
         return {field for field in self._known.values if field.startswith("workload.")}
 
-    def _find_addressee(self, question: RequiredQuestion) -> str:
+    def _find_responsible_vendor(self, question: RequiredQuestion) -> str:
         """Return the vendor that would have to answer a question: that of the topmost product that it is about."""
-        about = fields_of(question)
+        question_fields = fields_of(question)
         if not question.life_cycle:
-            about.add(SYSTEM)  # Whether a guest is supported is for its own vendor to say, not for the platform's.
-        return next((product.issuer for product in self._products if about.intersection(product.fields)), "")
+            question_fields.add(SYSTEM)  # Whether a guest is supported is for its own vendor to say, not for the platform's.
+        return next((product.issuer for product in self._products if question_fields.intersection(product.fields)), "")
 
     def _add_uncovered(self, question: RequiredQuestion, issuer: str) -> None:
         text = Placeholders(issuer, self._deployment).fill(question.question) or question.question
@@ -174,19 +175,19 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict:
     """Check which required questions are answered, and whether a rule reads each topic and each unusual fact."""
     known = context.known
     failed, waived_fields = _decided_by_failure(context, strict)
-    questions = _Questions(with_defaults, context)
+    questions = _QuestionClassifier(with_defaults, context)
     for question in questions_for(with_defaults.deployment):
         is_left_out = question.system and context.os_elsewhere
         if not is_left_out and not any(would_answer(question, rule) for rule in failed):
-            questions.sort(question)
+            questions.classify(question)
     # No rule waits for an unknown minor release, but one of two stated ones may have ended.
     questions.lacking += filter(known.is_disputed, _PARTS_OF_A_RELEASE)
 
-    read = set(questions.passing.readers)
+    read_fields = set(questions.passing.readers)
     # A rule that waits for a fact may still cover an unusual one; the answer is then open instead.
-    awaited = {name for rule in questions.waiting for name in rule.required}
-    topics = topic_results(with_defaults, known, read=read | awaited)
-    accounted_for = read | awaited | waived_fields | questions.fields_accounted_for | topics.accounted_for
+    awaited_fields = {name for rule in questions.waiting for name in rule.required}
+    topics = topic_results(with_defaults, known, read=read_fields | awaited_fields)
+    accounted_for = read_fields | awaited_fields | waived_fields | questions.fields_accounted_for | topics.accounted_for
     # A vendor who advises against something is not silent about it.
     accounted_for |= {name for advice in not_followed(with_defaults.judged, known) for name in advice.fields}
     accounted_for |= shipped_with_system(known) | questions.list_fields_left_out()
@@ -195,19 +196,19 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict:
 
     uncovered = [*topics.not_covered, *questions.uncovered]
     uncovered += [(text, ()) for text in (*unreleased(strict), *unknown_versions(known))]
-    uncovered += _question_short_term_systems(known)
-    unusual = list(_question_unusual_facts(known, accounted_for))
-    uncovered += unusual
+    uncovered += _ask_about_short_term_os(known)
+    unusual_questions = list(_ask_about_unusual_facts(known, accounted_for))
+    uncovered += unusual_questions
     for text, field in _list_differences(known, with_defaults.judged):
         if field in waived_fields:
             continue
-        if not _may_differ_meanwhile(field, known):
+        if not _may_differ_during_upgrade(field, known):
             uncovered.append((text, [field]))
         elif ROLLING not in known.values:
             # The difference is fine during an upgrade, so ask whether one is in progress.
             questions.lacking.append(ROLLING)
-    uncovered += [_question_silent_rule(rule, known) for rule in questions.unclaimed]
-    accepted, acceptable = _sort_features([*topics.not_covered, *unusual], known)
+    uncovered += [_ask_about_silent_rule(rule, known) for rule in questions.unclaimed]
+    accepted, acceptable = _split_features([*topics.not_covered, *unusual_questions], known)
     gaps = _distinct_gaps((text, fields) for text, fields in uncovered if text not in accepted)
     if about_agent := question_foreign_agent(known):
         gaps = (Gap(about_agent, frozenset({FENCE_AGENT}), compares_nodes=True), *gaps)
@@ -217,7 +218,7 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict:
         answered=tuple(questions.answered),
         gaps=gaps,
         lacking=tuple(dict.fromkeys((*topics.lacking, *questions.lacking))),
-        read=read,
+        read=read_fields,
         silent=tuple(questions.silent),
         undated=questions.undated,
         accepted=tuple(accepted.values()),
@@ -225,7 +226,7 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict:
     )
 
 
-def _question_short_term_systems(known: Deployment) -> Iterator[tuple[str, Sequence[str]]]:
+def _ask_about_short_term_os(known: Deployment) -> Iterator[tuple[str, Sequence[str]]]:
     """Yield a question for cluster software that ships with a short-term system. Vendors write its rules for their long-term releases."""
     for node in known.node_views():
         if node.get(SYSTEM) in short_term_releases(SYSTEM) and SERVICE in shipped_with_system(known):
@@ -233,8 +234,8 @@ def _question_short_term_systems(known: Deployment) -> Iterator[tuple[str, Seque
             yield f"Is {software} supported on {system}, a short-term release?", (SYSTEM,)
 
 
-def _sort_features(uncovered: Sequence[tuple[str, Sequence[str]]], known: Deployment) -> tuple[dict[str, str], list[str]]:
-    """Return the names of the accepted features by their questions, and the names of those that could be accepted."""
+def _split_features(uncovered: Sequence[tuple[str, Sequence[str]]], known: Deployment) -> tuple[dict[str, str], list[str]]:
+    """Split the uncovered features: return the names of the accepted ones by their question, and those that could be accepted."""
     if not uncovered:
         return {}, []
     # Imported lazily for fast startup: rules cover most systems.
@@ -260,7 +261,7 @@ def predates_a_release(rule: ClauseOutcome, deployment: Deployment) -> bool:
     return False
 
 
-def _covered_by_an_answer(question: RequiredQuestion) -> set[str]:
+def _fields_covered_by_answer(question: RequiredQuestion) -> set[str]:
     """Return the yes/no fields that raise a question: support for a hypervisor also covers the fact that the nodes are virtual."""
     return {atom.field for atom in atoms_of(question.when) if atom == Is(atom.field, (True,))}
 
@@ -294,28 +295,28 @@ def passed_checks_of(completeness: Completeness, with_defaults: WithDefaults, en
         if not question.life_cycle:
             # That two products go together stays true, whatever further rules have to assume.
             deciding = clauses[:1] if is_about_products(question) else clauses
-            if is_awaited or any(_asked_about(clause, with_defaults) for clause in deciding):
+            if is_awaited or any(_passes_by_asked_assumption(clause, with_defaults) for clause in deciding):
                 continue
         checks += passed_checks(question, clauses, with_defaults.deployment, end_dates)
     return tuple(dict.fromkeys(checks))
 
 
 def _decided_by_failure(context: Context, strict: Sequence[ClauseOutcome]) -> tuple[list[ClauseOutcome], set[str]]:
-    """Return the failing clauses that leave their question no longer open, and the fields of those that the vendor waived."""
-    broken = [judged for judged in strict if judged.code == CODE_FALSE]
-    waived = [judged for judged in broken if judged.clause.id in context.waived]
+    """Return the failed clauses that settle their question, and the fields of those that are waived or ignored."""
+    false_clauses = [judged for judged in strict if judged.code == CODE_FALSE]
+    waived = [judged for judged in false_clauses if judged.clause.id in context.waived]
     waived += context.ignored
-    counting = []
-    for judged in broken:
+    settling = []
+    for judged in false_clauses:
         if judged.can_lower_status or leaves_full_support(judged):
-            counting.append(judged)
-    return counting + waived, {name for judged in waived for name in judged.required}
+            settling.append(judged)
+    return settling + waived, {name for judged in waived for name in judged.required}
 
 
-def _question_silent_rule(silent: ClauseOutcome, known: Deployment) -> tuple[str, list[str]]:
+def _ask_about_silent_rule(silent: ClauseOutcome, known: Deployment) -> tuple[str, list[str]]:
     vendor, fields = issuer_name(silent.pack.issuer), fields_required(silent.clause, silent.pack)
     if choice := _name_stated_choice(silent, known):
-        # It names no release, or each upgrade would seem to open a new question.
+        # The question names no release. Otherwise each upgrade would seem to open a new one.
         return f"Does {vendor} support {choice} on this system?", fields
     # The vendor may well say it in the part that was not read.
     source = vendor if silent.clause.confidence == "full" else f"The known part of {vendor}'s document"
@@ -339,53 +340,53 @@ def _name_stated_choice(rule: ClauseOutcome, known: Deployment) -> str:
     return name_of(field, value) if isinstance(value, str) and value != OTHER else ""
 
 
-def _about_more(silent: ClauseOutcome, needed: RequiredQuestion, *, known: Deployment) -> bool:
+def _reads_more_than_question(silent: ClauseOutcome, question: RequiredQuestion, *, known: Deployment) -> bool:
     """Return whether an undecided clause also reads a stated configuration fact that the question is not about."""
-    about = {*fields_of(needed), *IDENTIFYING_FIELDS} - ({"workload.product"} if needed.by_product else set())
+    question_fields = {*fields_of(question), *IDENTIFYING_FIELDS} - ({"workload.product"} if question.by_product else set())
     stated = known_fields(known)
-    return not stated.isdisjoint(silent.required - about)
+    return not stated.isdisjoint(silent.required - question_fields)
 
 
-def _asked_about(answer: ClauseOutcome, with_defaults: WithDefaults) -> bool:
+def _passes_by_asked_assumption(answer: ClauseOutcome, with_defaults: WithDefaults) -> bool:
     """Return whether a clause passes by an assumption that the user is asked to confirm; it is then not listed as passed."""
-    entries = with_defaults.defaulted.entries
-    if not any(entries[field].question for field in answer.required if field in entries):
+    defaults_by_field = with_defaults.defaulted.entries
+    if not any(defaults_by_field[field].question for field in answer.required if field in defaults_by_field):
         return False
     _, requires = with_defaults.evaluator.at(answer)
-    return any(entries[field].question for field in assumed_fields(requires.reads) if field in entries)
+    return any(defaults_by_field[field].question for field in assumed_fields(requires.reads) if field in defaults_by_field)
 
 
 def _list_missing_fields(question: RequiredQuestion, deployment: Deployment) -> list[str]:
     missing = []
     for field in (*question.requires, *question.reads):
-        owners = deployment.nodes if FIELDS[field].listing else (deployment,)
-        if any(field not in owner.values for owner in owners):
+        fact_holders = deployment.nodes if FIELDS[field].listing else (deployment,)
+        if any(field not in owner.values for owner in fact_holders):
             missing.append(field)
     return missing
 
 
-def fields_of(needed: RequiredQuestion) -> set[str]:
+def fields_of(question: RequiredQuestion) -> set[str]:
     """Return the fields that a question is about."""
-    return {*_raised_by(needed), *needed.requires, *needed.reads, *needed.requires_any, *needed.reads_any}
+    return {*_triggering_fields(question), *question.requires, *question.reads, *question.requires_any, *question.reads_any}
 
 
-def _raised_by(needed: RequiredQuestion) -> set[str]:
+def _triggering_fields(question: RequiredQuestion) -> set[str]:
     """Return the fields whose values trigger a question. A test for a whole release family does not count."""
-    return {atom.field for atom in atoms_of(needed.when) if not is_family_test(atom)}
+    return {atom.field for atom in atoms_of(question.when) if not is_family_test(atom)}
 
 
-def _question_unusual_facts(known: Deployment, read: set[str]) -> Iterator[tuple[str, list[str]]]:
-    """Yield a question for each known fact that differs from its default and is not in `read`."""
+def _ask_about_unusual_facts(known: Deployment, read_fields: set[str]) -> Iterator[tuple[str, list[str]]]:
+    """Yield a question for each known fact that differs from its default and is not in `read_fields`."""
     # A cluster-wide default may also depend on the nodes.
-    around = known.node_views()
-    unread = {field for values in around for field in values} - read
-    for entry in defaults_of(unread):
-        for field in entry.values:
-            if field not in unread:
+    node_views = known.node_views()
+    unread_fields = {field for values in node_views for field in values} - read_fields
+    for default in defaults_of(unread_fields):
+        for field in default.values:
+            if field not in unread_fields:
                 continue
-            usual = entry.usual(field)
-            for values in around:
-                if usual and _is_unusual(field, values, usual=usual, when=entry.when) and not is_part_of_the_design(field, values):
+            usual = default.usual(field)
+            for values in node_views:
+                if usual and _is_unusual(field, values, usual=usual, when=default.when) and not is_part_of_the_design(field, values):
                     yield support_question(field, values[field]), [field]
 
 
@@ -395,7 +396,7 @@ def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: Con
     return values.get(field, ABSENT) not in (ABSENT, *usual) and fits(when, values)
 
 
-def _may_differ_meanwhile(field: str, known: Deployment) -> bool:
+def _may_differ_during_upgrade(field: str, known: Deployment) -> bool:
     """Return whether the vendor's own rolling procedure leads through a difference, and that upgrade may be in progress."""
     upgrade = known.values.get(ROLLING, BOTH_LAYERS)
     is_upgraded = any(field in FIELDS_OF_LAYER[layer] for layer in list_stated_layers(upgrade))
@@ -403,11 +404,11 @@ def _may_differ_meanwhile(field: str, known: Deployment) -> bool:
 
 
 def _list_differences(known: Deployment, judged: Sequence[ClauseOutcome]) -> Iterator[tuple[str, str]]:
-    """Yield the known differences between nodes that no requirement compares."""
+    """Yield the question and the field for each known difference between nodes that no requirement compares."""
     nodes = known.nodes
     for difference in node_differences():
-        within = "nodes.os.release" if difference.field in _PARTS_OF_A_RELEASE else ""
-        values = {(node.values.get(within), node.values[difference.field]) for node in nodes if difference.field in node.values}
+        release_field = "nodes.os.release" if difference.field in _PARTS_OF_A_RELEASE else ""
+        values = {(node.values.get(release_field), node.values[difference.field]) for node in nodes if difference.field in node.values}
         releases = {release for release, _ in values if release is not None}
         has_several_values = len({value for _, value in values}) > 1
         # With one value for each release, only the releases differ.

@@ -1,4 +1,4 @@
-"""Finds a fence agent that works on the platform of no node, as one that was left behind by a move."""
+"""Finds a fence agent that works on none of the nodes' platforms, such as one that was left behind by a migration."""
 
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
@@ -20,8 +20,10 @@ def question_foreign_agent(known: Deployment) -> str:
         return ""
     if all(_CAN_BE_FENCED in node.values and not is_derived(_CAN_BE_FENCED, node.fact(_CAN_BE_FENCED)) for node in known.nodes):
         return ""  # The input says of each node if it can be fenced, as it may be by an emulated or a second device.
-    entries = [entry for entry in platform_values() if (entry.field, entry.value) == (FENCE_AGENT, agent)]
-    if not entries or any(_may_work_on(entry, node) for entry in entries for node in known.node_views()):
+    agent_platforms = [
+        platform_value for platform_value in platform_values() if (platform_value.field, platform_value.value) == (FENCE_AGENT, agent)
+    ]
+    if not agent_platforms or any(_may_work_on(platform_value, node) for platform_value in agent_platforms for node in known.node_views()):
         return ""
     return (
         f"Can the nodes be fenced? Their agent ({name_of(FENCE_AGENT, agent)}) is made for another platform. "
@@ -29,10 +31,10 @@ def question_foreign_agent(known: Deployment) -> str:
     )
 
 
-def _may_work_on(entry: PlatformValue, node: Known) -> bool:
+def _may_work_on(platform_value: PlatformValue, node: Known) -> bool:
     hypervisor = node.get(HYPERVISOR)
     if hypervisor == "other":
         return True
     # A guest may see only the hypervisor that its platform is built on.
     built_on_it = [{**node, HYPERVISOR: platform} for platform, base in FIELDS[HYPERVISOR].built_on if base == hypervisor]
-    return any(truth_for(entry.when, values) is not FALSE for values in (node, *built_on_it))
+    return any(truth_for(platform_value.when, values) is not FALSE for values in (node, *built_on_it))

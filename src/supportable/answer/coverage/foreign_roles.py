@@ -1,6 +1,6 @@
-"""Takes a role that the operating system does not include, such as `IIS 10` on RHEL, for software that was not checked.
+"""Treats a role that the operating system does not include, such as `IIS 10` on RHEL, as software that was not checked.
 
-A written value is read alone, and the operating system may come from another file or a later reply. So this is part of step 1.
+This cannot be done while the value is parsed, because the operating system may come from another file or a later reply.
 """
 
 from supportable.facts.deployment import Deployment
@@ -12,16 +12,16 @@ _AS_ROLE = ((PRODUCT, "other"),)
 
 
 def doubt_foreign_roles(deployment: Deployment) -> Deployment:
-    """Return the deployment with the words for each such role as unread."""
-    others = [written for written in deployment.words if written.fields == _AS_ROLE]
+    """Return the deployment with the phrase for each such role marked as unread."""
+    role_phrases = [phrase for phrase in deployment.words if phrase.fields == _AS_ROLE]
     # In a sentence, a role may run on another machine.
-    if not others or deployment.from_question:
+    if not role_phrases or deployment.from_question:
         return deployment
-    systems = {node[SYSTEM] for node in deployment.node_views() if SYSTEM in node}
-    unread = {}
-    for written in others:
-        # Under a key that is no field's, the words include the key: `role: RDS`.
-        name = written.words.rpartition(": ")[2]
-        if is_foreign_role(name, systems):
-            unread[written] = Interpretation(name, "", (), written.source, field=PRODUCT)
-    return deployment.with_words([unread.get(written, written) for written in deployment.words])
+    os_releases = {node[SYSTEM] for node in deployment.node_views() if SYSTEM in node}
+    replacements = {}
+    for phrase in role_phrases:
+        # Under a key that names no field, the phrase includes the key: `role: RDS`.
+        name = phrase.words.rpartition(": ")[2]
+        if is_foreign_role(name, os_releases):
+            replacements[phrase] = Interpretation(name, "", (), phrase.source, field=PRODUCT)
+    return deployment.with_words([replacements.get(phrase, phrase) for phrase in deployment.words])

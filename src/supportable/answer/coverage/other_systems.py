@@ -17,7 +17,7 @@ from supportable.policy.tables.products import OtherSystem, list_dated_systems, 
 
 
 def other_systems(deployment: Deployment) -> list[str]:
-    """Return the systems that evidence or typed words name, if a node has no release."""
+    """Return the names of the uncovered operating systems that evidence or typed words name, if a node has no known release."""
     facts = [node.fact(SYSTEM) for node in deployment.nodes if SYSTEM not in node.values]
     if deployment.nodes and not facts:
         return []
@@ -26,39 +26,41 @@ def other_systems(deployment: Deployment) -> list[str]:
     for fact in facts:
         if isinstance(fact, Unknown) and fact.sources and not fact.disputed:
             reasons.append(fact.reason)
-    unread = [words for words in deployment.words if not words.fields]
-    text = "\n".join({*reasons, *(words.words for words in unread)})
+    unread_phrases = [phrase for phrase in deployment.words if not phrase.fields]
+    text = "\n".join({*reasons, *(phrase.words for phrase in unread_phrases)})
     if not text:
         return []
-    named = [system.name for system in systems_without_policy() if _has_any(text, system.words)]
-    if named:
-        return named
-    # Today's readers also record the words, so a reason alone is a stored fact.
-    stored = "" if any(words.field == SYSTEM for words in unread) else "\n".join(reasons)
-    return [system.name for system in list_dated_systems() if _has_any(stored, system.words)]
+    names = [system.name for system in systems_without_policy() if _has_any_word(text, system.words)]
+    if names:
+        return names
+    # Readers now record the typed phrase too. So a reason without one comes from a deployment that an earlier release stored.
+    stored_reasons = "" if any(phrase.field == SYSTEM for phrase in unread_phrases) else "\n".join(reasons)
+    return [system.name for system in list_dated_systems() if _has_any_word(stored_reasons, system.words)]
 
 
 def find_system_without_release(deployment: Deployment) -> OtherSystem | None:
     """Return the system with a life cycle that was named by words which fit several of its releases."""
-    unread = [words for words in deployment.words if not words.fields]
-    # The `text` of unread words lists what they might mean.
-    ambiguous = "\n".join(words.words for words in unread if words.text)
+    unread_phrases = [phrase for phrase in deployment.words if not phrase.fields]
+    # The `meaning` of an unread phrase lists what it might mean.
+    ambiguous = "\n".join(phrase.words for phrase in unread_phrases if phrase.text)
     if not ambiguous:
         return None
-    return next((system for system in list_dated_systems() if _has_any(ambiguous, system.words)), None)
+    return next((system for system in list_dated_systems() if _has_any_word(ambiguous, system.words)), None)
 
 
 def what_runs(known: Deployment, stated: Deployment) -> str:
     """Describe the application, the cluster software and the `stated` nodes; empty if neither product is known."""
 
-    def named(*fields: str) -> str:
+    def name_first_known(*fields: str) -> str:
         values = ((field, known.values.get(field)) for field in fields)
         return next((name_of(field, value) for field, value in values if value not in (None, ABSENT, "other")), "")
 
-    service, version = named("cluster.service"), known.values.get("cluster.version")
+    service, version = name_first_known("cluster.service"), known.values.get("cluster.version")
     if service and isinstance(version, str):
         service += f" {version}"
-    parts = [part for part in (named("workload.release", "workload.product"), named("workload.topology"), service) if part]
+    parts = [
+        part for part in (name_first_known("workload.release", "workload.product"), name_first_known("workload.topology"), service) if part
+    ]
     nodes = [node.name for node in stated.nodes] if stated.node_list.complete else []
     if not parts:
         return ""
@@ -66,5 +68,5 @@ def what_runs(known: Deployment, stated: Deployment) -> str:
     return f"{products}; nodes {joined(nodes)}." if nodes else f"{products}."
 
 
-def _has_any(text: str, words: Iterable[str]) -> bool:
+def _has_any_word(text: str, words: Iterable[str]) -> bool:
     return any(re.search(rf"(?i)\b{re.escape(word)}(?![a-z])", text) for word in words)

@@ -23,45 +23,45 @@ from supportable.policy.tables.required_questions import RequiredQuestion
 
 
 def passed_checks(
-    needed: RequiredQuestion, answers: Sequence[ClauseOutcome], deployment: Deployment, end_dates: Sequence[EndDate]
+    question: RequiredQuestion, answers: Sequence[ClauseOutcome], deployment: Deployment, end_dates: Sequence[EndDate]
 ) -> Iterator[PassedCheck]:
     """Yield the question's `fine` sentence once for each group of nodes that it describes alike, with their earliest end date."""
-    saying = sorted((answer for answer in answers if _says_so(needed, answer)), key=partial(_distance, needed))
-    groups = node_groups(deployment, needed.fine)
+    relevant_answers = sorted((answer for answer in answers if _is_about_question(question, answer)), key=partial(_rank_answer, question))
+    groups = node_groups(deployment, question.fine)
     for group in groups:
-        applying = saying if len(groups) == 1 else [answer for answer in saying if _applies(answer, group)]
-        if not applying:
+        group_answers = relevant_answers if len(groups) == 1 else [answer for answer in relevant_answers if _applies(answer, group)]
+        if not group_answers:
             continue
         # A sentence on the deployment's release must not take the date of a node that has another.
-        names = [node.name for node in group.nodes if RELEASE not in placeholders_of(needed.fine) or not has_own_version(node, group)]
-        end = first_end(end_dates, applying, names) if "end" in placeholders_of(needed.fine) else None
-        source = end.rule if end else applying[0]
-        text = Placeholders(source.pack.issuer, group, (), end.day if end else None).fill(needed.fine)
+        names = [node.name for node in group.nodes if RELEASE not in placeholders_of(question.fine) or not has_own_version(node, group)]
+        end = first_end(end_dates, group_answers, names) if "end" in placeholders_of(question.fine) else None
+        source = end.rule if end else group_answers[0]
+        text = Placeholders(source.pack.issuer, group, end=end.day if end else None).fill(question.fine)
         if text is not None:
             yield PassedCheck(source.pack.issuer, source.clause.id, text, in_stack=True)
 
 
-def is_about_products(needed: RequiredQuestion) -> bool:
+def is_about_products(question: RequiredQuestion) -> bool:
     """Return whether a question asks only which products run, and not how they are set up."""
-    return _subject(needed).issubset(IDENTIFYING_FIELDS)
+    return _fields_asked_about(question).issubset(IDENTIFYING_FIELDS)
 
 
-def _subject(needed: RequiredQuestion) -> set[str]:
-    return {*needed.requires, *needed.requires_any, *needed.reads, *needed.reads_any}
+def _fields_asked_about(question: RequiredQuestion) -> set[str]:
+    return {*question.requires, *question.requires_any, *question.reads, *question.reads_any}
 
 
-def _says_so(needed: RequiredQuestion, answer: ClauseOutcome) -> bool:
+def _is_about_question(question: RequiredQuestion, answer: ClauseOutcome) -> bool:
     """Return whether a clause is about the question. One that only has the question's subject in its scope is not."""
-    if needed.life_cycle or needed.id in answer.clause.answers:
+    if question.life_cycle or question.id in answer.clause.answers:
         return True
-    return not _subject(needed).isdisjoint(answer.required)
+    return not _fields_asked_about(question).isdisjoint(answer.required)
 
 
-def _distance(needed: RequiredQuestion, answer: ClauseOutcome) -> tuple[bool, bool, int]:
+def _rank_answer(question: RequiredQuestion, answer: ClauseOutcome) -> tuple[bool, bool, int]:
     """Rank a clause: does it name the question, require nothing else, and read what the sentence names?"""
-    other_subjects = answer.required.difference(_subject(needed), IDENTIFYING_FIELDS, LISTINGS)
-    unread = set(placeholders_of(needed.fine)).difference(answer.fields)
-    return needed.id not in answer.clause.answers, bool(other_subjects), len(unread)
+    other_subjects = answer.required.difference(_fields_asked_about(question), IDENTIFYING_FIELDS, LISTINGS)
+    unread_placeholders = set(placeholders_of(question.fine)).difference(answer.fields)
+    return question.id not in answer.clause.answers, bool(other_subjects), len(unread_placeholders)
 
 
 def _applies(answer: ClauseOutcome, group: Deployment) -> bool:

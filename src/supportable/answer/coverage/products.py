@@ -28,8 +28,8 @@ from supportable.policy.engine.templates import render_template
 from supportable.policy.tables.products import LayerField, Maker, layer_fields, makers
 
 OTHER = "other"
-_NO_NAME = re.compile(r"(?i)^(?:for|without|instead|rather|in place) |\bnot |n['\u2019]t ")
-"""Words that say what a product is for, or what it is not."""
+_NOT_A_NAME = re.compile(r"(?i)^(?:for|without|instead|rather|in place) |\bnot |n['\u2019]t ")
+"""Matches a phrase that says what a product is for, or what it is not, and so is not its name."""
 
 
 class Product(NamedTuple):
@@ -66,20 +66,20 @@ class _Origin(NamedTuple):
 def products_of(known: Deployment, stated: Deployment, involved: Sequence[str], unknown: Sequence[Product]) -> list[Product]:
     """Return the products from the top layer down, except components. `known` has derived facts and collapsed nodes."""
     products = []
-    for entry in layer_fields():
-        named = [product for product in unknown if product.fields == entry.fields]
-        products += named
-        groups = _by_name(entry, known)
+    for layer in layer_fields():
+        unknown_in_layer = [product for product in unknown if product.fields == layer.fields]
+        products += unknown_in_layer
+        groups = _group_nodes_by_product(layer, known)
         if len(groups) > 1:
             # A collapsed node stands for others, whose names are needed now.
-            groups = _by_name(entry, with_derived(stated))
+            groups = _group_nodes_by_product(layer, with_derived(stated))
         for name, nodes in groups.items():
-            is_listed_already = named and _view(known, nodes[0]).get(entry.field) == OTHER
+            is_listed_already = unknown_in_layer and _node_view(known, nodes[0]).get(layer.field) == OTHER
             if not name or is_listed_already:
                 continue
-            if name == entry.other:
-                name = _written_name(entry.field, stated) or name
-            product = _product(entry, name, known, nodes, involved=involved)
+            if name == layer.other:
+                name = _find_typed_name(layer.field, stated) or name
+            product = _make_product(layer, name, known, nodes, involved=involved)
             if product is None:
                 continue
             if len(groups) > 1:
@@ -88,37 +88,37 @@ def products_of(known: Deployment, stated: Deployment, involved: Sequence[str], 
     return products
 
 
-def _written_name(field: str, stated: Deployment) -> str:
+def _find_typed_name(field: str, stated: Deployment) -> str:
     """Return the names that stand for the value `other`, such as "Keepalived"."""
     names = []
     for phrase in stated.words:
         if (field, OTHER) not in phrase.fields:
             continue
-        is_name = OTHER not in phrase.words.lower() and not _NO_NAME.search(phrase.words)
+        is_name = OTHER not in phrase.words.lower() and not _NOT_A_NAME.search(phrase.words)
         if is_name:
             names.append(phrase.words)
     return ", ".join(dict.fromkeys(names))
 
 
-def _by_name(entry: LayerField, deployment: Deployment) -> dict[str, list[Item]]:
+def _group_nodes_by_product(layer: LayerField, deployment: Deployment) -> dict[str, list[Item]]:
     """Group the nodes by the name of their product in a layer; the name is empty where they have none."""
     groups: dict[str, list[Item]] = {}
     for node in deployment.nodes or (Item("", {}, {}),):
-        groups.setdefault(_name(entry, _view(deployment, node)), []).append(node)
+        groups.setdefault(_name_product(layer, _node_view(deployment, node)), []).append(node)
     return groups
 
 
-def _view(deployment: Deployment, node: Item) -> Values:
+def _node_view(deployment: Deployment, node: Item) -> Values:
     return with_own_version({**deployment.values, **node.values})
 
 
-def _name(entry: LayerField, values: Values) -> str:
-    value = values.get(entry.field, ABSENT)
+def _name_product(layer: LayerField, values: Values) -> str:
+    value = values.get(layer.field, ABSENT)
     if value is ABSENT:
         return ""
     if value == OTHER:
-        return entry.other
-    point_release = point_release_name(values) if entry.field == SYSTEM else ""
+        return layer.other
+    point_release = point_release_name(values) if layer.field == SYSTEM else ""
 
     def text_of(field: str) -> str | None:
         if point_release and field in (SYSTEM, SYSTEM_SERVICE_PACK):
@@ -128,7 +128,7 @@ def _name(entry: LayerField, values: Values) -> str:
         # Service pack 0 is no part of a name.
         return None if values.get(field, ABSENT) in (ABSENT, 0) else name_of(field, values[field])
 
-    template = next((maker.name for maker in _naming_makers(entry.field) if fits(maker.when, values)), entry.name)
+    template = next((maker.name for maker in _naming_makers(layer.field) if fits(maker.when, values)), layer.name)
     return render_template(template, text_of, capital=False) or ""
 
 
@@ -139,25 +139,25 @@ def _naming_makers(field: str) -> list[Maker]:
     return [maker for maker in of_field if "{" in maker.name]
 
 
-def _product(entry: LayerField, name: str, known: Deployment, nodes: Sequence[Item], *, involved: Sequence[str]) -> Product | None:
-    view = _view(known, nodes[0])
-    origin = _origin(entry.field, view)
+def _make_product(layer: LayerField, name: str, known: Deployment, nodes: Sequence[Item], *, involved: Sequence[str]) -> Product | None:
+    view = _node_view(known, nodes[0])
+    origin = _find_origin(layer.field, view)
     # A cloud's hypervisor is part of the cloud, unless another vendor has rules for it.
-    in_a_cloud = entry.field == HYPERVISOR and view.get(CLOUD, ABSENT) is not ABSENT
-    if in_a_cloud and (origin.issuer not in involved or origin.issuer == _origin(CLOUD, view).issuer):
+    in_a_cloud = layer.field == HYPERVISOR and view.get(CLOUD, ABSENT) is not ABSENT
+    if in_a_cloud and (origin.issuer not in involved or origin.issuer == _find_origin(CLOUD, view).issuer):
         return None
-    if view[entry.field] == OTHER:
-        origin = _listed_as(entry.field, known) or origin
-    values = {field: view[field] for field in entry.fields if view.get(field, ABSENT) is not ABSENT}
-    owners = nodes if FIELDS[entry.field].listing else (known,)
+    if view[layer.field] == OTHER:
+        origin = _find_listed_origin(layer.field, known) or origin
+    values = {field: view[field] for field in layer.fields if view.get(field, ABSENT) is not ABSENT}
+    fact_holders = nodes if FIELDS[layer.field].listing else (known,)
     sources: list[Source] = []
-    for owner in owners:
+    for holder in fact_holders:
         for field in values:
-            sources += owner.fact(field).sources
+            sources += holder.fact(field).sources
     return Product(
-        layer=Layer(entry.layer),
+        layer=Layer(layer.layer),
         name=origin.name or name,
-        fields=entry.fields,
+        fields=layer.fields,
         values=values,
         sources=tuple(dict.fromkeys(sources)),
         vendor=origin.vendor,
@@ -166,7 +166,7 @@ def _product(entry: LayerField, name: str, known: Deployment, nodes: Sequence[It
     )
 
 
-def _origin(field: str, view: Values) -> _Origin:
+def _find_origin(field: str, view: Values) -> _Origin:
     for maker in makers():
         if maker.field == field and fits(maker.when, view):
             return _origin_by_maker(maker, view)
@@ -183,17 +183,17 @@ def _origin_by_maker(maker: Maker, view: Values) -> _Origin:
     if maker.with_system:
         # Its release is that of the operating system, so its name has no version.
         name = maker.name or name_of(maker.field, view[maker.field])
-        return _origin(SYSTEM, view)._replace(with_system=True, name=name)
+        return _find_origin(SYSTEM, view)._replace(with_system=True, name=name)
     if not maker.issuer:
         return _Origin(name=maker.name)
-    # `_name` has filled in a template already.
+    # `_name_product` has filled in a template already.
     name = "" if maker in _naming_makers(maker.field) else maker.name
     return _Origin(issuer_name(maker.issuer), maker.issuer, name=name)
 
 
 def shipped_with_system(known: Deployment) -> set[str]:
     """Return the fields whose product ships with the operating system of every node. It needs no rule of its own."""
-    views = [_view(known, node) for node in known.nodes] or [known.values]
+    views = [_node_view(known, node) for node in known.nodes] or [known.values]
     shipped = set()
     for maker in makers():
         if maker.with_system and all(fits(maker.when, view) for view in views):
@@ -201,54 +201,55 @@ def shipped_with_system(known: Deployment) -> set[str]:
     return shipped
 
 
-def _listed_as(field: str, known: Deployment) -> _Origin | None:
+def _find_listed_origin(field: str, known: Deployment) -> _Origin | None:
     """Return the name and vendor that the list of third-party components gives for the value `other`."""
     for item in known.listing(THIRD_PARTY).items:
-        entry = listed(item.facts)
-        if entry and entry.component.product and entry.implies.get(field) == OTHER:
-            return _Origin(entry.component.maker, name=entry.component.product)
+        listed_component = listed(item.facts)
+        if listed_component and listed_component.component.product and listed_component.implies.get(field) == OTHER:
+            return _Origin(listed_component.component.maker, name=listed_component.component.product)
     return None
 
 
 def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
     """Return the products that were named or detected, and that no pack knows."""
-    without_facts = [words for words in stated.words if not words.fields]
-    # Words with a `text` have possible meanings, so they are ambiguous and not unknown.
-    unread = [words for words in without_facts if not words.text]
+    without_facts = [phrase for phrase in stated.words if not phrase.fields]
+    # A phrase with a `meaning` is ambiguous, and not unknown.
+    unknown_phrases = [phrase for phrase in without_facts if not phrase.text]
     products = []
-    for entry in layer_fields():
-        naming_fields = (entry.field, RELEASE) if RELEASE in entry.fields else (entry.field,)
-        written = [words for words in unread if words.field in naming_fields]
-        if written and _lacks_a_value(entry.field, known):
+    for layer in layer_fields():
+        naming_fields = (layer.field, RELEASE) if RELEASE in layer.fields else (layer.field,)
+        phrases = [phrase for phrase in unknown_phrases if phrase.field in naming_fields]
+        if phrases and _lacks_a_value(layer.field, known):
             # The words for a field of the whole system, such as a product and its release, are one name.
-            names = [[words] for words in written] if FIELDS[entry.field].listing else [written]
-            for parts in names:
-                name = " ".join(dict.fromkeys(word for words in parts for word in words.words.split()))  # Without repeating a word.
-                products.append(Product(Layer(entry.layer), name, entry.fields, {}, tuple(words.source for words in parts)))
-        elif entry.field == SYSTEM:
+            phrase_groups = [[phrase] for phrase in phrases] if FIELDS[layer.field].listing else [phrases]
+            for parts in phrase_groups:
+                name = " ".join(dict.fromkeys(word for phrase in parts for word in phrase.words.split()))  # Without repeating a word.
+                sources = tuple(phrase.source for phrase in parts)
+                products.append(Product(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
+        elif layer.field == SYSTEM:
             for name in other_systems(stated):
-                unnamed = [node for node in stated.nodes if SYSTEM not in node.values]
-                sources = tuple(source for node in unnamed for source in node.fact(SYSTEM).sources)
-                products.append(Product(Layer(entry.layer), name, entry.fields, {}, sources))
+                nodes_without_os = [node for node in stated.nodes if SYSTEM not in node.values]
+                sources = tuple(source for node in nodes_without_os for source in node.fact(SYSTEM).sources)
+                products.append(Product(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
     distinct = {(product.layer, product.name): product for product in products}
     return list(distinct.values())
 
 
 def _lacks_a_value(field: str, known: Deployment) -> bool:
-    owners = known.nodes if FIELDS[field].listing else ()
-    return any(owner.values.get(field, OTHER) == OTHER for owner in owners or (known,))
+    fact_holders = known.nodes if FIELDS[field].listing else ()
+    return any(holder.values.get(field, OTHER) == OTHER for holder in fact_holders or (known,))
 
 
 def component_products(known: Deployment) -> Iterator[Product]:
     """Yield the third-party components, except the kinds that have a layer of their own."""
-    single = {kind.id for kind in component_kinds() if kind.single}
+    kinds_with_own_layer = {kind.id for kind in component_kinds() if kind.single}
     facts = {product.id: product.fact for product in products()}
     items = []
     for item in known.listing(THIRD_PARTY).items:
         if entry := listed(item.facts):
             items.append((entry, item))
     for component in components_of(known):
-        if component.kinds[0] in single:
+        if component.kinds[0] in kinds_with_own_layer:
             continue
         values = dict(facts.get(component.id, {}))
         entries = [entry for entry, _ in items if entry.component.id == component.id]

@@ -17,8 +17,8 @@ from supportable.policy.engine.topics import topics_of
 
 def without_repeats(failed: Sequence[Failure], known: Deployment) -> list[Failure]:
     """Leave out the failure of a topic rule if the same vendor objects, at least as strongly, to the field that says the same."""
-    certain = [failure for failure in failed if failure.is_certain]
-    field_failures = [failure for failure in certain if not failure.judged.clause.part_of]
+    certain_failures = [failure for failure in failed if failure.is_certain]
+    field_failures = [failure for failure in certain_failures if not failure.judged.clause.part_of]
     kept = []
     for failure in failed:
         is_of_topic_rule = bool(failure.judged.clause.part_of)
@@ -38,7 +38,7 @@ def _repeats(topic_failure: Failure, field_failure: Failure, known: Deployment) 
         # That a minor release gets no updates at all includes that each of its update streams has ended.
         return topic_rule.pack.id == field_rule.pack.id
     if field_rule.counts_items and not topic_rule.counts_items:
-        # "Pacemaker, RHEL 8, clvmd, 1 node" has two problems: a second node cures the rule on single nodes, but not that on clvmd.
+        # "Pacemaker, RHEL 8, clvmd, 1 node" has two problems: a second node fixes the rule on single nodes, but not that on clvmd.
         return False
 
     topics = topics_of(known).intersection(topics_read(topic_rule))

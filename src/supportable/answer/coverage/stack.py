@@ -56,7 +56,12 @@ class _Affirmation(NamedTuple):
 
 
 class Stack:
-    """Makes the rows for the products of one system. Unless it `is_identified`, a product without a passed rule is still open."""
+    """Makes the rows for the products of one system.
+
+    `failed` are the failures that count, and `waiting` the rules that wait for a fact. Until the system `is_identified`, a product without
+    a passed rule is open instead of not checked. If the nodes differ, `of_kinds` has the outcomes for each kind of node, by the names of
+    its nodes.
+    """
 
     def __init__(
         self,
@@ -72,54 +77,60 @@ class Stack:
     ) -> None:
         self._end_dates = end_dates
         self._products, self._context, self._is_identified = products, context, is_identified
-        self._outcomes = [_on_its_nodes(product, outcomes, context, of_kinds) for product in products]
-        self._lifted = {*context.waived, *(failure.judged.clause.id for failure in failed if failure.bought)}
-        standing = [failure for failure in failed if not failure.bought]
-        self._objections = [_Objection(_status_after(failure), failure.judged) for failure in standing]
+        self._outcomes = [_outcomes_on_its_nodes(product, outcomes, context, of_kinds) for product in products]
+        self._lifted_clauses = {*context.waived, *(failure.judged.clause.id for failure in failed if failure.bought)}
+        unlifted_failures = [failure for failure in failed if not failure.bought]
+        self._objections = [_Objection(_status_after(failure), failure.judged) for failure in unlifted_failures]
         self._objections += [_Objection(RowStatus.OPEN, judged) for judged in waiting]
         # Nothing is asked once all support is lost, so a rule that waits for a fact then leaves an affirmed row as it is.
-        self._is_lost = any(status is RowStatus.NOT_SUPPORTED for status, _ in self._objections)
+        self._is_support_lost = any(status is RowStatus.NOT_SUPPORTED for status, _ in self._objections)
         # For each objection, the products that it counts against.
-        self._owners = [*map(self._find_failing, standing), *map(self._objected_to, waiting)]
-        self._systems = [index for index, product in enumerate(products) if product.layer is Layer.OPERATING_SYSTEM]
+        self._products_by_objection = [*map(self._find_failing_products, unlifted_failures), *map(self._find_objected_products, waiting)]
+        self._os_indexes = [index for index, product in enumerate(products) if product.layer is Layer.OPERATING_SYSTEM]
 
     def rows(self) -> tuple[StackRow, ...]:
         """Return a row for each product."""
-        return tuple(self._row(index) for index in range(len(self._products)))
+        return tuple(self._make_row(index) for index in range(len(self._products)))
 
-    def _row(self, index: int) -> StackRow:
+    def _make_row(self, index: int) -> StackRow:
         product = self._products[index]
         where = tuple(dict.fromkeys(map(location_of, product.sources)))
         row = StackRow(product.layer, product.name, product.vendor or None, kind=product.kind, nodes=product.nodes, where=where)
         row = row._replace(
             loaded=product.loaded, lacks_version=_lacks_version(product), is_left_out=product.issuer in self._context.left_out
         )
-        objections = self._against(index)
-        affirmed = None
+        objections = self._list_objections(index)
+        affirmation = None
         if not self._is_unlisted_cluster(index):
-            affirmed = self._by_its_vendor(index) or self._by_another_vendor(index)
-        end = affirmed.end if affirmed and affirmed.end else self._find_next_end(index)
+            affirmation = self._affirm_by_own_vendor(index) or self._affirm_by_other_vendor(index)
+        end = affirmation.end if affirmation and affirmation.end else self._find_next_end(index)
         if end is not None:
             row = row._replace(next_end=end.day, dates_page=end.address)
         failures = [objection for objection in objections if objection.judged.code == CODE_FALSE]
-        if failures or (affirmed and self._is_lost):
+        if failures or (affirmation and self._is_support_lost):
             objections = failures
         if objections:
             status = min((objection.status for objection in objections), key=_WORST_FIRST.index)
             until = end.day if end and status is RowStatus.LIMITED else None
-            return row._replace(status=status, until=until, clauses=_ids([objection.judged for objection in objections]))
-        if affirmed:
-            issuer = affirmed.rules[0].pack.issuer
-            by = None if issuer == product.issuer else issuer_name(issuer)
-            if index in self._systems or product.with_system:
-                row = row._replace(needs_updates=needs_later_minor(self._context, product.nodes, affirmed.until or NO_DATE))
-            return row._replace(status=RowStatus.SUPPORTED, by=by, until=affirmed.until, clauses=_ids(affirmed.rules), issuer=issuer)
+            return row._replace(status=status, until=until, clauses=_list_clause_ids([objection.judged for objection in objections]))
+        if affirmation:
+            issuer = affirmation.rules[0].pack.issuer
+            other_vendor = None if issuer == product.issuer else issuer_name(issuer)
+            if index in self._os_indexes or product.with_system:
+                row = row._replace(needs_updates=needs_later_minor(self._context, product.nodes, affirmation.until or NO_DATE))
+            return row._replace(
+                status=RowStatus.SUPPORTED,
+                by=other_vendor,
+                until=affirmation.until,
+                clauses=_list_clause_ids(affirmation.rules),
+                issuer=issuer,
+            )
         # Another vendor's rule may yet speak for it.
         open_rules = [judged for status, judged in self._objections if status is RowStatus.OPEN]
         waiting = [judged for judged in open_rules if self._speaks_for(judged, product)]
         is_known_product = bool(product.values) and product.layer is not Layer.COMPONENT
         if waiting or (is_known_product and not self._is_identified):
-            return row._replace(status=RowStatus.OPEN, clauses=_ids(waiting))
+            return row._replace(status=RowStatus.OPEN, clauses=_list_clause_ids(waiting))
         return row
 
     def _list_own_rules(self, index: int) -> list[ClauseOutcome]:
@@ -130,17 +141,17 @@ class Stack:
     def _find_next_end(self, index: int) -> EndDate | None:
         """Return the end of the first phase of a product's life cycle that has not ended."""
         ends = []
-        with_life_cycle = self._systems if self._products[index].with_system else [index]
-        for dated in with_life_cycle:
-            product = self._products[dated]
-            life_cycle = [judged for judged in self._list_own_rules(dated) if _is_life_cycle_of(judged, product)]
+        with_life_cycle = self._os_indexes if self._products[index].with_system else [index]
+        for dated_index in with_life_cycle:
+            product = self._products[dated_index]
+            life_cycle = [judged for judged in self._list_own_rules(dated_index) if _is_life_cycle_of(judged, product)]
             passed = [judged for judged in life_cycle if self._passes(judged)]
             ends.append(_end_of(product, passed, self._end_dates))
         return min(filter(None, ends), key=lambda end: end.day, default=None)
 
-    def _find_failing(self, failure: Failure) -> Collection[int]:
+    def _find_failing_products(self, failure: Failure) -> Collection[int]:
         """Return the products that a failure counts against. Of several releases, these are the ones on whose nodes it fails."""
-        releases = self._objected_to(failure.judged)
+        releases = self._find_objected_products(failure.judged)
         on_their_nodes = []
         for index in releases:
             nodes = self._products[index].nodes
@@ -151,27 +162,27 @@ class Stack:
         rejected = [index for index, product in enumerate(self._products) if _needs_another_version(product, failure.judged)]
         return [*(on_their_nodes or releases), *rejected]
 
-    def _objected_to(self, judged: ClauseOutcome) -> Collection[int]:
+    def _find_objected_products(self, judged: ClauseOutcome) -> Collection[int]:
         """Return the products that a failed rule counts against: its vendor's, in the highest layer that the rule names.
 
         A rule on fencing names the cluster software, so it counts against that, and not against the same vendor's operating system.
         """
-        about = {index: product for index, product in enumerate(self._products) if product.issuer == judged.pack.issuer}
-        if not about:
+        candidates = {index: product for index, product in enumerate(self._products) if product.issuer == judged.pack.issuer}
+        if not candidates:
             # A pack need not say who makes its product.
             without_vendor = {index: product for index, product in enumerate(self._products) if not product.vendor}
-            about = {index: product for index, product in without_vendor.items() if names(judged, product.values)}
+            candidates = {index: product for index, product in without_vendor.items() if names(judged, product.values)}
         if judged.clause.life_cycle:
-            named = [index for index, product in about.items() if release_field(judged) in product.fields]
+            named_indexes = [index for index, product in candidates.items() if release_field(judged) in product.fields]
         else:
-            named = [index for index, product in about.items() if names(judged, product.values)]
-        if not named:
+            named_indexes = [index for index, product in candidates.items() if names(judged, product.values)]
+        if not named_indexes:
             if judged.code != CODE_FALSE:
                 return ()
             # A failure that names none of the vendor's products counts against its operating system, or else its topmost product.
-            systems = [index for index, product in about.items() if product.layer is Layer.OPERATING_SYSTEM]
-            named = systems or list(about)
-        releases = [index for index, product in about.items() if product.fields == about[named[0]].fields]
+            os_indexes = [index for index, product in candidates.items() if product.layer is Layer.OPERATING_SYSTEM]
+            named_indexes = os_indexes or list(candidates)
+        releases = [index for index, product in candidates.items() if product.fields == candidates[named_indexes[0]].fields]
         not_passing = [index for index in releases if self._does_not_pass(judged, index)]
         if judged.code != CODE_FALSE and judged.compares_nodes and len(releases) > 1:
             return ()  # Whether the releases may run together leaves each its date.
@@ -186,34 +197,37 @@ class Stack:
         _, requires = self._outcomes[index].evaluator.at(judged)
         return requires.truth is not Truth.TRUE
 
-    def _against(self, index: int) -> list[_Objection]:
+    def _list_objections(self, index: int) -> list[_Objection]:
         """Return the objections to a product, and to the life cycle of what it ships with."""
         ships_with = self._find_what_it_ships_with(self._products[index])
         objections = []
-        for objection, owners in zip(self._objections, self._owners, strict=True):
-            is_inherited = objection.judged.clause.life_cycle and not ships_with.isdisjoint(owners)
-            if index in owners or is_inherited:
+        for objection, product_indexes in zip(self._objections, self._products_by_objection, strict=True):
+            is_inherited = objection.judged.clause.life_cycle and not ships_with.isdisjoint(product_indexes)
+            if index in product_indexes or is_inherited:
                 objections.append(objection)
         return objections
 
     def _find_what_it_ships_with(self, product: Product) -> set[int]:
         """Return the operating systems, or the application whose own clustering a product is."""
         if product.with_system:
-            return set(self._systems)
+            return set(self._os_indexes)
         if product.layer is not Layer.CLUSTER or product.values.get(SERVICE) != "other" or not product.issuer:
             return set()
         releases = {index for index, other in enumerate(self._products) if other.layer is Layer.APPLICATION}
         # Where the nodes differ, each release has its own row.
         return releases if len(releases) == 1 and self._products[min(releases)].issuer == product.issuer else set()
 
-    def _by_its_vendor(self, index: int) -> _Affirmation | None:
-        """Return the first of these that speaks for a product: the system that it ships with, its life cycle, a rule that names it."""
+    def _affirm_by_own_vendor(self, index: int) -> _Affirmation | None:
+        """Return the affirmation by a product's own vendor.
+
+        The first of these decides: the operating system that it ships with, its life cycle, a rule that names it.
+        """
         product, own_rules = self._products[index], self._list_own_rules(index)
         if product.with_system:
             if any(self._is_silent_on(judged, product.fields[:1], product.values) for judged in own_rules):
                 return None
-            if affirmed := self._by_the_systems():
-                return affirmed
+            if affirmation := self._affirm_by_os():
+                return affirmation
         life_cycle = [judged for judged in own_rules if _is_life_cycle_of(judged, product)]
         if life_cycle:
             # No other rule stands in for a life cycle that does not list the release.
@@ -228,15 +242,15 @@ class Stack:
                 return _Affirmation([judged])
         return None
 
-    def _by_the_systems(self) -> _Affirmation | None:
+    def _affirm_by_os(self) -> _Affirmation | None:
         """Return the affirmation of the operating system that ends first, if every one is affirmed."""
         affirmations = []
-        for system in self._systems:
-            affirmed = self._by_its_vendor(system)
-            if affirmed is None:
+        for os_index in self._os_indexes:
+            affirmation = self._affirm_by_own_vendor(os_index)
+            if affirmation is None:
                 return None
-            affirmations.append(affirmed)
-        return min(affirmations, key=lambda affirmed: (affirmed.until is None, affirmed.until), default=None)
+            affirmations.append(affirmation)
+        return min(affirmations, key=lambda affirmation: (affirmation.until is None, affirmation.until), default=None)
 
     def _is_unlisted_cluster(self, index: int) -> bool:
         """Return whether the maker of cluster software has a table of versions that lacks this system. No other rule stands in for it."""
@@ -253,14 +267,14 @@ class Stack:
             return False  # It only waits for a fact.
         return any(field in judged.required for field in fields) and not lists(judged, values)
 
-    def _by_another_vendor(self, index: int) -> _Affirmation | None:
+    def _affirm_by_other_vendor(self, index: int) -> _Affirmation | None:
         """Return a passed rule of a vendor that has no objection, unless the product has a life cycle of its own."""
         product = self._products[index]
         if any(_is_life_cycle_of(judged, product) for judged in self._list_own_rules(index)):
             return None
-        objecting = {judged.pack.issuer for _, judged in self._objections if self._speaks_for(judged, product)}
+        objecting_issuers = {judged.pack.issuer for _, judged in self._objections if self._speaks_for(judged, product)}
         for judged in self._outcomes[index].judged:
-            if judged.pack.issuer not in objecting and self._passes(judged) and self._speaks_for(judged, product):
+            if judged.pack.issuer not in objecting_issuers and self._passes(judged) and self._speaks_for(judged, product):
                 return _Affirmation([judged])
         return None
 
@@ -273,7 +287,7 @@ class Stack:
         return lists(judged, product.values) or not must_be_listed
 
     def _passes(self, judged: ClauseOutcome) -> bool:
-        holds = judged.code == CODE_TRUE or (judged.code == CODE_FALSE and judged.clause.id in self._lifted)
+        holds = judged.code == CODE_TRUE or (judged.code == CODE_FALSE and judged.clause.id in self._lifted_clauses)
         return holds and can_affirm(judged.clause)
 
 
@@ -286,23 +300,20 @@ def _needs_another_version(product: Product, failed: ClauseOutcome) -> bool:
     return any(field in failed.required for field in version_fields)
 
 
-def _on_its_nodes(
+def _outcomes_on_its_nodes(
     product: Product, outcomes: EvaluatedRules, context: Context, of_kinds: Mapping[tuple[str, ...], EvaluatedRules]
 ) -> EvaluatedRules:
-    """Return the outcomes for the nodes that run a product, with their own release of it.
-
-    Where nodes differ, `of_kinds` has the outcomes for each group of like nodes, by their names.
-    """
+    """Return the outcomes for the nodes that run a product, with their own release of it."""
     deployment = outcomes.evaluator.deployment
     has_own_release = product.values.get(RELEASE) not in (None, deployment.values.get(RELEASE))
     if product.nodes is None and not has_own_release:
         return outcomes
     names = set(product.nodes or (node.name for node in deployment.nodes))
-    running = [rules for of_kind, rules in of_kinds.items() if names.issuperset(of_kind)]
-    if running:
-        return EvaluatedRules(running[0].evaluator, list(dict.fromkeys(rule for rules in running for rule in rules.judged)))
-    part = only_nodes(deployment, names)
-    return EvaluatedRules(Evaluator(part), context.run(part))
+    kind_outcomes = [rules for of_kind, rules in of_kinds.items() if names.issuperset(of_kind)]
+    if kind_outcomes:
+        return EvaluatedRules(kind_outcomes[0].evaluator, list(dict.fromkeys(rule for rules in kind_outcomes for rule in rules.judged)))
+    subset = only_nodes(deployment, names)
+    return EvaluatedRules(Evaluator(subset), context.run(subset))
 
 
 def _lacks_version(product: Product) -> bool:
@@ -322,14 +333,14 @@ def _is_life_cycle_of(judged: ClauseOutcome, product: Product) -> bool:
 
 
 def _end_of(product: Product, life_cycle: Sequence[ClauseOutcome], end_dates: Sequence[EndDate]) -> EndDate | None:
-    of_release = []
+    release_rules = []
     for rule in life_cycle:
         # A row names the major release, which outlasts the fixes of a minor one.
         is_about_minor = rule.clause.part_of and MINOR in rule.required
         if not is_about_minor:
-            of_release.append(rule)
-    return first_end(end_dates, of_release, product.nodes)
+            release_rules.append(rule)
+    return first_end(end_dates, release_rules, product.nodes)
 
 
-def _ids(rules: Sequence[ClauseOutcome]) -> tuple[str, ...]:
+def _list_clause_ids(rules: Sequence[ClauseOutcome]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(judged.clause.id for judged in rules))

@@ -54,28 +54,28 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
 
     `known` is that deployment without its assumptions, and `read` are the fields that the clauses account for.
     """
-    stated = topics_of(with_defaults.deployment)
-    if not stated:
+    stated_topics = topics_of(with_defaults.deployment)
+    if not stated_topics:
         return TopicResults()
     topic_rules = [judged for judged in with_defaults.judged if judged.clause.part_of]
-    decided: set[str] = set()
+    decided_topics: set[str] = set()
     for judged in topic_rules:
         if judged.code in (CODE_TRUE, CODE_FALSE):
-            decided.update(topics_read(judged))
-    undecided = {topic for topic in stated - decided if not _is_left_to_fields(topic, known, read)}
-    needed = _find_needed_fields(undecided, topic_rules, with_defaults, known)
+            decided_topics.update(topics_read(judged))
+    undecided_topics = {topic for topic in stated_topics - decided_topics if not _is_left_to_fields(topic, known, read)}
+    fields_by_topic = _find_needed_fields(undecided_topics, topic_rules, with_defaults, known)
     failed = failing(with_defaults.judged)
     passed = [judged for judged in topic_rules if judged.code == CODE_TRUE]
     allowing_rules = [judged for judged in passed if not _is_refuted(judged, failed, known)]
-    uncovered = [topic for topic in sorted(undecided - needed.keys()) if _needs_a_rule(topic, known)]
-    lacking = tuple(field for topic in sorted(needed) for field in needed[topic])
-    handled = stated & (decided | undecided)
-    accounted_for = frozenset(field for topic in handled for field in fields_saying(topic, known))
+    uncovered_topics = [topic for topic in sorted(undecided_topics - fields_by_topic.keys()) if _needs_a_rule(topic, known)]
+    lacking = tuple(field for topic in sorted(fields_by_topic) for field in fields_by_topic[topic])
+    handled_topics = stated_topics & (decided_topics | undecided_topics)
+    accounted_for = frozenset(field for topic in handled_topics for field in fields_saying(topic, known))
     return TopicResults(
         fine=tuple(passed_check_of(judged, provided=open_condition(judged, known)) for judged in allowing_rules),
         conditions=conditions_of(allowing_rules, known),
         lacking=lacking,
-        not_covered=tuple(_question(topic, with_defaults) for topic in uncovered),
+        not_covered=tuple(_ask_about_topic(topic, with_defaults) for topic in uncovered_topics),
         accounted_for=accounted_for,
     )
 
@@ -96,18 +96,18 @@ def _is_left_to_fields(topic: str, known: Deployment, read: Collection[str]) -> 
 
 
 def _find_needed_fields(
-    undecided: set[str], topic_rules: Sequence[ClauseOutcome], with_defaults: WithDefaults, known: Deployment
+    undecided_topics: set[str], topic_rules: Sequence[ClauseOutcome], with_defaults: WithDefaults, known: Deployment
 ) -> dict[str, list[str]]:
     """Return the fields that each undecided topic waits for: those that contradict it, or else those that its last open rule lacks."""
-    needed: dict[str, list[str]] = {}
+    fields_by_topic: dict[str, list[str]] = {}
     for judged in topic_rules:
         if missing := _list_missing_fields(judged, with_defaults):
-            for topic in undecided.intersection(topics_read(judged)):
-                needed[topic] = missing
-    for topic in undecided:
-        if disputed := _contradicting_fields(topic, known):
-            needed[topic] = disputed
-    return needed
+            for topic in undecided_topics.intersection(topics_read(judged)):
+                fields_by_topic[topic] = missing
+    for topic in undecided_topics:
+        if disputed_fields := _contradicting_fields(topic, known):
+            fields_by_topic[topic] = disputed_fields
+    return fields_by_topic
 
 
 def _list_missing_fields(judged: ClauseOutcome, with_defaults: WithDefaults) -> list[str]:
@@ -141,13 +141,13 @@ def _needs_a_rule(topic: str, known: Deployment) -> bool:
     return not all(is_part_of_the_design(topic, values) or is_ordinary(topic, values) for values in known.node_views())
 
 
-def _question(topic: str, with_defaults: WithDefaults) -> tuple[str, tuple[str, ...]]:
+def _ask_about_topic(topic: str, with_defaults: WithDefaults) -> tuple[str, tuple[str, ...]]:
     """Return the question about a topic that no clause answers, and the fields that it is about."""
     field, value = FIELDS[topic], with_defaults.deployment.values.get(topic, True)
     if field_question := Placeholders("", with_defaults.deployment).fill(field.question):
         return field_question, (topic, *placeholders_of(field.question))
-    which = "" if value is True else f" ({name_of(topic, value)})"
-    return f"Does support cover {field.meaning}{which} here?", (topic,)
+    value_name = "" if value is True else f" ({name_of(topic, value)})"
+    return f"Does support cover {field.meaning}{value_name} here?", (topic,)
 
 
 def _is_refuted(topic_rule: ClauseOutcome, failed: Sequence[ClauseOutcome], known: Deployment) -> bool:
@@ -199,9 +199,9 @@ def passed_check_of(judged: ClauseOutcome, *, provided: str = "") -> PassedCheck
     return PassedCheck(pack.issuer, clause.id, text)
 
 
-def conditions_of(allowed: Iterable[ClauseOutcome], known: Deployment) -> tuple[Assumption, ...]:
+def conditions_of(allowing_rules: Iterable[ClauseOutcome], known: Deployment) -> tuple[Assumption, ...]:
     """Return the conditions on which clauses allow something, each once."""
-    reasons = {judged.clause.provided: judged.clause.says for judged in allowed if open_condition(judged, known)}
+    reasons = {judged.clause.provided: judged.clause.says for judged in allowing_rules if open_condition(judged, known)}
     return tuple(condition(text, why=why) for text, why in reasons.items())
 
 

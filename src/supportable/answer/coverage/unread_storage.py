@@ -1,4 +1,4 @@
-"""Turns a storage of unknown kind into doubts, so that it cannot be accepted where a rule depends on the kind."""
+"""Records each kind that an unrecognised storage might be, so that it cannot be accepted unchecked where a rule depends on the kind."""
 
 from supportable.evidence.names.written import read_value
 from supportable.facts.deployment import Deployment
@@ -7,8 +7,8 @@ from supportable.facts.unsettled import list_unread_values
 from supportable.pages.words import joined
 
 _STORAGE = "cluster.storage"
-_WRITTEN_FOR = (_STORAGE, "cluster.shared_storage_system", "nodes.data_storage")
-_SHOW_A_KIND = (*_WRITTEN_FOR, "cluster.shared_storage", "cluster.storage_spaces_direct", "uses.jbod", "uses.drbd")
+_STORAGE_FIELDS = (_STORAGE, "cluster.shared_storage_system", "nodes.data_storage")
+_FIELDS_SHOWING_KIND = (*_STORAGE_FIELDS, "cluster.shared_storage", "cluster.storage_spaces_direct", "uses.jbod", "uses.drbd")
 _KINDS = ("iSCSI", "Fibre Channel", "NFS", "SMB share", "local disks")
 _REASON = "was not recognised, and a rule depends on the kind of storage"
 _REMEDY = f"State the kind, such as {joined(_KINDS, 'or')}."
@@ -16,16 +16,16 @@ _REMEDY = f"State the kind, such as {joined(_KINDS, 'or')}."
 
 def doubt_storage(deployment: Deployment) -> Deployment:
     """Return the deployment with a record for each kind that its unread storage might be."""
-    unread = [record for record in list_unread_values(deployment) if record.field in _WRITTEN_FOR]
+    unread = [record for record in list_unread_values(deployment) if record.field in _STORAGE_FIELDS]
     if not unread or _shows_kind(deployment):
         return deployment
     records = dict.fromkeys(deployment.unsettled)
     for kind in _KINDS:
-        might = tuple(read_value(kind, _STORAGE).stated.items())
-        records[Unsettled((unread[0].field,), _REASON, unread[0].source, might, unread[0].words, _REMEDY)] = None
+        possible_values = tuple(read_value(kind, _STORAGE).stated.items())
+        records[Unsettled((unread[0].field,), _REASON, unread[0].source, possible_values, unread[0].words, _REMEDY)] = None
     return deployment._replace(unsettled=tuple(records))
 
 
 def _shows_kind(deployment: Deployment) -> bool:
     values = deployment.node_views()[0]
-    return any(value is True or isinstance(value, str) for value in map(values.get, _SHOW_A_KIND))
+    return any(value is True or isinstance(value, str) for value in map(values.get, _FIELDS_SHOWING_KIND))

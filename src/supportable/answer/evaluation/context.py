@@ -31,25 +31,28 @@ from supportable.verdict.waivers import WaiverStatus, waive
 
 
 class Context(NamedTuple):
-    """The known facts, the loaded packs of the vendors involved, and the valid waivers by clause id.
-
-    A waived clause lowers the level only to what its waiver grants. `os_elsewhere` is true if the operating system's vendor was not
-    selected or the nodes have none. `read_by` are the readers that read a file completely, `looked_for` the documents that any pack knows
-    to be missing, `read_on` the latest retrieval date of a document, and `unsigned` the packs installed by an unsigned update.
-    `uninvolved` are the selected vendors, if none of them is involved and the operating system is another vendor's.
-    """
+    """The facts of one deployment, and the packs and waivers by which it is judged."""
 
     known: Deployment
+    """The deployment with its derived facts, and with identical nodes collapsed into one. It has no defaults."""
     involved: tuple[str, ...]
+    """The vendors whose rules count."""
     packs: tuple[Compiled, ...]
     waived: Mapping[str, Waiver]
+    """The valid waivers by clause id. A waived clause lowers the level of support only to what its waiver grants."""
     os_elsewhere: bool = False
+    """Whether the operating system is not checked, because its vendor was not selected or the nodes have none."""
     read_by: frozenset[str] = frozenset()
+    """The names of the readers that read a file completely."""
     memory: SharedCache | None = None
     looked_for: tuple[LookedFor, ...] = ()
+    """The documents that any pack knows to be missing."""
     read_on: str = ""
+    """The latest date on which a document was retrieved."""
     unsigned: tuple[Pack, ...] = ()
+    """The packs that an unsigned update installed."""
     uninvolved: tuple[str, ...] = ()
+    """The selected vendors, if none of them is involved and the operating system is another vendor's."""
     available: Sequence[Compiled] = ()
     """The packs of all selected vendors, involved or not. Those that cannot apply may not be loaded."""
     ignores_ends: bool = False
@@ -65,17 +68,17 @@ class Context(NamedTuple):
         """Return the outcome of every clause that may apply to a deployment."""
         listings = collapsed_listings(deployment)
         outcomes: list[ClauseOutcome] = []
-        of_editions: list[ClauseOutcome] = []
+        edition_outcomes: list[ClauseOutcome] = []
         for compiled in self.packs:
-            judged = judged_clauses(compiled, self._run_pack(compiled, deployment, listings))
-            outcomes += judged.outcomes
-            of_editions += judged.of_editions
-        if not deployment.node_list.complete and any(waits_for_node_list(outcome, deployment) for outcome in of_editions):
-            # For the end dates of an edition, the named nodes are taken for all.
-            named = self.run(deployment.with_listing(NODES, deployment.node_list._replace(complete=True)))
-            of_editions = [outcome for outcome in named if outcome.dated_edition]
-            outcomes = [outcome for outcome in outcomes if not outcome.dated_edition] + of_editions
-        return with_edition_ends(outcomes, of_editions)
+            pack_outcomes = judged_clauses(compiled, self._run_pack(compiled, deployment, listings))
+            outcomes += pack_outcomes.outcomes
+            edition_outcomes += pack_outcomes.of_editions
+        if not deployment.node_list.complete and any(waits_for_node_list(outcome, deployment) for outcome in edition_outcomes):
+            # To find the end dates of an edition, treat the list of nodes as complete.
+            if_list_complete = self.run(deployment.with_listing(NODES, deployment.node_list._replace(complete=True)))
+            edition_outcomes = [outcome for outcome in if_list_complete if outcome.dated_edition]
+            outcomes = [outcome for outcome in outcomes if not outcome.dated_edition] + edition_outcomes
+        return with_edition_ends(outcomes, edition_outcomes)
 
     def with_deployment(self, deployment: Deployment) -> "Context":
         """Return the context of the same vendors and packs for other facts."""
@@ -83,12 +86,12 @@ class Context(NamedTuple):
 
     def runner(self, judged: Sequence[ClauseOutcome]) -> Callable[[Deployment], Iterator[int]]:
         """Return a function that yields these clauses' outcome codes for another deployment, running each pack on first use."""
-        located = [self._locate(outcome) for outcome in judged]
+        positions = [self._locate(outcome) for outcome in judged]
 
         def codes(deployment: Deployment) -> Iterator[int]:
             listings = collapsed_listings(deployment)
             codes_by_pack: dict[Compiled, Sequence[int]] = {}
-            for compiled, index in located:
+            for compiled, index in positions:
                 if compiled not in codes_by_pack:
                     codes_by_pack[compiled] = self._run_pack(compiled, deployment, listings)
                 yield codes_by_pack[compiled][index]
@@ -96,18 +99,18 @@ class Context(NamedTuple):
         return codes
 
     def _run_pack(self, compiled: Compiled, deployment: Deployment, listings: Listings) -> Sequence[int]:
-        codes = _codes(compiled, deployment, listings)
+        codes = _run_for_codes(compiled, deployment, listings)
         if not self.ignores_ends and not self.ignored:
             return codes
         index_by_id = compiled.derived(_index_clauses)
         indexes = [index_by_id[rule.clause.id] for rule in self.ignored if rule.clause.id in index_by_id]
         if self.ignores_ends:
             indexes += compiled.derived(_indexes_of_life_cycles)
-        passed = list(codes)
+        adjusted_codes = list(codes)
         for index in indexes:
-            if passed[index] == CODE_FALSE:
-                passed[index] = CODE_TRUE
-        return passed
+            if adjusted_codes[index] == CODE_FALSE:
+                adjusted_codes[index] = CODE_TRUE
+        return adjusted_codes
 
     def _locate(self, judged: ClauseOutcome) -> tuple[Compiled, int]:
         compiled = next(compiled for compiled in self.packs if compiled.pack is judged.pack)
@@ -115,11 +118,11 @@ class Context(NamedTuple):
 
 
 ContextFor = Callable[[Deployment], Context]
-"""Gives the context of any deployment, by one selection of packs and waivers."""
+"""A function that returns the context of any deployment, always from the same selection of packs and waivers."""
 
 
 def on_day(context_for: ContextFor, as_of: str) -> ContextFor:
-    """Return the same contexts with their day, where no judgement gives it."""
+    """Return a function that gives the same contexts, with `as_of` set."""
     return lambda deployment: context_for(deployment)._replace(as_of=as_of)
 
 
@@ -135,7 +138,7 @@ def _indexes_of_life_cycles(pack: Pack) -> list[int]:
     return indexes
 
 
-def _codes(compiled: Compiled, deployment: Deployment, listings: Listings) -> Sequence[int]:
+def _run_for_codes(compiled: Compiled, deployment: Deployment, listings: Listings) -> Sequence[int]:
     outcomes, _ = run_pack(compiled, deployment, listings)
     return outcomes.outcomes
 
@@ -155,14 +158,14 @@ def context_of(judgement: Judgement) -> Context:
 
 
 def context_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache) -> Context:
-    """Return the context without a judgement or waivers; strict verdicts are computed only for the user's own issuers."""
+    """Return the context for one system of a fleet. It has no waivers, and needs strict verdicts only for the user's own packs."""
     return context_for_packs(deployment, packs, applying=own_issuers_applying(deployment, packs), memory=memory)
 
 
 def own_issuers_applying(deployment: Deployment, packs: Sequence[Compiled], waivers: Sequence[WaiverStatus] = ()) -> Collection[str]:
     """Return the issuers of the user's own packs whose documents surely apply."""
-    listed = involved_issuers()
-    users_packs = [pack for pack in packs if pack.pack.issuer not in listed]
+    known_issuers = involved_issuers()
+    users_packs = [pack for pack in packs if pack.pack.issuer not in known_issuers]
     if not users_packs:
         return ()
     return {verdict.issuer for verdict in judge(deployment, users_packs, waivers) if verdict.surely_applies}
@@ -178,7 +181,7 @@ def context_for_packs(
 ) -> Context:
     """Return the context for answering by these packs.
 
-    A vendor is involved if its product is known to run there. The issuer of a user's own pack is involved if it is in `applying`.
+    A vendor is involved if its product is known to run on the system. The issuer of a user's own pack is involved if it is in `applying`.
     """
     known = with_derived(collapse_nodes(deployment))
     running = _find_running(known)
@@ -196,16 +199,16 @@ def context_for_packs(
     return context._replace(known=known, available=packs, memory=memory, os_elsewhere=os_elsewhere)
 
 
-class _Running(NamedTuple):
+class _RunningVendor(NamedTuple):
     """An issuer whose product runs on a node, and whether that product is the operating system."""
 
     issuer: str
     is_os: bool
 
 
-def _find_running(known: Deployment) -> frozenset[_Running]:
-    fields, running_on = _involving()
-    running: list[_Running] = []
+def _find_running(known: Deployment) -> frozenset[_RunningVendor]:
+    fields, running_on = _make_vendor_lookup()
+    running: list[_RunningVendor] = []
     for view in known.node_views():
         values = tuple(map(view.get, fields))
         running += running_on(values)
@@ -213,22 +216,22 @@ def _find_running(known: Deployment) -> frozenset[_Running]:
 
 
 @per_catalogue
-def _involving() -> tuple[tuple[str, ...], Callable[[tuple[object, ...]], Sequence[_Running]]]:
+def _make_vendor_lookup() -> tuple[tuple[str, ...], Callable[[tuple[object, ...]], Sequence[_RunningVendor]]]:
     """Return the fields that determine the vendors involved, and a function from one node's values to those vendors."""
-    lines: list[tuple[_Running, Condition]] = []
-    read: list[str] = []
+    vendor_conditions: list[tuple[_RunningVendor, Condition]] = []
+    fields_read: list[str] = []
     for issuer, conditions in involved_issuers().items():
         for condition in conditions:
-            tested = [atom.field for atom in atoms_of(condition)]
-            is_os = is_family_test(condition) and set(tested) <= {"nodes.os.release"}
-            lines.append((_Running(issuer, is_os), condition))
-            read += tested
-    fields = tuple(dict.fromkeys(read))
+            tested_fields = [atom.field for atom in atoms_of(condition)]
+            is_os = is_family_test(condition) and set(tested_fields) <= {"nodes.os.release"}
+            vendor_conditions.append((_RunningVendor(issuer, is_os), condition))
+            fields_read += tested_fields
+    fields = tuple(dict.fromkeys(fields_read))
 
     @lru_cache(maxsize=1024)
-    def running_on(values: tuple[Any, ...]) -> Sequence[_Running]:
+    def running_on(values: tuple[Any, ...]) -> Sequence[_RunningVendor]:
         known = {field: value for field, value in zip(fields, values, strict=True) if value is not None}
-        return [running for running, line in lines if fits(line, known)]
+        return [running for running, condition in vendor_conditions if fits(condition, known)]
 
     return fields, running_on
 
@@ -236,43 +239,43 @@ def _involving() -> tuple[tuple[str, ...], Callable[[tuple[object, ...]], Sequen
 def _build_context(
     known: Deployment,
     packs: Sequence[Compiled],
-    running: Collection[_Running],
+    running: Collection[_RunningVendor],
     *,
     applying: Collection[str],
     waivers: Sequence[WaiverStatus],
 ) -> Context:
     """Build the context from the packs of the selected vendors, and from the issuers whose products are `running`."""
-    selected: dict[str, list[Compiled]] = {}
+    packs_by_issuer: dict[str, list[Compiled]] = {}
     for compiled in packs:
-        selected.setdefault(compiled.pack.issuer, []).append(compiled)
-    with_product = {entry.issuer for entry in running}
+        packs_by_issuer.setdefault(compiled.pack.issuer, []).append(compiled)
+    vendors_with_product = {vendor.issuer for vendor in running}
     own_issuers = set(applying).difference(involved_issuers())
-    concerned = with_product | own_issuers
-    involved = [issuer for issuer in selected if issuer in concerned]
+    concerned_issuers = vendors_with_product | own_issuers
+    involved = [issuer for issuer in packs_by_issuer if issuer in concerned_issuers]
 
-    relevant = [compiled for issuer in involved for compiled in selected[issuer]]
-    opened = [compiled for compiled in relevant if compiled.skipped is None]
+    relevant_packs = [compiled for issuer in involved for compiled in packs_by_issuer[issuer]]
+    loaded_packs = [compiled for compiled in relevant_packs if compiled.skipped is None]
     for compiled in _find_topic_packs_of_others(packs, involved, known):
-        relevant.append(compiled)
-        opened.append(compiled)
+        relevant_packs.append(compiled)
+        loaded_packs.append(compiled)
         involved.append(compiled.pack.issuer)
 
-    os_vendors = {entry.issuer for entry in running if entry.is_os}
-    os_elsewhere = bool(os_vendors) and os_vendors.isdisjoint(selected)
+    os_vendors = {vendor.issuer for vendor in running if vendor.is_os}
+    os_elsewhere = bool(os_vendors) and os_vendors.isdisjoint(packs_by_issuer)
     waived = {status.waiver.clause: status.waiver for status in waivers if status.counts}
-    uninvolved = tuple(selected) if os_elsewhere and not involved else ()
-    looked_for = [sought for compiled in packs for sought in compiled.pack.looked_for]
-    unsigned = [compiled.pack for compiled in opened if compiled.pack.unsigned]
+    uninvolved = tuple(packs_by_issuer) if os_elsewhere and not involved else ()
+    looked_for = [document for compiled in packs for document in compiled.pack.looked_for]
+    unsigned = [compiled.pack for compiled in loaded_packs if compiled.pack.unsigned]
     # Skipped packs count too, so that the date does not depend on the cache.
-    read_on = [compiled.skipped.read_on if compiled.skipped else compiled.derived(read_on_of) for compiled in relevant]
+    read_on = [compiled.skipped.read_on if compiled.skipped else compiled.derived(read_on_of) for compiled in relevant_packs]
     return Context(
         known=known,
         involved=tuple(dict.fromkeys(involved)),
-        packs=tuple(waive(compiled, waivers) for compiled in opened),
+        packs=tuple(waive(compiled, waivers) for compiled in loaded_packs),
         waived=waived,
         os_elsewhere=os_elsewhere,
         uninvolved=uninvolved,
-        left_out=frozenset(with_product.difference(selected)),
+        left_out=frozenset(vendors_with_product.difference(packs_by_issuer)),
         looked_for=tuple(looked_for),
         read_on=max(read_on, default=""),
         unsigned=tuple(unsigned),
@@ -299,34 +302,34 @@ def _find_topic_packs_of_others(packs: Sequence[Compiled], involved: Collection[
         if not clauses:
             continue
         narrowed = compiled if is_about_topics(compiled.pack) else only_topics(compiled.pack, clauses)
-        codes = _codes(narrowed, known, collapsed_listings(known))
+        codes = _run_for_codes(narrowed, known, collapsed_listings(known))
         if CODE_TRUE in codes or CODE_FALSE in codes:
             applying.append(narrowed)
     return applying
 
 
-def with_edition_ends(judged: list[ClauseOutcome], of_editions: list[ClauseOutcome]) -> list[ClauseOutcome]:
+def with_edition_ends(judged: list[ClauseOutcome], edition_outcomes: list[ClauseOutcome]) -> list[ClauseOutcome]:
     """Return the outcomes without the life-cycle requirements of a release whose edition certainly has its own.
 
     The strict verdict keeps both rules. With precedence there, the release's own dates would be undecided wherever the edition is unknown.
     """
-    decided = [outcome for outcome in of_editions if outcome.code in (CODE_TRUE, CODE_FALSE)]
+    decided = [outcome for outcome in edition_outcomes if outcome.code in (CODE_TRUE, CODE_FALSE)]
     if not decided:
         return judged
-    return [outcome for outcome in judged if not any(_replaces(of_edition, outcome) for of_edition in decided)]
+    return [outcome for outcome in judged if not any(_replaces_release_dates(of_edition, outcome) for of_edition in decided)]
 
 
 def waits_for_node_list(outcome: ClauseOutcome, deployment: Deployment) -> bool:
     """Whether an edition's end dates may be undecided only because there could be further nodes, with another edition.
 
-    The named nodes must then be taken for all. Otherwise they would get the dates of an edition that they are known not to run.
+    The list of nodes must then count as complete. Otherwise they would get the dates of an edition that they are known not to run.
     """
     if outcome.code != CODE_UNKNOWN:
         return False
     return bool(deployment.nodes) and all(outcome.dated_edition in node.values for node in deployment.nodes)
 
 
-def _replaces(own: ClauseOutcome, other: ClauseOutcome) -> bool:
+def _replaces_release_dates(edition_outcome: ClauseOutcome, other: ClauseOutcome) -> bool:
     is_general = other.gives_end_date and not other.dated_edition
-    release = own.dated_edition.removesuffix("edition") + "release"
-    return is_general and other.pack.issuer == own.pack.issuer and release in other.required
+    release = edition_outcome.dated_edition.removesuffix("edition") + "release"
+    return is_general and other.pack.issuer == edition_outcome.pack.issuer and release in other.required

@@ -21,13 +21,13 @@ from supportable.policy.tables.causes import list_selecting_fields
 from supportable.verdict.explain import Explainer
 
 RESULTS_MAX = 30_000
-"""The number of results at which a memory is full: about ten megabytes."""
+"""The number of results at which a cache is full: about ten megabytes."""
 ASSESSMENTS_MAX = 500
 """The number of whole assessments at which it is full too."""
 
 Result = TypeVar("Result")
-_NEW = object()
-_COUNT = "nodes.(count)"
+_NOT_CACHED = object()
+_NODE_COUNT = "nodes.(count)"
 """A pseudo-field for the number of nodes, which few clauses read."""
 
 
@@ -36,69 +36,69 @@ class SharedCache:
 
     def __init__(self) -> None:
         self.numbers: dict[Hashable, int] = {}
-        self.readers: dict[ClauseOutcome, Callable[[_Numbers], Hashable]] = {}
+        self.readers: dict[ClauseOutcome, Callable[[_FactIds], Hashable]] = {}
         self.worded: dict[ClauseOutcome, _TextInputs] = {}
         self.results: dict[Hashable, Any] = {}
         self.assessments: dict[Hashable, Any] = {}
 
     def recalled(self, key: Hashable, work: Callable[[], Result]) -> Result:
         """Return the cached result for a key, computing it if necessary."""
-        result: Result = self.results.get(key, _NEW)
-        if result is _NEW:
+        result: Result = self.results.get(key, _NOT_CACHED)
+        if result is _NOT_CACHED:
             result = self.results[key] = work()
         return result
 
     @property
     def full(self) -> bool:
-        """Whether the next answer should start a new memory."""
+        """Whether the next answer should start a new cache."""
         return len(self.results) > RESULTS_MAX or len(self.assessments) > ASSESSMENTS_MAX
 
 
 class _TextInputs(NamedTuple):
-    """The inputs of a finding's text: fields outside the nodes, node fields, and whether the node count is used."""
+    """What the text of a failed rule depends on: fields outside the nodes, fields of the nodes, and perhaps their number."""
 
-    whole: tuple[str, ...]
-    of_nodes: tuple[str, ...]
+    cluster_fields: tuple[str, ...]
+    node_fields: tuple[str, ...]
     counts_nodes: bool
 
 
 def _text_inputs(judged: ClauseOutcome) -> _TextInputs:
-    named = (name for name in placeholders_of(judged.clause.failed + judged.clause.fix) if name in FIELDS)
-    fields = dict.fromkeys([*_read_by(judged), *named, *list_selecting_fields(judged.clause)])
+    placeholders = (name for name in placeholders_of(judged.clause.failed + judged.clause.fix) if name in FIELDS)
+    fields = dict.fromkeys([*_list_inputs(judged), *placeholders, *list_selecting_fields(judged.clause)])
     return _TextInputs(
-        whole=tuple(name for name in fields if name.partition(".")[0] != "nodes"),
-        of_nodes=tuple(name for name in fields if name.startswith("nodes.") and name != _COUNT),
-        counts_nodes=_COUNT in fields,
+        cluster_fields=tuple(name for name in fields if name.partition(".")[0] != "nodes"),
+        node_fields=tuple(name for name in fields if name.startswith("nodes.") and name != _NODE_COUNT),
+        counts_nodes=_NODE_COUNT in fields,
     )
 
 
-def _read_by(judged: ClauseOutcome) -> tuple[str, ...]:
-    """Return the fields and listings that a clause reads, and `_COUNT` if the number of nodes can make a difference."""
-    return (*judged.fields, _COUNT) if judged.counts_items else judged.fields
+def _list_inputs(judged: ClauseOutcome) -> tuple[str, ...]:
+    """Return the fields and listings that a clause reads, and `_NODE_COUNT` if the number of nodes can make a difference."""
+    return (*judged.fields, _NODE_COUNT) if judged.counts_items else judged.fields
 
 
-class _Numbers(dict[str, int]):
-    """Maps each field or listing to a number that is equal in all deployments with the same facts about it."""
+class _FactIds(dict[str, int]):
+    """Gives the facts of each field or listing an id, which is equal in all deployments with the same facts. Cache keys use these."""
 
-    def __init__(self, deployment: Deployment, given: dict[Hashable, int]) -> None:
-        self._deployment, self._given = deployment, given
+    def __init__(self, deployment: Deployment, ids_by_facts: dict[Hashable, int]) -> None:
+        self._deployment, self._ids_by_facts = deployment, ids_by_facts
 
     def __missing__(self, name: str) -> int:
-        head = name.partition(".")[0]
-        if head not in LISTINGS:
-            facts: Hashable = _plain(self._deployment.facts.get(name))
-        elif name == _COUNT:
-            facts = len(self._deployment.listing(head).items)
-        elif head == name:
+        listing_name = name.partition(".")[0]
+        if listing_name not in LISTINGS:
+            facts: Hashable = _as_tuple(self._deployment.facts.get(name))
+        elif name == _NODE_COUNT:
+            facts = len(self._deployment.listing(listing_name).items)
+        elif listing_name == name:
             listing = self._deployment.listing(name)
             facts = (listing._replace(items=(), ended=()), *[item.name for item in listing.items])
         else:
-            facts = tuple([(item.name, _plain(item.facts.get(name))) for item in self._deployment.listing(head).items])
-        number = self[name] = self._given.setdefault(facts, len(self._given))
-        return number
+            facts = tuple([(item.name, _as_tuple(item.facts.get(name))) for item in self._deployment.listing(listing_name).items])
+        fact_id = self[name] = self._ids_by_facts.setdefault(facts, len(self._ids_by_facts))
+        return fact_id
 
 
-def _plain(fact: Fact | None) -> Hashable:
+def _as_tuple(fact: Fact | None) -> Hashable:
     """Return a fact as a plain tuple, which is hashed and compared many times faster."""
     return None if fact is None else (type(fact), *fact)
 
@@ -106,12 +106,12 @@ def _plain(fact: Fact | None) -> Hashable:
 class Evaluator:
     """Evaluates clauses of any pack over one deployment, with the same results as the reference evaluator."""
 
-    def __init__(self, deployment: Deployment, memory: SharedCache | None = None) -> None:
+    def __init__(self, deployment: Deployment, cache: SharedCache | None = None) -> None:
         self.deployment = deployment
-        self._memory = memory
-        self._numbers = _Numbers(deployment, memory.numbers if memory else {})
+        self._cache = cache
+        self._fact_ids = _FactIds(deployment, cache.numbers if cache else {})
         self._explainers: dict[str, Explainer] = {}
-        self._by_node: dict[str, list[int]] = {}
+        self._ids_by_node_field: dict[str, list[int]] = {}
 
     def at(self, judged: ClauseOutcome) -> tuple[Evaluation, Evaluation]:
         """Return the evaluations of a clause's `applies` and `requires`; the second is TRUE if the clause does not apply."""
@@ -125,12 +125,12 @@ class Evaluator:
 
     def of(self, judged: ClauseOutcome, work: Callable[[ClauseOutcome, Evaluator], Result]) -> Result:
         """Return `work` for a clause, cached by the facts that the clause reads."""
-        if self._memory is None:
+        if self._cache is None:
             return work(judged, self)
-        key = (work, judged, self._numbers_for(judged, self._memory))
-        result: Result = self._memory.results.get(key, _NEW)
-        if result is _NEW:
-            result = self._memory.results[key] = work(judged, self)
+        key = (work, judged, self._get_input_ids(judged, self._cache))
+        result: Result = self._cache.results.get(key, _NOT_CACHED)
+        if result is _NOT_CACHED:
+            result = self._cache.results[key] = work(judged, self)
         return result
 
     def worded(self, judged: ClauseOutcome, task: Hashable, *, work: Callable[[], Result]) -> Result:
@@ -138,45 +138,47 @@ class Evaluator:
 
         Unnamed nodes that agree in these facts count as one, because they produce the same text.
         """
-        memory = self._memory
-        if memory is None:
+        cache = self._cache
+        if cache is None:
             return work()
-        if judged not in memory.worded:
-            memory.worded[judged] = _text_inputs(judged)
-        whole, of_nodes, counts_nodes = memory.worded[judged]
+        if judged not in cache.worded:
+            cache.worded[judged] = _text_inputs(judged)
+        cluster_fields, node_fields, counts_nodes = cache.worded[judged]
         nodes = self.deployment.node_list
-        kinds = zip(*map(self._of_each_node, of_nodes), strict=True)
+        ids_by_node = zip(*map(self._list_node_fact_ids, node_fields), strict=True)
         node_key = (
-            tuple(dict.fromkeys(kinds)) if self._nameless and not counts_nodes else (self._numbers["nodes"], len(nodes.items), *kinds)
+            tuple(dict.fromkeys(ids_by_node))
+            if self._has_no_named_node and not counts_nodes
+            else (self._fact_ids["nodes"], len(nodes.items), *ids_by_node)
         )
-        listed = (nodes.complete, nodes.sources, bool(nodes.items), self.deployment.from_question)
-        return memory.recalled((task, judged, node_key, listed, *map(self._numbers.__getitem__, whole)), work)
+        listing_key = (nodes.complete, nodes.sources, bool(nodes.items), self.deployment.from_question)
+        return cache.recalled((task, judged, node_key, listing_key, *map(self._fact_ids.__getitem__, cluster_fields)), work)
 
     @cached_property
-    def _nameless(self) -> bool:
+    def _has_no_named_node(self) -> bool:
         return not any(node.is_named for node in self.deployment.nodes)
 
-    def _of_each_node(self, field: str) -> list[int]:
-        """Return for each node the number of its fact."""
-        if field not in self._by_node:
-            assert self._memory is not None
-            given = self._memory.numbers
+    def _list_node_fact_ids(self, field: str) -> list[int]:
+        """Return the id of each node's fact about a field."""
+        if field not in self._ids_by_node_field:
+            assert self._cache is not None
+            ids_by_facts = self._cache.numbers
             facts = (node.facts.get(field) for node in self.deployment.nodes)
-            self._by_node[field] = [given.setdefault(_plain(fact), len(given)) for fact in facts]
-        return self._by_node[field]
+            self._ids_by_node_field[field] = [ids_by_facts.setdefault(_as_tuple(fact), len(ids_by_facts)) for fact in facts]
+        return self._ids_by_node_field[field]
 
     def recalled(self, task: Hashable, judged: Iterable[ClauseOutcome], *, work: Callable[[], Result]) -> Result:
         """Return the result of a task, cached by the facts that these clauses read."""
-        memory = self._memory
-        if memory is None:
+        cache = self._cache
+        if cache is None:
             return work()
-        return memory.recalled((task, *[(outcome, self._numbers_for(outcome, memory)) for outcome in judged]), work)
+        return cache.recalled((task, *[(outcome, self._get_input_ids(outcome, cache)) for outcome in judged]), work)
 
-    def _numbers_for(self, judged: ClauseOutcome, memory: SharedCache) -> Hashable:
-        read = memory.readers.get(judged)
-        if read is None:
-            read = memory.readers[judged] = itemgetter(*_read_by(judged) or [""])
-        return read(self._numbers)
+    def _get_input_ids(self, judged: ClauseOutcome, cache: SharedCache) -> Hashable:
+        get_ids = cache.readers.get(judged)
+        if get_ids is None:
+            get_ids = cache.readers[judged] = itemgetter(*_list_inputs(judged) or [""])
+        return get_ids(self._fact_ids)
 
 
 class EvaluatedRules(NamedTuple):

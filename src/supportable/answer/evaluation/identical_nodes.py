@@ -13,14 +13,14 @@ from supportable.policy.engine.compile import Listings, listings_of
 def collapse_nodes(deployment: Deployment) -> Deployment:
     """Return the deployment with identical nodes collapsed."""
     nodes = deployment.node_list
-    kinds: dict[object, Item] = {}
+    first_by_facts: dict[object, Item] = {}
     for node in nodes.items:
-        alike = (frozenset(node.values.items()), frozenset(name for name in node.facts if name not in node.values))
-        kinds.setdefault(alike, node)
-    few = list(kinds.values())
-    if len(few) == len(nodes.items):
+        key = (frozenset(node.values.items()), frozenset(name for name in node.facts if name not in node.values))
+        first_by_facts.setdefault(key, node)
+    distinct_nodes = list(first_by_facts.values())
+    if len(distinct_nodes) == len(nodes.items):
         return deployment
-    return deployment.with_nodes(CollapsedNodes(few, len(nodes.items)))
+    return deployment.with_nodes(CollapsedNodes(distinct_nodes, len(nodes.items)))
 
 
 def with_derived(deployment: Deployment) -> Deployment:

@@ -20,13 +20,13 @@ from supportable.policy.engine.documents import Document
 from supportable.policy.tables.products import minor_release_rules
 
 
-class _JudgedParts(NamedTuple):
+class _OutcomeFields(NamedTuple):
     clause: Clause
     pack: Pack
     code: int
 
 
-class ClauseOutcome(_JudgedParts):
+class ClauseOutcome(_OutcomeFields):
     """A clause, its pack, and its outcome code for a deployment. It is equal only to itself, because comparing packs is slow."""
 
     __eq__ = object.__eq__
@@ -58,7 +58,7 @@ class ClauseOutcome(_JudgedParts):
     def judges(self) -> frozenset[str]:
         """The fields that the outcome says something about. A number that only makes the clause apply is not among them.
 
-        A passed rule for "two or more" allows no eight.
+        For example, a passed rule that applies to "two or more" nodes does not show that eight are allowed.
         """
         fields = frozenset(self.fields)
         numbers = fields & _numeric_fields()
@@ -148,43 +148,43 @@ class Judged(NamedTuple):
     of_editions: tuple[ClauseOutcome, ...]
 
 
-class _Outcomes(dict[tuple[int, int], ClauseOutcome]):
+class _OutcomePool(dict[tuple[int, int], ClauseOutcome]):
     """The clauses of a pack by position and outcome code, each made on first use."""
 
     def __init__(self, pack: Pack) -> None:
         self._pack = pack
-        about_updates = minor_release_rules()
+        update_rule_ids = minor_release_rules()
         self._only_if_failed: set[int] = set()
-        for place, clause in enumerate(pack.clauses):
-            if clause.checks is not None or clause.id in about_updates:
-                self._only_if_failed.add(place)
-        self._life_cycles = [place for place, clause in enumerate(pack.clauses) if clause.life_cycle]
+        for index, clause in enumerate(pack.clauses):
+            if clause.checks is not None or clause.id in update_rule_ids:
+                self._only_if_failed.add(index)
+        self._life_cycles = [index for index, clause in enumerate(pack.clauses) if clause.life_cycle]
         # Different deployments often have the same codes.
         self.of_codes = lru_cache(maxsize=256)(self._select)
 
     def __missing__(self, key: tuple[int, int]) -> ClauseOutcome:
-        place, code = key
-        return self.setdefault(key, ClauseOutcome(self._pack.clauses[place], self._pack, code))
+        index, code = key
+        return self.setdefault(key, ClauseOutcome(self._pack.clauses[index], self._pack, code))
 
     def _select(self, codes: bytes) -> Judged:
-        outcomes = self._keep_counting(enumerate(codes))
-        life_cycles = self._keep_counting((place, codes[place]) for place in self._life_cycles)
+        outcomes = self._keep_relevant(enumerate(codes))
+        life_cycles = self._keep_relevant((index, codes[index]) for index in self._life_cycles)
         return Judged(tuple(outcomes), tuple(outcome for outcome in life_cycles if outcome.dated_edition))
 
-    def _keep_counting(self, coded: Iterable[tuple[int, int]]) -> list[ClauseOutcome]:
+    def _keep_relevant(self, indexed_codes: Iterable[tuple[int, int]]) -> list[ClauseOutcome]:
         outcomes = []
-        for place, code in coded:
+        for index, code in indexed_codes:
             if code == NOT_APPLICABLE:
                 continue
-            if code == CODE_FALSE or place not in self._only_if_failed:
-                outcomes.append(self[place, code])
+            if code == CODE_FALSE or index not in self._only_if_failed:
+                outcomes.append(self[index, code])
         return outcomes
 
 
 def judged_clauses(compiled: Compiled, codes: Sequence[int]) -> Judged:
-    """Return the clauses of a pack that may apply, given the outcome codes of all.
+    """Return the outcomes of the clauses of a pack that may apply, given the outcome codes of all its clauses.
 
-    The check of a `provided` counts only when it fails. Until then the answer shows the condition, and asks nothing.
-    A rule on the updates of a minor release also counts only then.
+    Two kinds of clause are returned only if they fail: a rule on the updates of a minor release, and one that checks the `provided`
+    condition of another clause. Until then, the answer shows that condition and asks nothing.
     """
-    return compiled.derived(_Outcomes).of_codes(bytes(codes))
+    return compiled.derived(_OutcomePool).of_codes(bytes(codes))

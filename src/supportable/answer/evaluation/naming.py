@@ -1,4 +1,4 @@
-"""Tells whether a rule names a product, and whether it speaks for it."""
+"""Tells whether a rule names a product, and whether passing the rule shows that the product is supported."""
 
 from __future__ import annotations
 

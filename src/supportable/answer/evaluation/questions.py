@@ -58,18 +58,19 @@ def _is_part_of_unknown_application(known: Deployment) -> bool:
     return known.values.get(SERVICE) == "other" and is_derived(SERVICE, known.fact(SERVICE))
 
 
-def release_first(known: Deployment, lacking: Sequence[Identity], named: Collection[str]) -> list[Identity]:
-    """Return the question for the application's release, if that decides more than the operating system, which alone is `lacking`.
+def release_first(known: Deployment, lacking: Sequence[Identity], unknown_product_fields: Collection[str]) -> list[Identity]:
+    """Return the question for the application's release, if it should come before the one for the operating system.
 
-    It does where no operating system ships the cluster software. The fields that are `named` have values that no pack knows.
+    It should if only the operating system is `lacking`, and none ships the cluster software. It is also asked if nothing is lacking, but
+    the cluster software belongs to an application that nobody named. `unknown_product_fields` have values that no pack knows.
     """
-    if not lacking and PRODUCT not in named and _is_part_of_unknown_application(known):
+    if not lacking and PRODUCT not in unknown_product_fields and _is_part_of_unknown_application(known):
         topology = name_of(TOPOLOGY, known.values[TOPOLOGY])
         return [Identity(RELEASE, f"Which database or other application runs this {topology}, and which release?")]
-    if list(lacking) != [IDENTITY[0]] or RELEASE in known.facts or SERVICE not in known.values or PRODUCT in named:
+    if list(lacking) != [IDENTITY[0]] or RELEASE in known.facts or SERVICE not in known.values or PRODUCT in unknown_product_fields:
         return []
-    shipping = (maker.when for maker in makers() if maker.field == SERVICE and maker.with_system)
-    if known.values[SERVICE] is ABSENT or any(truth_for(when, known.values) is not FALSE for when in shipping):
+    shipping_conditions = (maker.when for maker in makers() if maker.field == SERVICE and maker.with_system)
+    if known.values[SERVICE] is ABSENT or any(truth_for(when, known.values) is not FALSE for when in shipping_conditions):
         return []
     product = known.values.get(PRODUCT)
     if isinstance(product, str) and FIELDS[RELEASE].family(product):

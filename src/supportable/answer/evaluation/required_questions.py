@@ -1,7 +1,8 @@
 """Finds the questions that must be answered for a deployment, and the clauses that answer each.
 
-The documents' silence is not support. So the packs list what a yes needs, such as a rule on the application's release with that of
-the operating system. A clause answers such a question if it names it in `answers`, or is a requirement that reads its fields.
+A system is not supported merely because no rule forbids it. So the packs list questions that some rule must answer, such as whether
+the application's release runs on the operating system. A clause answers a question if it names it in `answers`, or is a requirement
+that reads its fields.
 """
 
 from __future__ import annotations
@@ -50,32 +51,32 @@ def questions_for(deployment: Deployment) -> list[RequiredQuestion]:
 
 def product_on_system() -> RequiredQuestion:
     """Return the question whether a release of a product runs on a system."""
-    return next(needed for needed in required_questions() if needed.id == "product-on-system")
+    return next(question for question in required_questions() if question.id == "product-on-system")
 
 
-def can_answer(needed: RequiredQuestion, clause: Clause, pack: Pack) -> bool:
+def can_answer(question: RequiredQuestion, clause: Clause, pack: Pack) -> bool:
     """Return whether a clause, where it applies and holds, answers a question."""
-    return would_answer(needed, ClauseOutcome(clause, pack, CODE_TRUE))
+    return would_answer(question, ClauseOutcome(clause, pack, CODE_TRUE))
 
 
-def would_answer(needed: RequiredQuestion, judged: ClauseOutcome) -> bool:
-    """Return `can_answer` for a judged clause, whatever its outcome."""
+def would_answer(question: RequiredQuestion, judged: ClauseOutcome) -> bool:
+    """Return whether the clause of an outcome would answer a question if it passed."""
     clause = judged.clause
-    if needed.id in clause.answers:
+    if question.id in clause.answers:
         return True
     if clause.kind != "requirement" or clause.part_of:
         return False
-    if needed.life_cycle is not None and needed.life_cycle != clause.life_cycle:
+    if question.life_cycle is not None and question.life_cycle != clause.life_cycle:
         return False
-    if needed.requires or needed.requires_any:
-        return _reads(judged.required, needed.requires, needed.requires_any)
-    if needed.life_cycle and HYPERVISOR_VERSION in judged.required:
+    if question.requires or question.requires_any:
+        return _includes_fields(judged.required, question.requires, question.requires_any)
+    if question.life_cycle and HYPERVISOR_VERSION in judged.required:
         # The hosts' life cycle is not that of the guests to which it applies.
-        return _reads(judged.required, needed.reads, needed.reads_any)
-    return _reads(frozenset(judged.fields), needed.reads, needed.reads_any)
+        return _includes_fields(judged.required, question.reads, question.reads_any)
+    return _includes_fields(frozenset(judged.fields), question.reads, question.reads_any)
 
 
-def _reads(fields: frozenset[str], all_of: Collection[str], one_of: Collection[str]) -> bool:
+def _includes_fields(fields: frozenset[str], all_of: Collection[str], one_of: Collection[str]) -> bool:
     return fields.issuperset(all_of) and not (one_of and fields.isdisjoint(one_of))
 
 
@@ -85,27 +86,27 @@ def fields_required(clause: Clause, pack: Pack) -> list[str]:
 
 
 class Passing:
-    """The clauses that apply and pass. `readers` has, for each field, the places of those that read it."""
+    """The clauses that apply and pass. `indexes_by_field` has, for each field, the positions of those that read it."""
 
     def __init__(self, judged: Iterable[ClauseOutcome]) -> None:
         self._outcomes = [outcome for outcome in judged if outcome.code == CODE_TRUE]
-        self._naming_a_question = {place for place, outcome in enumerate(self._outcomes) if outcome.clause.answers}
+        self._indexes_with_answers = {index for index, outcome in enumerate(self._outcomes) if outcome.clause.answers}
         self.readers: defaultdict[str, list[int]] = defaultdict(list)
-        for place, outcome in enumerate(self._outcomes):
+        for index, outcome in enumerate(self._outcomes):
             for field in outcome.fields:
-                self.readers[field].append(place)
+                self.readers[field].append(index)
 
-    def find_answers(self, needed: RequiredQuestion) -> list[ClauseOutcome]:
+    def find_answers(self, question: RequiredQuestion) -> list[ClauseOutcome]:
         """Return those that answer a question, starting with those that name it in `answers`."""
         candidates = self._outcomes
-        if about := (*needed.requires, *needed.requires_any, *needed.reads, *needed.reads_any):
-            places = self._naming_a_question.union(*[self.readers.get(field, ()) for field in about])
-            candidates = [self._outcomes[place] for place in sorted(places)]
+        if question_fields := (*question.requires, *question.requires_any, *question.reads, *question.reads_any):
+            indexes = self._indexes_with_answers.union(*[self.readers.get(field, ()) for field in question_fields])
+            candidates = [self._outcomes[index] for index in sorted(indexes)]
         answers = []
         for judged in candidates:
-            if judged.clause.kind in _ANSWERING_KINDS and would_answer(needed, judged):
+            if judged.clause.kind in _ANSWERING_KINDS and would_answer(question, judged):
                 answers.append(judged)
-        return sorted(answers, key=lambda judged: needed.id not in judged.clause.answers)
+        return sorted(answers, key=lambda judged: question.id not in judged.clause.answers)
 
 
 def compares(field: str, judged: Sequence[ClauseOutcome]) -> bool:

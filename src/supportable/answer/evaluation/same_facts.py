@@ -9,7 +9,10 @@ _LEFT_OUT = ("name", "programs", "values", "facts", "listings")
 
 
 def identify_facts(deployment: Deployment) -> Hashable:
-    """Return a key that is equal for two deployments only if all but their names and programs is, even the sources of their facts."""
+    """Return a key that is equal for two deployments only if they differ in nothing but their names and programs.
+
+    Even the sources of their facts must be the same.
+    """
     others = (part for name, part in zip(deployment._fields, deployment, strict=True) if name not in _LEFT_OUT)
     return tuple(deployment.facts.items()), *_identify_listings(deployment.listings), *others
 

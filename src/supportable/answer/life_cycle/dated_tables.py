@@ -40,7 +40,7 @@ def last_day(clause: Clause, matrices: Mapping[str, Matrix], deployment: Deploym
     """
     if clause.requires is None or not any(isinstance(condition, InMatrix) for condition in walk(clause.requires)):
         return None
-    ends = [end for end in _list_ends(clause.requires, matrices, deployment, None) if end.day != NEVER]
+    ends = [end for end in _list_ends(clause.requires, matrices, deployment, item=None) if end.day != NEVER]
     return min(ends, key=_day, default=None)
 
 
@@ -53,16 +53,16 @@ def _list_ends(condition: Condition, matrices: Mapping[str, Matrix], deployment:
         case Any(parts):
             # Take the passing alternative that lasts longest; one without a table never ends.
             explainer = Explainer(deployment, tuple(matrices.values()))
-            holding = [part for part in parts if explainer.evaluate(part, item).truth is TRUE]
+            passing_parts = [part for part in parts if explainer.evaluate(part, item).truth is TRUE]
             no_end = ListedUntil(NEVER, None)
-            ends_by_part = [min(_list_ends(part, matrices, deployment, item), key=_day, default=no_end) for part in holding]
+            ends_by_part = [min(_list_ends(part, matrices, deployment, item), key=_day, default=no_end) for part in passing_parts]
             yield max(ends_by_part, key=_day, default=no_end)
         case Every(listing, part) | Some(listing, part):
             seen = set()
             for member in deployment.listing(listing).items:
-                alike = frozenset(member.values.items())
-                if alike not in seen:
-                    seen.add(alike)
+                member_values = frozenset(member.values.items())
+                if member_values not in seen:
+                    seen.add(member_values)
                     yield from _list_ends(part, matrices, deployment, member)
         case InMatrix(name):
             ends = [row.dates.until or NEVER for row in rows_that_list(matrices[name], deployment, item)]
@@ -70,10 +70,10 @@ def _list_ends(condition: Condition, matrices: Mapping[str, Matrix], deployment:
                 yield ListedUntil(max(ends) if matrices[name].lapses else min(ends), item.name if item else None)
 
 
-def last_day_sold(selling: ClauseOutcome, known: Deployment) -> ListedUntil | None:
+def last_day_sold(offer_rule: ClauseOutcome, known: Deployment) -> ListedUntil | None:
     """Return the last date of an offer. Any row that could apply counts, because the service pack that it needs is rarely stated."""
     ends = []
-    rows = [row for table in selling.tables for row in table.rows]
+    rows = [row for table in offer_rule.tables for row in table.rows]
     for node in known.nodes or (None,):
         days = _list_possible_ends(rows, known, node)
         if days and NEVER not in days:
@@ -100,11 +100,11 @@ def _list_possible_ends(rows: Iterable[Row], known: Deployment, node: Item | Non
 
 def release_field(judged: ClauseOutcome) -> str | None:
     """Return the field of the release that a clause is about."""
-    releases = ("nodes.hypervisor_version", *(entry.field for entry in release_fields()), "nodes.os.release", "workload.release")
+    release_field_names = ("nodes.hypervisor_version", *(entry.field for entry in release_fields()), "nodes.os.release", "workload.release")
     # Prefer `requires`; some clauses name the release only in `applies`.
-    for read in (judged.required, judged.fields):
-        for release in releases:
-            if release in read:
+    for read_fields in (judged.required, judged.fields):
+        for release in release_field_names:
+            if release in read_fields:
                 return release
     return None
 

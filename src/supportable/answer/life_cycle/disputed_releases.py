@@ -32,13 +32,13 @@ def settle_ended_disputes(deployment: Deployment, context_for: ContextFor) -> De
     """Return the deployment with a value, and a warning, for each dispute in which every release has ended."""
     for field in WITH_LIFE_CYCLES:
         for values, dispute, names in list(_list_disputes(field, deployment)):
-            tried = {value: _suppose(deployment, field, Known(value, dispute.sources), names) for value in values}
+            deployment_by_value = {value: _suppose(deployment, field, Known(value, dispute.sources), names) for value in values}
             # A life cycle that fails without any of the values says nothing about them.
-            ended_anyway = _find_ended(deployment, names, context_for)
-            if all(_find_ended(supposed, names, context_for) - ended_anyway for supposed in tried.values()):
+            ended_anyway = _find_ended_life_cycles(deployment, names, context_for)
+            if all(_find_ended_life_cycles(supposed, names, context_for) - ended_anyway for supposed in deployment_by_value.values()):
                 newest = _find_newest(field, values)
-                warning = _make_warning(field, values, newest, dispute, _part_concerned(deployment, names))
-                deployment = tried[newest].with_words((*deployment.words, warning))
+                warning = _make_warning(field, values, newest, dispute, _select_disputed_part(deployment, names))
+                deployment = deployment_by_value[newest].with_words((*deployment.words, warning))
     return deployment
 
 
@@ -56,7 +56,7 @@ def name_disputed_systems(deployment: Deployment) -> tuple[str, ...]:
 
 
 def _list_disputes(field: str, deployment: Deployment) -> Iterator[tuple[tuple[Value, ...], Fact, Collection[str]]]:
-    """Yield the values of each dispute on a field, with its fact and the nodes that it is about; none for the cluster's."""
+    """Yield the values of each dispute on a field, with its fact and the names of its nodes. The cluster's own dispute has no names."""
     by_values: dict[tuple[Value, ...], tuple[Fact, set[str]]] = {}
     if values := _read_values(field, deployment.fact(field)):
         yield values, deployment.fact(field), ()
@@ -85,33 +85,33 @@ def _suppose(deployment: Deployment, field: str, fact: Known, names: Collection[
     if FIELDS[field].listing:
         updates = [other for other in DEPENDENT_FIELDS.get(field, ()) if OF_CLUSTER.get(other, other) not in EXTENDED_RELEASES]
         return derive(deployment.without(updates, on=names).with_facts({field: fact}, on=names))
-    replaced = (field, *list_finer_fields(field))
-    on_nodes = {ON_NODE.get(name) for name in replaced}
+    replaced_fields = (field, *list_finer_fields(field))
+    on_nodes = {ON_NODE.get(name) for name in replaced_fields}
 
-    def stays(name: str, old: Fact) -> bool:
+    def is_kept(name: str, old: Fact) -> bool:
         is_unsettled_on_node = name in on_nodes and isinstance(old, Unknown)
-        return name not in replaced and not is_unsettled_on_node
+        return name not in replaced_fields and not is_unsettled_on_node
 
-    rest = deployment.keeping(stays)
-    return derive(rest.with_own_facts({**rest.facts, field: fact}))
+    remaining = deployment.keeping(is_kept)
+    return derive(remaining.with_own_facts({**remaining.facts, field: fact}))
 
 
-def _part_concerned(deployment: Deployment, names: Collection[str]) -> Deployment:
+def _select_disputed_part(deployment: Deployment, names: Collection[str]) -> Deployment:
     """Return the part that a dispute is about. The cluster's own value is tried as it is, whatever the nodes state."""
     return only_nodes(deployment, names) if names else deployment
 
 
-def _find_ended(deployment: Deployment, names: Collection[str], context_for: ContextFor) -> set[str]:
+def _find_ended_life_cycles(deployment: Deployment, names: Collection[str], context_for: ContextFor) -> set[str]:
     """Return the life-cycle rules that fail on some nodes, unless a stated purchase lifts them."""
-    tried = try_deployment(_part_concerned(deployment, names), context_for)
-    failures = surely_failing(tried.context, tried.strict)
+    what_if = try_deployment(_select_disputed_part(deployment, names), context_for)
+    failures = surely_failing(what_if.context, what_if.strict)
     not_lifted = [failure.judged.clause for failure in failures if not failure.bought]
     return {clause.id for clause in not_lifted if clause.life_cycle}
 
 
-def _make_warning(field: str, values: Sequence[Value], newest: Value, dispute: Fact, concerned: Deployment) -> Interpretation:
-    view = concerned.node_views()[0]
+def _make_warning(field: str, values: Sequence[Value], newest: Value, dispute: Fact, disputed_part: Deployment) -> Interpretation:
+    view = disputed_part.node_views()[0]
     names = {value: release_name(field, {**view, field: value}) or name_of(field, value) for value in values}
-    either = joined(list(names.values()), "or")
-    warning = f"sources disagree whether it is {either}, and each has ended"
-    return Interpretation(either, names[newest], ((field, newest),), dispute.sources[0], warning=warning)
+    choices = joined(list(names.values()), "or")
+    warning = f"sources disagree whether it is {choices}, and each has ended"
+    return Interpretation(choices, names[newest], ((field, newest),), dispute.sources[0], warning=warning)

@@ -3,8 +3,8 @@
 SQL Server 2017 on Windows Server 2022 has two: 2027-10-12 and 2031-10-14. An end comes from a rule that passes until a day, from an
 offer (extended support, which lifts a failed rule for a time), or from a waiver.
 
-Assumed facts count alike for all of them. A release that was only assumed gives no date. The life cycle of a stated or derived release
-does, even if its update was assumed, and `EndDate.assumed` then says so. Any other rule gives a date only if no assumption decides it.
+A release that was only assumed gives no date. The life cycle of a stated or derived release does, even if its update was assumed,
+and `EndDate.assumed` then says so. Any other rule gives a date only if no assumption decides it.
 """
 
 from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
@@ -61,7 +61,7 @@ class EndDate(NamedTuple):
     soon_days: int = SOON_DAYS
     """For how many days before it a system counts as "Ends soon"."""
     is_margin: bool = False
-    """Whether the day is ours, not the vendor's. An end that the vendor has only planned counts as reached 90 days later."""
+    """Whether the day includes a margin: an end that the vendor has only planned counts as reached 90 days later."""
 
     @property
     def ends_support(self) -> bool:
@@ -74,19 +74,19 @@ class EndDate(NamedTuple):
         return self.page or self.rule.pack.document(self.rule.clause.citation.document).address
 
     def as_end(self) -> End:
-        """Return it as a decision keeps it."""
+        """Return the end without its rule object, as a `Decision` stores it."""
         return End(
-            self.day,
-            self.kind,
-            self.rule.clause.id,
-            self.text,
-            self.product,
-            self.assumed,
-            self.ends_support,
-            self.address,
-            self.soon_days,
-            self.is_margin,
-            self.field,
+            day=self.day,
+            kind=self.kind,
+            clause=self.rule.clause.id,
+            text=self.text,
+            product=self.product,
+            assumed=self.assumed,
+            ends_support=self.ends_support,
+            address=self.address,
+            soon_days=self.soon_days,
+            is_margin=self.is_margin,
+            field=self.field,
         )
 
     def concerns(self, nodes: Iterable[str] | None) -> bool:
@@ -97,14 +97,14 @@ class EndDate(NamedTuple):
 def end_dates_of(context: Context, rules: EvaluatedRules, failed: Sequence[Failure]) -> tuple[EndDate, ...]:
     """Return the ends that lie ahead, the earliest first."""
     node_groups = _nodes_by_life_cycle(context)
-    of_rules = _ends_of_requirements(rules, node_groups, context)
+    rule_ends = _ends_of_requirements(rules, node_groups, context)
     if states_a_purchase(context.known):
         # Extended support that is already bought postpones the regular end.
-        of_rules = [_find_extended_end(end, context) or end for end in of_rules]
-    of_offers = list(_ends_of_offers(failed, context.known))
+        rule_ends = [_find_extended_end(end, context) or end for end in rule_ends]
+    offer_ends = list(_ends_of_offers(failed, context.known))
     if len(node_groups) > 1:
-        of_offers = list(_split_by_system(of_offers, failed, node_groups, context))
-    return earliest_first([*of_rules, *of_offers, *_ends_of_waivers(rules, context)])
+        offer_ends = list(_split_by_os(offer_ends, failed, node_groups, context))
+    return earliest_first([*rule_ends, *offer_ends, *_ends_of_waivers(rules, context)])
 
 
 def _ends_of_requirements(rules: EvaluatedRules, node_groups: Sequence[list[str]], context: Context) -> list[EndDate]:
@@ -114,23 +114,23 @@ def _ends_of_requirements(rules: EvaluatedRules, node_groups: Sequence[list[str]
     or if the list of nodes is incomplete. Where that can happen, the life cycles are judged for each group on its own.
     """
     with_defaults = rules.evaluator.deployment
-    of_cluster = list(ends_of_passed_rules(rules, context.known))
+    cluster_ends = list(ends_of_passed_rules(rules, context.known))
     may_lack_nodes = bool(with_defaults.nodes) and not with_defaults.node_list.complete
     if len(node_groups) <= 1 and not may_lack_nodes:
-        return of_cluster
-    of_other_rules = [end for end in of_cluster if end.kind is not EndKind.LIFE_CYCLE]
-    of_life_cycles = [end for names in node_groups for end in _life_cycle_ends_of_nodes(names, context, with_defaults)]
-    return of_other_rules + of_life_cycles
+        return cluster_ends
+    other_ends = [end for end in cluster_ends if end.kind is not EndKind.LIFE_CYCLE]
+    life_cycle_ends = [end for names in node_groups for end in _life_cycle_ends_of_nodes(names, context, with_defaults)]
+    return other_ends + life_cycle_ends
 
 
-def add_ends_of_kinds(of_whole: Sequence[EndDate], of_kinds: Mapping[tuple[str, ...], Sequence[EndDate]]) -> tuple[EndDate, ...]:
-    """Return the ends of a mixed cluster: those of each kind of member, given by its nodes, and those that only the whole has."""
+def add_ends_of_kinds(cluster_ends: Sequence[EndDate], ends_by_nodes: Mapping[tuple[str, ...], Sequence[EndDate]]) -> tuple[EndDate, ...]:
+    """Return the ends of a mixed cluster: those of each kind of node, and those that only the whole cluster has."""
     ends: list[EndDate] = []
-    for names, of_kind in of_kinds.items():
-        ends += [end._replace(nodes=end.nodes or names) for end in of_kind]
-    found = {(end.rule.clause.id, end.product) for end in ends}
-    only_of_whole = [end for end in of_whole if (end.rule.clause.id, end.product) not in found]
-    return earliest_first([*ends, *only_of_whole])
+    for names, kind_ends in ends_by_nodes.items():
+        ends += [end._replace(nodes=end.nodes or names) for end in kind_ends]
+    kind_keys = {(end.rule.clause.id, end.product) for end in ends}
+    cluster_only_ends = [end for end in cluster_ends if (end.rule.clause.id, end.product) not in kind_keys]
+    return earliest_first([*ends, *cluster_only_ends])
 
 
 def earliest_first(ends: Iterable[EndDate]) -> tuple[EndDate, ...]:
@@ -149,46 +149,48 @@ def first_end(end_dates: Sequence[EndDate], passed: Iterable[ClauseOutcome], nod
 
 def ends_of_passed_rules(rules: EvaluatedRules, known: Deployment) -> Iterator[EndDate]:
     """Yield the last day of each dated requirement that passes. `known` is the deployment without its assumptions."""
-    lowering = [rule for rule in rules.judged if rule.can_lower_status]
-    requirements = [rule for rule in lowering if not rule.is_about_minor_updates]
+    status_rules = [rule for rule in rules.judged if rule.can_lower_status]
+    requirements = [rule for rule in status_rules if not rule.is_about_minor_updates]
     failed = [rule for rule in failing(requirements) if rule.clause.life_cycle]
-    ended = {release_field(rule) for rule in failed}
+    ended_fields = {release_field(rule) for rule in failed}
     # The end of a minor release leaves the phases of its major release as they are.
-    wholly_ended = {release_field(rule) for rule in failed if not rule.clause.part_of}
+    wholly_ended_fields = {release_field(rule) for rule in failed if not rule.clause.part_of}
     for rule in requirements:
         if rule.code != CODE_TRUE or not rule.has_end_dates:
             continue
         end = _end_of(rule, rules.evaluator, known)
         if end is None:
             continue
-        if end.field in wholly_ended and end.kind is EndKind.LIFE_CYCLE:
+        if end.field in wholly_ended_fields and end.kind is EndKind.LIFE_CYCLE:
             # Its "end of support" is in the past.
             end = end._replace(text=f"{end.product} reaches the end of all support")
-        yield end._replace(is_later_phase=end.field in ended)
+        yield end._replace(is_later_phase=end.field in ended_fields)
 
 
 def _end_of(rule: ClauseOutcome, evaluator: Evaluator, known: Deployment) -> EndDate | None:
     """Return until when a rule passes with the defaults of the evaluator; `known` is the deployment without them."""
-    listed = evaluator.of(rule, _find_last_day)
-    if listed is None:
+    last_listed = evaluator.of(rule, _find_last_day)
+    if last_listed is None:
         return None
     field = release_field(rule) or ""
-    product = release_name(rule, known, listed.item)
+    product = release_name(rule, known, last_listed.item)
     if field and not product:
         return None  # The release was only assumed.
     assumed = tuple(name for name in evaluator.of(rule, _deciding_defaults) if not is_known(name, known))
     is_topic_rule = bool(rule.clause.part_of)  # It dates a feature, such as an update stream, and not the release as a whole.
     dates_minor_release = is_topic_rule and field == SYSTEM and MINOR in rule.required
     if dates_minor_release:
-        product += _minor_suffix(known, listed.item)
+        product += _minor_suffix(known, last_listed.item)
     if rule.clause.life_cycle and product:
-        page = find_release_page(rule, known, [listed.item])
-        if is_topic_rule and _follows_planned_end(listed.day, rule.pack):
-            return EndDate(listed.day, EndKind.STREAM, rule, describe_margin(product), field, product, assumed, page=page, is_margin=True)
-        return EndDate(listed.day, EndKind.LIFE_CYCLE, rule, end_of_support(product), field, product, assumed, page=page)
+        page = find_release_page(rule, known, [last_listed.item])
+        if is_topic_rule and _follows_planned_end(last_listed.day, rule.pack):
+            return EndDate(
+                last_listed.day, EndKind.STREAM, rule, describe_margin(product), field, product, assumed, page=page, is_margin=True
+            )
+        return EndDate(last_listed.day, EndKind.LIFE_CYCLE, rule, end_of_support(product), field, product, assumed, page=page)
     if assumed:
         return None
-    return EndDate(listed.day, EndKind.RULE, rule, f"this rule stops being met: {rule.clause.says.rstrip('.')}", field, product)
+    return EndDate(last_listed.day, EndKind.RULE, rule, f"this rule stops being met: {rule.clause.says.rstrip('.')}", field, product)
 
 
 def _minor_suffix(known: Deployment, node_name: str | None) -> str:
@@ -200,12 +202,12 @@ def _minor_suffix(known: Deployment, node_name: str | None) -> str:
 
 
 def describe_margin(release: str) -> str:
-    """Say what happens when a planned end counts as reached. That day is ours, so it is not called an end of support."""
+    """Say what happens when a planned end counts as reached. The vendor does not give that day, so it is not called an end of support."""
     return f"{TIME_TO_UPDATE} {release} runs out"
 
 
 def _follows_planned_end(day: str, pack: Pack) -> bool:
-    """Return whether a day ends our margin after an end that the vendor has only planned."""
+    """Return whether a day is the last of the margin after an end that the vendor has only planned."""
     rows = (row for matrix in pack.matrices for row in matrix.rows)
     return any(row.planned_end and row.dates.until == day for row in rows)
 
@@ -217,14 +219,14 @@ def _find_last_day(rule: ClauseOutcome, evaluator: Evaluator) -> ListedUntil | N
 def _deciding_defaults(rule: ClauseOutcome, evaluator: Evaluator) -> list[str]:
     """Return the assumed fields without which the rule's tables give another day, or none."""
     deployment = evaluator.deployment
-    owners: tuple[Deployment | Item, ...] = (deployment, *deployment.nodes)
-    deciding = []
+    fact_holders: tuple[Deployment | Item, ...] = (deployment, *deployment.nodes)
+    deciding_fields = []
     for field in sorted(rule.required):
-        if any(is_assumed(owner.fact(field)) for owner in owners):
+        if any(is_assumed(holder.fact(field)) for holder in fact_holders):
             without_it = last_day(rule.clause, matrices_of(rule), deployment.without([field]))
             if without_it != evaluator.of(rule, _find_last_day):
-                deciding.append(field)
-    return deciding
+                deciding_fields.append(field)
+    return deciding_fields
 
 
 def _nodes_by_life_cycle(context: Context) -> list[list[str]]:
@@ -244,10 +246,10 @@ def _fields_of_rules(pack: Pack) -> set[str]:
 
 def _life_cycle_ends_of_nodes(names: Sequence[str], context: Context, with_defaults: Deployment) -> Iterator[EndDate]:
     """Yield the ends of the life cycles of these nodes, judged as if they were the whole cluster."""
-    part = only_nodes(with_defaults, names)
-    part = part.with_all_nodes(part.nodes)
-    outcomes = context._replace(packs=life_cycle_parts(context.packs)).run(part)
-    rules = EvaluatedRules(Evaluator(part, context.memory), outcomes)
+    subset = only_nodes(with_defaults, names)
+    subset = subset.with_all_nodes(subset.nodes)
+    outcomes = context._replace(packs=life_cycle_parts(context.packs)).run(subset)
+    rules = EvaluatedRules(Evaluator(subset, context.memory), outcomes)
     for end in ends_of_passed_rules(rules, only_nodes(context.known, names)):
         if end.kind is EndKind.LIFE_CYCLE:
             yield end._replace(nodes=tuple(names))
@@ -262,8 +264,8 @@ def _find_extended_end(end: EndDate, context: Context) -> EndDate | None:
     for failure in failures(known, [end.rule], list(_offers_after(end, context, known))):
         for extended in _ends_of_offers([failure], known):
             if not failure.included and extended.day > end.day:
-                ahead = BoughtAhead(failure.offered, end.product, end.day)
-                return extended._replace(assumed=end.assumed, nodes=end.nodes, bought_ahead=ahead)
+                bought_ahead = BoughtAhead(failure.offered, end.product, end.day)
+                return extended._replace(assumed=end.assumed, nodes=end.nodes, bought_ahead=bought_ahead)
     return None
 
 
@@ -274,9 +276,9 @@ def _offers_after(end: EndDate, context: Context, known: Deployment) -> Iterator
             if clause.offer is None or end.rule.clause.id not in clause.offer.lifts:
                 continue
             tables = tuple(matrix.later_on(next_date(end.day)) for matrix in pack.matrices)
-            seller = ClauseOutcome(clause, pack._replace(matrices=tables), CODE_TRUE)
-            if evaluate(clause.applies, known, matrices_of(seller)).truth is not FALSE:
-                yield seller
+            offer_rule = ClauseOutcome(clause, pack._replace(matrices=tables), CODE_TRUE)
+            if evaluate(clause.applies, known, matrices_of(offer_rule)).truth is not FALSE:
+                yield offer_rule
 
 
 def _ends_of_offers(failed: Sequence[Failure], known: Deployment) -> Iterator[EndDate]:
@@ -286,27 +288,25 @@ def _ends_of_offers(failed: Sequence[Failure], known: Deployment) -> Iterator[En
             continue
         assert failure.offer is not None and failure.sold_by is not None
         deployment = failure.fails_in if failure.fails_in and failure.found is Found.ON_SOME_NODES else known
-        sold = last_day_sold(failure.sold_by, deployment)
-        if sold is not None and (product := release_name(failure.judged, deployment, sold.item)):
+        last_sold = last_day_sold(failure.sold_by, deployment)
+        if last_sold is not None and (product := release_name(failure.judged, deployment, last_sold.item)):
             text = f"{product} reaches end of {failure.offer.name}"
-            page = find_release_page(failure.judged, deployment, [sold.item])
-            yield EndDate(sold.day, EndKind.OFFER, failure.judged, text, release_field(failure.judged) or "", product, page=page)
+            page = find_release_page(failure.judged, deployment, [last_sold.item])
+            yield EndDate(last_sold.day, EndKind.OFFER, failure.judged, text, release_field(failure.judged) or "", product, page=page)
 
 
-def _split_by_system(
-    ends: Sequence[EndDate], failed: Sequence[Failure], groups: Sequence[list[str]], context: Context
-) -> Iterator[EndDate]:
+def _split_by_os(ends: Sequence[EndDate], failed: Sequence[Failure], groups: Sequence[list[str]], context: Context) -> Iterator[EndDate]:
     """Yield the ends of offers, with one for each group of nodes whose operating system rests on an offer."""
     yield from (end for end in ends if end.field != SYSTEM)
     lifted_rules = {end.rule for end in ends if end.field == SYSTEM}
     if not lifted_rules:
         return
-    of_systems = [failure for failure in failed if failure.judged in lifted_rules]
+    os_failures = [failure for failure in failed if failure.judged in lifted_rules]
     for names in groups:
-        part = only_nodes(context.known, names)
-        codes = {rule.clause.id: rule.code for rule in context.run(part)}
-        failed_here = [failure for failure in of_systems if codes.get(failure.judged.clause.id) != CODE_TRUE]
-        yield from (end._replace(nodes=tuple(names)) for end in _ends_of_offers(failed_here, part))
+        subset = only_nodes(context.known, names)
+        codes = {rule.clause.id: rule.code for rule in context.run(subset)}
+        failed_here = [failure for failure in os_failures if codes.get(failure.judged.clause.id) != CODE_TRUE]
+        yield from (end._replace(nodes=tuple(names)) for end in _ends_of_offers(failed_here, subset))
 
 
 def _ends_of_waivers(rules: EvaluatedRules, context: Context) -> Iterator[EndDate]:

@@ -59,14 +59,14 @@ def _describe_move(failure: Failure, context: Context, *, strict: Sequence[Claus
 
     if mixed:
         # Some nodes may already run a release that is in support.
-        begun = find_catch_up(field, with_derived(mixed))
-        if begun and begun.target and begun.target.until >= as_of:
-            names = () if mixed.from_question else begun.behind
-            return f"Finish {describe_finishing(names)} to {begun.target.name}{purchase}."
+        catch_up = find_catch_up(field, with_derived(mixed))
+        if catch_up and catch_up.target and catch_up.target.until >= as_of:
+            names = () if mixed.from_question else catch_up.behind
+            return f"Finish {describe_finishing(names)} to {catch_up.target.name}{purchase}."
 
     target = longest_lasting(field, nodes[0], as_of)
     if target is not None and not needs_only_an_update(field, nodes[0], as_of):
-        if _is_within_reach(target, nodes) and _fits(target, context, strict):
+        if _is_within_reach(target, nodes) and _is_accepted_by_rules(target, context, strict):
             return f"Move to a supported release, such as {target.name}{purchase}."
         return f"Move to a supported release that fits the rest of the system{purchase}."
 
@@ -76,30 +76,30 @@ def _describe_move(failure: Failure, context: Context, *, strict: Sequence[Claus
 
 
 def _is_within_reach(target: Successor, nodes: Sequence[Known]) -> bool:
-    """Return whether the way to a release needs no change of another product."""
+    """Return whether the upgrade path to a release needs no change of another product."""
     # Imported lazily for fast startup: most systems are in support.
     from supportable.upgrades.way import way_between
 
-    way = way_between(nodes, dict(target.facts))
-    products = {UPDATES_OF.get(field, field) for hop in way.hops for field in hop.change}
-    return len(products) <= 1 and all(needed.state is not State.CONTRADICTED for needed in way.prerequisites)
+    upgrade_path = way_between(nodes, dict(target.facts))
+    products = {UPDATES_OF.get(field, field) for hop in upgrade_path.hops for field in hop.change}
+    return len(products) <= 1 and all(prerequisite.state is not State.CONTRADICTED for prerequisite in upgrade_path.prerequisites)
 
 
-def _fits(target: Successor, context: Context, strict: Sequence[ClauseOutcome]) -> bool:
+def _is_accepted_by_rules(target: Successor, context: Context, strict: Sequence[ClauseOutcome]) -> bool:
     """Return whether the rules accept a release with everything else that is known of the system."""
     facts = dict(target.facts)
-    outdated = outdated_by_upgrade(context.known.node_views()[0], facts)
-    after = supposing(context.known.without(outdated), facts)
-    requirements = [rule for rule in context.run(after) if rule.can_lower_status]
-    undated = [rule for rule in requirements if not rule.gives_end_date]
-    rules = [rule for rule in undated if not facts.keys().isdisjoint(rule.fields)]
-    passed = {rule.clause.id for rule in strict if rule.code == CODE_TRUE}
+    outdated_fields = outdated_by_upgrade(context.known.node_views()[0], facts)
+    upgraded = supposing(context.known.without(outdated_fields), facts)
+    requirements = [rule for rule in context.run(upgraded) if rule.can_lower_status]
+    other_requirements = [rule for rule in requirements if not rule.gives_end_date]
+    rules = [rule for rule in other_requirements if not facts.keys().isdisjoint(rule.fields)]
+    passed_before = {rule.clause.id for rule in strict if rule.code == CODE_TRUE}
     for rule in rules:
-        if rule.code == CODE_FALSE or (rule.code == CODE_UNKNOWN and rule.clause.id in passed):
+        if rule.code == CODE_FALSE or (rule.code == CODE_UNKNOWN and rule.clause.id in passed_before):
             return False
     pair = {SYSTEM, RELEASE}
-    with_system = [node for node in after.node_views() if SYSTEM in node]
-    has_both = any(RELEASE in node or NODE_RELEASE in node for node in with_system)
+    nodes_with_os = [node for node in upgraded.node_views() if SYSTEM in node]
+    has_both = any(RELEASE in node or NODE_RELEASE in node for node in nodes_with_os)
     if pair.isdisjoint(facts) or not has_both:
         return True
     # The rules on a new system often do not mention an old application at all, so one that reads both must pass.
@@ -113,11 +113,11 @@ def needs_only_an_update(field: str, node: Known, as_of: str) -> bool:
 
 
 def dated_field(rule: ClauseOutcome) -> str:
-    """Return the field of the release whose life cycle a rule gives. A company's own deadline has none, and keeps its own fix."""
+    """Return the field of the release whose life cycle a rule gives; empty for a company's own deadline, which keeps its own fix."""
     if not rule.gives_end_date:
         return ""
     document = rule.clause.citation.document
-    is_vendors = rule.pack.issuer in involved_issuers() or any(document in entry.documents for entry in dated_releases())
+    is_vendors = rule.pack.issuer in involved_issuers() or any(document in release.documents for release in dated_releases())
     return (release_field(rule) or "") if is_vendors else ""
 
 
@@ -126,9 +126,9 @@ def nodes_behind(failure: Failure, field: str, context: Context) -> list[Known]:
     deployment = failure.fails_in if failure.fails_in and failure.found is Found.ON_SOME_NODES else context.known
     if len({node.values.get(field) for node in deployment.nodes}) > 1:
         # The other nodes may run another vendor's product.
-        alone = [deployment.with_all_nodes([node]) for node in deployment.nodes]
-        failing = [part.nodes[0] for part in alone if failure.judged in context.run(part)]
-        deployment = deployment.with_nodes(failing)
+        single_nodes = [deployment.with_all_nodes([node]) for node in deployment.nodes]
+        failing_nodes = [part.nodes[0] for part in single_nodes if failure.judged in context.run(part)]
+        deployment = deployment.with_nodes(failing_nodes)
     return oldest_first(deployment.node_views(), field)
 
 

@@ -28,27 +28,27 @@ from supportable.policy.engine.compile import CODE_TRUE
 
 def leads_with_life_cycle(status: Status, known: Deployment) -> bool:
     """Return whether a status is that of one machine for which no cluster rule could be checked."""
-    undecided = NOT_COVERED if known.values.get(SERVICE) is ABSENT else OPEN
-    return status == undecided and may_be_a_machine(known)
+    status_without_cluster = NOT_COVERED if known.values.get(SERVICE) is ABSENT else OPEN
+    return status == status_without_cluster and may_be_a_machine(known)
 
 
 def find_machine(context: Context, end_dates: Sequence[EndDate]) -> Machine | None:
     """Return the life cycles of a machine, if its releases are all in support."""
     known = context.known
     releases = _list_first_ends(end_dates)
-    named = {field for field in (SYSTEM, RELEASE) if is_known(field, known)}
-    undated = named - {end.field for end in releases}
-    without_end = _name_releases_without_end(context, undated) if undated else {}
-    if not named or undated - without_end.keys():
+    known_fields = {field for field in (SYSTEM, RELEASE) if is_known(field, known)}
+    undated_fields = known_fields - {end.field for end in releases}
+    without_end = _name_releases_without_end(context, undated_fields) if undated_fields else {}
+    if not known_fields or undated_fields - without_end.keys():
         return None
-    of_system = [end for end in releases if end.field == SYSTEM]
-    outlasting = [end.product for end in of_system if needs_later_minor(context, nodes=None, day=end.day)]
+    os_ends = [end for end in releases if end.field == SYSTEM]
+    needing_updates = [end.product for end in os_ends if needs_later_minor(context, nodes=None, day=end.day)]
     may_be_clustered = SERVICE not in known.values and is_machine(known) and not no_cluster_found(known)
     return Machine(
         releases=tuple(end.as_end() for end in releases),
         unknown=tuple(_list_unknown_parts(known)),
         may_be_clustered=may_be_clustered,
-        to_keep_updated=next(iter(outlasting), ""),
+        to_keep_updated=next(iter(needing_updates), ""),
         without_end=tuple(without_end.values()),
     )
 
@@ -56,7 +56,7 @@ def find_machine(context: Context, end_dates: Sequence[EndDate]) -> Machine | No
 def no_cluster_found(known: Deployment) -> bool:
     """Return whether the machine's whole package list has no cluster software, and nothing else speaks of a cluster."""
     has_none = any(node.values.get("nodes.cluster_software_installed") is False for node in known.nodes)
-    is_named = SERVICE in known.facts or any(implies_cluster(words.field) for words in known.words)
+    is_named = SERVICE in known.facts or any(implies_cluster(phrase.field) for phrase in known.words)
     return has_none and not is_named and is_machine(known)
 
 

@@ -34,34 +34,34 @@ UPDATE_TO_ANY = "Update to a later minor release that the other products support
 
 def find_newest_minors(minors: MinorReleases, *, as_of: str) -> dict[Value, int]:
     """Return the newest minor release of each major one. Standard fixes end when the next one is out."""
-    after_ended: dict[Value, int] = {}
-    running: dict[Value, int] = {}
+    successors_of_ended: dict[Value, int] = {}
+    in_standard_support: dict[Value, int] = {}
     for release in releases_of([minors.document], own=()):
         cell = release.cells.get(MINOR)
         minor = cell.values[0] if isinstance(cell, Is) else None
         if not isinstance(minor, int) or minors.table not in release.ends:
             continue
-        system, end = release.value, release.ends[minors.table][-1].until or NO_DATE
+        os_release, end = release.value, release.ends[minors.table][-1].until or NO_DATE
         # The last one ends with its major release, and has no successor.
-        if as_of <= end or not is_in_support(SYSTEM, system, next_date(end)):
-            running[system] = min(minor, running.get(system, minor))
+        if as_of <= end or not is_in_support(SYSTEM, os_release, next_date(end)):
+            in_standard_support[os_release] = min(minor, in_standard_support.get(os_release, minor))
         else:
-            after_ended[system] = max(minor + 1, after_ended.get(system, 0))
-    return after_ended | running
+            successors_of_ended[os_release] = max(minor + 1, successors_of_ended.get(os_release, 0))
+    return successors_of_ended | in_standard_support
 
 
 def minors_with_fixes(node: Values, packs: Iterable[Compiled], *, as_of: str, outlasting: str = "") -> list[int]:
-    """Return the minor releases, from the node's own to the newest, that get fixes with what it has; the longest-lasting one last.
+    """Return the minor releases, from the node's own to the newest, that get fixes with its purchases; the longest-lasting one last.
 
-    With `outlasting`, their fixes go on after that day. Within a year of it, the newest one will do anyway.
+    With `outlasting`, only those whose fixes go on after that day. If that day is within a year, the newest one qualifies anyway.
     """
-    minors, own = minor_releases(family_of(node.get(SYSTEM))), node.get(MINOR)
-    if minors is None or not isinstance(own, int) or roadmap_of(packs, minors) is None:
+    minors, own_minor = minor_releases(family_of(node.get(SYSTEM))), node.get(MINOR)
+    if minors is None or not isinstance(own_minor, int) or roadmap_of(packs, minors) is None:
         return []
     last_days = {}
-    newest = find_newest_minors(minors, as_of=as_of).get(str(node[SYSTEM]), own)
+    newest = find_newest_minors(minors, as_of=as_of).get(str(node[SYSTEM]), own_minor)
     is_due = outlasting <= add_days(as_of, NOTICE_DAYS)
-    for minor in range(own, newest + 1):
+    for minor in range(own_minor, newest + 1):
         streams = find_streams({**node, MINOR: minor}, packs)
         if streams is None and minor != newest:
             continue
@@ -86,21 +86,21 @@ def _find_end_of_fixes(streams: Streams, context: Context, *, as_of: str) -> End
     is_extended = streams.is_final and isinstance(node.get(SYSTEM_EXTENDED_SUPPORT), str)
     if as_of <= stated_end(row) or streams.has_undated_offer or is_extended:
         return None
-    sold = {offer: stated_end(streams.rows[offer]) for offer in minors.offers if offer in streams.rows}
-    running = {offer: day for offer, day in sold.items() if as_of <= day}
-    if not running:
+    offer_ends = {offer: stated_end(streams.rows[offer]) for offer in minors.offers if offer in streams.rows}
+    running_offers = {offer: day for offer, day in offer_ends.items() if as_of <= day}
+    if not running_offers:
         row = streams.rows[streams.longest]
     current = max(minors_with_fixes(node, context.packs, as_of=as_of), default=None)
     current_name = "" if current is None else minor_of({**node, MINOR: current}, minors)
-    current_fits = current is not None and _fits(current, context)
+    current_fits = current is not None and _is_accepted_by_rules(current, context)
     bought = name_of(SYSTEM_EXTENDED_SUPPORT, streams.own) if streams.has_offer else ""
-    some_offer_has_ended = running != sold
+    some_offer_has_ended = running_offers != offer_ends
     return EndedFixes(
         product=minors.name,
         number=minor_of(node, minors),
         day=stated_end(row),
         bought=bought,
-        offers=tuple((name_of(SYSTEM_EXTENDED_SUPPORT, offer), day) for offer, day in running.items()),
+        offers=tuple((name_of(SYSTEM_EXTENDED_SUPPORT, offer), day) for offer, day in running_offers.items()),
         current=current_name,
         current_fits=current_fits,
         is_planned=bool(row.planned_end),
@@ -119,7 +119,7 @@ def assume_included_stream(context: Context, *, as_of: str) -> Iterator[Assumpti
 
 
 def name_updates(problems: Sequence[Problem], context: Context, *, as_of: str) -> tuple[Problem, ...]:
-    """Return the problems, with a minor release that fits in the fix for one without updates."""
+    """Return the problems; where a minor release gets no more updates, the fix names one that fits the system."""
     rules = minor_release_rules().intersection(problem.clause for problem in problems)
     if not rules or not _list_updates(context, as_of, outlasting=""):
         return tuple(problems)
@@ -131,7 +131,7 @@ def name_updates(problems: Sequence[Problem], context: Context, *, as_of: str) -
 def choose_update(context: Context, *, as_of: str, outlasting: str = "") -> Target | None:
     """Return the minor release that fits the system and gets fixes for longest, if there is one."""
     for minor in _list_updates(context, as_of, outlasting):
-        if _fits(minor, context):
+        if _is_accepted_by_rules(minor, context):
             node = next(node for node in context.known.node_views() if MINOR in node)
             streams = find_streams({**node, MINOR: minor}, context.packs)
             until = streams.last_day(streams.own) if streams and streams.has_offer else None
@@ -175,25 +175,25 @@ def _has_rule_on_minors(pack: Pack, systems: Set[object]) -> bool:
     return False
 
 
-def _fits(minor: int, context: Context) -> bool:
+def _is_accepted_by_rules(minor: int, context: Context) -> bool:
     """Return whether each rule that judges this system's minor releases would pass with another one, or only wait for a fact."""
-    updated = _update_all(context.known, minor)
-    unmet = set()
+    updated = _with_minor_on_all_nodes(context.known, minor)
+    unmet_clauses = set()
     for rule in context.run(updated):
         if rule.can_lower_status and MINOR in rule.required and rule.code != CODE_TRUE:
             _, requires = Evaluator(updated).at(rule)
             if rule.code == CODE_FALSE or not requires.missing:
-                unmet.add(rule.clause.id)
+                unmet_clauses.add(rule.clause.id)
     # A table may end before the installed release. One that decides no earlier release either is silent for another reason.
-    return not unmet or all(unmet.isdisjoint(_list_decided(earlier, context)) for earlier in reversed(range(minor + 1)))
+    return not unmet_clauses or all(unmet_clauses.isdisjoint(_list_decided(earlier, context)) for earlier in reversed(range(minor + 1)))
 
 
-def _update_all(known: Deployment, minor: int) -> Deployment:
+def _with_minor_on_all_nodes(known: Deployment, minor: int) -> Deployment:
     """Return the known nodes on a minor release. They stand for all, or every table would wait for the missing ones."""
     return supposing(known.with_all_nodes(known.nodes), {MINOR: minor})
 
 
 def _list_decided(minor: int, context: Context) -> set[str]:
     """Return the ids of the rules that pass or fail with all nodes on a minor release."""
-    outcomes = context.run(_update_all(context.known, minor))
+    outcomes = context.run(_with_minor_on_all_nodes(context.known, minor))
     return {rule.clause.id for rule in outcomes if rule.code in (CODE_TRUE, CODE_FALSE)}

@@ -28,8 +28,8 @@ _VERSION, _SERVICE_PACK = "workload.version", "workload.service_pack"
 
 def newer_releases(known: Deployment) -> tuple[NewerRelease, ...]:
     """Return the releases, service packs and versions that follow the last known one of their product."""
-    named = (*_find_in_unread_words(known), *_find_application_release(known), *_find_in_node_builds(known))
-    newer = [release._replace(comes_with_dates=(release.field, release.newest_id) in source_dates()) for release in named]
+    named_releases = (*_find_in_unread_words(known), *_find_application_release(known), *_find_in_node_builds(known))
+    newer = [release._replace(comes_with_dates=(release.field, release.newest_id) in source_dates()) for release in named_releases]
     for values in known.node_views():
         newer += _find_system_service_pack(values)
         newer += _find_application_service_pack(values)
@@ -39,23 +39,23 @@ def newer_releases(known: Deployment) -> tuple[NewerRelease, ...]:
 
 
 def _find_in_unread_words(known: Deployment) -> Iterator[NewerRelease]:
-    for words in known.words:
-        if words.fields:
+    for phrase in known.words:
+        if phrase.fields:
             continue
-        if words.field in (SYSTEM, PRODUCT, RELEASE):
-            yield from newer_releases_in(words.words)
-        elif words.source.file == USER_INPUT:
+        if phrase.field in (SYSTEM, PRODUCT, RELEASE):
+            yield from newer_releases_in(phrase.words)
+        elif phrase.source.file == USER_INPUT:
             # Of a question, only the number is left over.
-            in_question = newer_releases_in(words.source.place or "", anywhere=True)
-            yield from (newer for newer in in_question if set(numbers_in(newer.name)) & set(numbers_in(words.words)))
+            in_question = newer_releases_in(phrase.source.place or "", anywhere=True)
+            yield from (newer for newer in in_question if set(numbers_in(newer.name)) & set(numbers_in(phrase.words)))
 
 
 def _find_application_release(known: Deployment) -> Iterator[NewerRelease]:
     """Yield the release of a known application, of which only a number was read."""
     if RELEASE in known.values or PRODUCT not in known.values:
         return
-    unread = [words for words in known.words if not words.fields]
-    versions = [words.words for words in unread if words.field in (PRODUCT, RELEASE)]
+    unread_phrases = [phrase for phrase in known.words if not phrase.fields]
+    versions = [phrase.words for phrase in unread_phrases if phrase.field in (PRODUCT, RELEASE)]
     if _VERSION in known.values:
         versions.append(str(known.values[_VERSION]))
     for version in versions:
@@ -72,27 +72,27 @@ def _find_in_node_builds(known: Deployment) -> Iterator[NewerRelease]:
 
 
 def _find_system_service_pack(values: Values) -> Iterator[NewerRelease]:
-    stated = values.get(SYSTEM_SERVICE_PACK)
-    if not isinstance(stated, int) or not stated:
+    service_pack = values.get(SYSTEM_SERVICE_PACK)
+    if not isinstance(service_pack, int) or not service_pack:
         return
     newest = _last_service_packs().get(values.get(SYSTEM))
-    if newest is not None and stated > newest:
+    if newest is not None and service_pack > newest:
         yield NewerRelease(SYSTEM, _system_name(values), _system_name({**values, SYSTEM_SERVICE_PACK: newest}))
 
 
 def _find_application_service_pack(values: Values) -> Iterator[NewerRelease]:
     """Yield a service pack that follows those with a life cycle of their own."""
-    stated = values.get(_SERVICE_PACK)
-    if not isinstance(stated, int):
+    service_pack = values.get(_SERVICE_PACK)
+    if not isinstance(service_pack, int):
         return
-    for entry in numbered_releases(_SERVICE_PACK):
-        if not entry.releases or not fits(entry.when, values):
+    for product in numbered_releases(_SERVICE_PACK):
+        if not product.releases or not fits(product.when, values):
             continue
-        newest = entry.releases[-1]
-        if is_ahead(numbers_in(str(stated)), numbers_in(str(newest.value))) and (_SERVICE_PACK, newest.value) in _list_dated():
+        newest = product.releases[-1]
+        if is_ahead(numbers_in(str(service_pack)), numbers_in(str(newest.value))) and (_SERVICE_PACK, newest.value) in _list_dated():
             # The number keeps the leading zero that the known ones have.
-            start = newest.name.rstrip("0123456789")
-            name = start + str(stated).zfill(len(newest.name) - len(start))
+            prefix = newest.name.rstrip("0123456789")
+            name = prefix + str(service_pack).zfill(len(newest.name) - len(prefix))
             yield NewerRelease(RELEASE, name, newest.name, comes_with_dates=False)
 
 
@@ -108,7 +108,7 @@ def _system_name(values: Values) -> str:
 @per_catalogue
 def _last_service_packs() -> dict[object, int]:
     """Return the last known service pack of each system that may get another, because it was in support when its dates were read."""
-    last: dict[object, int] = {}
+    last_by_os: dict[object, int] = {}
     for release in dated_releases():
         is_current = release.as_of and not any(history[-1].over_by(release.as_of) for history in release.ends.values())
         if not is_current:
@@ -118,34 +118,34 @@ def _last_service_packs() -> dict[object, int]:
                 continue
             number = cell.values[0]
             if isinstance(number, int):
-                last[release.value] = max(number, last.get(release.value, 0))
-    return last
+                last_by_os[release.value] = max(number, last_by_os.get(release.value, 0))
+    return last_by_os
 
 
 def _find_numbered_releases(values: Values) -> Iterator[NewerRelease]:
     """Yield a version that follows the last release with a life cycle. Only as many of its numbers count as that release has."""
-    for entry in numbered_life_cycles():
-        version = values.get(entry.field)
-        if not isinstance(version, str) or not fits(entry.when, values):
+    for product in numbered_life_cycles():
+        version = values.get(product.field)
+        if not isinstance(version, str) or not fits(product.when, values):
             continue
-        newest = entry.releases[-1]
-        known = numbers_in(str(newest.value))
-        stated = numbers_in(version)[: len(known)]
-        if is_ahead(stated, known):
-            yield NewerRelease(entry.field, entry.name.replace("{release}", ".".join(map(str, stated))), newest.name)
+        newest = product.releases[-1]
+        newest_numbers = numbers_in(str(newest.value))
+        stated_numbers = numbers_in(version)[: len(newest_numbers)]
+        if is_ahead(stated_numbers, newest_numbers):
+            yield NewerRelease(product.field, product.name.replace("{release}", ".".join(map(str, stated_numbers))), newest.name)
 
 
 def _find_undated_releases(values: Values) -> Iterator[NewerRelease]:
-    for entry, version in unknown_releases(values):
-        if is_ahead(numbers_in(version), numbers_in(entry.newest)):
-            yield NewerRelease(entry.fields[0], f"{entry.name} {version}", f"{entry.name} {entry.newest}", comes_with_dates=False)
+    for product, version in unknown_releases(values):
+        if is_ahead(numbers_in(version), numbers_in(product.newest)):
+            yield NewerRelease(product.fields[0], f"{product.name} {version}", f"{product.name} {product.newest}", comes_with_dates=False)
 
 
 @per_catalogue
 def numbered_life_cycles() -> list[NumberedReleases]:
     """Return the products with numbered releases whose life cycle `policy update --dates` keeps complete."""
     complete = []
-    for entry in all_numbered_releases():
-        if entry.releases and all((entry.field, release.value) in source_dates() for release in entry.releases):
-            complete.append(entry)
+    for product in all_numbered_releases():
+        if product.releases and all((product.field, release.value) in source_dates() for release in product.releases):
+            complete.append(product)
     return complete

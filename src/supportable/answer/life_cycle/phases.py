@@ -1,4 +1,4 @@
-"""Lists the phases of one release with their ends, from the entries that the life-cycle rules take their tables from.
+"""Lists the phases of one release with their ends, from the same data as the tables of the life-cycle rules.
 
 An entry dates one release, or one of its updates, with a history of ends for each phase; the last of them counts.
 Windows Server 2016 has mainstream support, regular support until 2027-01-12, and then a paid phase, Extended Security Updates.
@@ -29,13 +29,13 @@ _NAMES = {_MAINSTREAM: "mainstream support", _EXTENDED: "long-term support"}
 
 def find_entries(field: str, node: Known) -> list[DatedRelease]:
     """Return the entries that may date a node's release. Of its updates, the one that lasts longest comes last."""
-    numbered = releases_for(SERVICE_PACK_OF.get(field, field), node)
+    numbered_product = releases_for(SERVICE_PACK_OF.get(field, field), node)
     entries = []
     for entry in dated_releases():
         if not entry.ends or MINOR in entry.cells:
             continue
-        if numbered and entry.field == numbered.field:
-            fits = _dates_numbered_release(entry, numbered, node)
+        if numbered_product and entry.field == numbered_product.field:
+            fits = _dates_numbered_release(entry, numbered_product, node)
         else:
             fits = _dates_named_release(entry, field, node)
         if fits:
@@ -43,9 +43,9 @@ def find_entries(field: str, node: Known) -> list[DatedRelease]:
     return sorted(entries, key=lambda entry: next(iter(entry.ends.values()))[-1].until or NO_DATE)
 
 
-def _dates_numbered_release(entry: DatedRelease, numbered: NumberedReleases, node: Known) -> bool:
+def _dates_numbered_release(entry: DatedRelease, numbered_product: NumberedReleases, node: Known) -> bool:
     """Return whether an entry is for the node's release, or for any of the product's if the node states none."""
-    releases = [release_of(numbered, node[entry.field])] if entry.field in node else numbered.releases
+    releases = [release_of(numbered_product, node[entry.field])] if entry.field in node else numbered_product.releases
     # Products share the field, so an entry is recognised by its release date as well.
     return any(release and (release.value, release.out) == (entry.value, entry.out) for release in releases)
 
@@ -54,30 +54,30 @@ def _dates_named_release(entry: DatedRelease, field: str, node: Known) -> bool:
     """Return whether an entry is for the node's release, and no other fact of the node rules it out."""
     if entry.field != field or field not in SERVICE_PACK_OF or entry.value != node[field]:
         return False
-    stated = [cell for cell in entry.narrowed_by if cell.field in node]
-    return not any(holds(cell, node[cell.field]) is FALSE for cell in stated)
+    stated_cells = [cell for cell in entry.narrowed_by if cell.field in node]
+    return not any(holds(cell, node[cell.field]) is FALSE for cell in stated_cells)
 
 
 def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deployment, *, as_of: str) -> Iterator[Phase]:
     """Yield regular support, then the other phases that have a date. `rule` is the one that ends regular support."""
     days = {name: history[-1].until for entry in entries for name, history in entry.ends.items()}
-    regular = SUPPORT if SUPPORT in days else next(iter(days), SUPPORT)
-    last_day = days.pop(regular, None)
-    yield Phase(regular.replace("-", " "), last_day)
+    regular_phase = SUPPORT if SUPPORT in days else next(iter(days), SUPPORT)
+    last_day = days.pop(regular_phase, None)
+    yield Phase(regular_phase.replace("-", " "), last_day)
     if last_day and last_day < (days.get(_MAINSTREAM) or ""):
         del days[_MAINSTREAM]  # Only a later service pack had it for so long.
-    selling = _find_selling_clause(rule)
+    offer_clause = _find_offer_clause(rule)
     for name, day in days.items():
         if not day:
             continue
-        if name == _EXTENDED and selling and selling.offer:
-            if day < as_of or may_be_sold(selling, rule.pack, known, day):
-                yield Phase(selling.offer.name, day, is_paid=True)
+        if name == _EXTENDED and offer_clause and offer_clause.offer:
+            if day < as_of or may_be_sold(offer_clause, rule.pack, known, day):
+                yield Phase(offer_clause.offer.name, day, is_paid=True)
         else:
             yield Phase(_NAMES.get(name, name.replace("-", " ")), day)
 
 
-def _find_selling_clause(rule: ClauseOutcome) -> Clause | None:
+def _find_offer_clause(rule: ClauseOutcome) -> Clause | None:
     """Return the first clause whose offer, such as extended support, lifts a rule."""
     for clause in rule.pack.clauses:
         if clause.offer and rule.clause.id in clause.offer.lifts:

@@ -25,9 +25,9 @@ from supportable.policy.tables.release_dates import numbers_in
 
 
 class _Candidates(NamedTuple):
-    """Written words, and the names of the values of a field that they can mean, the oldest first."""
+    """A typed phrase, and the names of the values of a field that it can mean, the oldest first."""
 
-    words: Interpretation
+    phrase: Interpretation
     field: str
     names: dict[Value, str]
     includes_later: bool = False
@@ -46,15 +46,15 @@ def with_release_sets(deployment: Deployment, context_for: ContextFor) -> tuple[
     """Return the deployment as it is to be judged, and the values that still need their release."""
     still_open = []
     for candidates in (*_find_in_unread_words(deployment), *_find_in_major_versions(deployment)):
-        judged = _judge_candidates(candidates, deployment, context_for)
-        if len(judged.ended) == len(candidates.names) and not candidates.includes_later:
+        release_set = _judge_candidates(candidates, deployment, context_for)
+        if len(release_set.ended) == len(candidates.names) and not candidates.includes_later:
             deployment = _settle_on_newest(candidates, deployment)
         elif not is_known(candidates.field, deployment):
-            still_open.append(judged)
-        elif judged.ended:
+            still_open.append(release_set)
+        elif release_set.ended:
             # Rules take a bare major version for its first release. That is only cautious while all are in support.
-            deployment = deployment.without([candidates.field]).with_words((*deployment.words, candidates.words))
-            still_open.append(judged)
+            deployment = deployment.without([candidates.field]).with_words((*deployment.words, candidates.phrase))
+            still_open.append(release_set)
     return deployment, tuple(still_open)
 
 
@@ -69,28 +69,28 @@ def list_possible_releases(field: str, deployment: Deployment) -> dict[Value, st
 
 def _find_in_unread_words(deployment: Deployment) -> Iterator[_Candidates]:
     """Yield what the words for a system or an application can mean, if they were not read as one release."""
-    all_unread = [words for words in deployment.words if not words.fields]
-    for field, written_for in ((SYSTEM, (SYSTEM,)), (RELEASE, (PRODUCT, RELEASE))):
-        unread = {words.words: words for words in all_unread if words.field in written_for}
+    all_unread = [phrase for phrase in deployment.words if not phrase.fields]
+    for field, phrase_fields in ((SYSTEM, (SYSTEM,)), (RELEASE, (PRODUCT, RELEASE))):
+        unread = {phrase.words: phrase for phrase in all_unread if phrase.field in phrase_fields}
         # Words do not say which node they were written for.
         if len(unread) == 1 and not is_known(field, deployment):
             yield from _read_candidates(*unread.values(), field=field)
 
 
-def _read_candidates(words: Interpretation, *, field: str) -> Iterator[_Candidates]:
+def _read_candidates(phrase: Interpretation, *, field: str) -> Iterator[_Candidates]:
     # Imported lazily for fast startup: most runs have no unrecognised words.
     from supportable.evidence.names.open_ranges import open_range
     from supportable.evidence.names.written import read_value
 
-    unread = read_value(words.words, words.field).unread if words.text else ()
+    unread = read_value(phrase.words, phrase.field).unread if phrase.text else ()
     # The name of a product alone also stands for releases that no pack knows.
     if len(unread) != 1 or not numbers_in(unread[0].words):
         return
     releases = [str(meaning[field]) for meaning in unread[0].meanings if field in meaning]
     if releases and len(releases) == len(unread[0].meanings):
         names: dict[Value, str] = {release: name_of(field, release) for release in sorted(releases, key=numbers_in)}
-        included = open_range(words.words, field)
-        yield _Candidates(words, field, names, includes_later=included is not None and included.includes_later)
+        release_range = open_range(phrase.words, field)
+        yield _Candidates(phrase, field, names, includes_later=release_range is not None and release_range.includes_later)
 
 
 def _find_in_major_versions(deployment: Deployment) -> Iterator[_Candidates]:
@@ -98,19 +98,19 @@ def _find_in_major_versions(deployment: Deployment) -> Iterator[_Candidates]:
     nodes = deployment.nodes
     if not nodes:
         return
-    for entry in numbered_life_cycles():
-        major = nodes[0].values.get(entry.field)
+    for product in numbered_life_cycles():
+        major = nodes[0].values.get(product.field)
         if not isinstance(major, str) or not major.isdecimal():
             continue
-        names = {release.value: release.name for release in entry.releases if str(release.value).startswith(f"{major}.")}
+        names = {release.value: release.name for release in product.releases if str(release.value).startswith(f"{major}.")}
         if len(names) <= 1:
             continue
-        if all(node.values.get(entry.field) == major and fits(entry.when, node.values) for node in nodes):
-            source = next(iter(nodes[0].fact(entry.field).sources), Source(deployment.name))
-            written = entry.name.replace("{release}", major)
-            either = joined(list(names.values()), "or")
-            words = Interpretation(written, either, (), source, field=entry.field)
-            yield _Candidates(words, entry.field, names)
+        if all(node.values.get(product.field) == major and fits(product.when, node.values) for node in nodes):
+            source = next(iter(nodes[0].fact(product.field).sources), Source(deployment.name))
+            typed = product.name.replace("{release}", major)
+            choices = joined(list(names.values()), "or")
+            phrase = Interpretation(typed, choices, fields=(), source=source, field=product.field)
+            yield _Candidates(phrase, product.field, names)
 
 
 def _judge_candidates(candidates: _Candidates, deployment: Deployment, context_for: ContextFor) -> ReleaseSet:
@@ -118,23 +118,23 @@ def _judge_candidates(candidates: _Candidates, deployment: Deployment, context_f
     ended: list[str] = []
     ends: list[EndDate] = []
     for value, name in candidates.names.items():
-        tried = try_deployment(supposing(deployment, {candidates.field: value}, source=candidates.words.source), context_for)
-        failed = [failure.judged for failure in surely_failing(tried.context, tried.strict) if not failure.bought]
+        what_if = try_deployment(supposing(deployment, {candidates.field: value}, source=candidates.phrase.source), context_for)
+        failed = [failure.judged for failure in surely_failing(what_if.context, what_if.strict) if not failure.bought]
         if any(rule.clause.life_cycle and release_field(rule) == candidates.field for rule in failed):
             ended.append(name)
         else:
-            ends += end_dates_of(tried.context, life_cycles_alone(tried.context), ())
-    of_field = [end for end in ends if end.field == candidates.field]
-    of_releases = [end for end in of_field if end.kind is EndKind.LIFE_CYCLE or end.bought_ahead]
-    next_end = None if ended else min(of_releases, key=lambda end: end.day, default=None)
-    return ReleaseSet(candidates.words.words, candidates.field, tuple(ended), next_end)
+            ends += end_dates_of(what_if.context, life_cycles_alone(what_if.context), failed=())
+    field_ends = [end for end in ends if end.field == candidates.field]
+    release_ends = [end for end in field_ends if end.kind is EndKind.LIFE_CYCLE or end.bought_ahead]
+    next_end = None if ended else min(release_ends, key=lambda end: end.day, default=None)
+    return ReleaseSet(candidates.phrase.words, candidates.field, tuple(ended), next_end)
 
 
 def _settle_on_newest(candidates: _Candidates, deployment: Deployment) -> Deployment:
     """Return the deployment with the words read as the newest release that they name, and a warning."""
-    written = candidates.words
+    typed_phrase = candidates.phrase
     value, name = list(candidates.names.items())[-1]
-    warning = f"`{written.words}` was checked as {name}, the newest release that it names"
-    read = written._replace(text=name, fields=((candidates.field, value),), warning=warning)
-    others = [words for words in deployment.words if words.fields or words.words != written.words]
-    return supposing(deployment, {candidates.field: value}, source=written.source).with_words((*others, read))
+    warning = f"`{typed_phrase.words}` was checked as {name}, the newest release that it names"
+    settled_phrase = typed_phrase._replace(text=name, fields=((candidates.field, value),), warning=warning)
+    others = [phrase for phrase in deployment.words if phrase.fields or phrase.words != typed_phrase.words]
+    return supposing(deployment, {candidates.field: value}, source=typed_phrase.source).with_words((*others, settled_phrase))

@@ -1,6 +1,7 @@
-"""Adds the ends of update streams to the list of end dates. Unlike the others, they depend on which minor release is the newest.
+"""Adds the ends of update streams to the list of end dates. A stream is a supply of fixes for one minor release, standard or paid.
 
-The newest one has no deadline. It often ends before an older one with paid updates, so an update would count as a change for the worse.
+The newest minor release gets no deadline. It often ends before an older one with paid updates, so updating to it would otherwise
+count as a change for the worse.
 """
 
 from collections.abc import Sequence
@@ -25,11 +26,11 @@ def with_stream_ends(end_dates: Sequence[EndDate], context: Context, *, as_of: s
     for streams in streams_by_node(context).values():
         if end := _find_end(streams, context, as_of):
             by_text.setdefault(end.text, end)
-    # A topic's rule in the same pack dates the stated stream alone.
-    said = {end.rule.pack.id for end in by_text.values()}
-    others = [end for end in end_dates if not (end.rule.clause.part_of and end.rule.pack.id in said)]
-    listed = {end.text for end in others}
-    return earliest_first([*others, *(end for text, end in by_text.items() if text not in listed)])
+    # A rule on a topic in the same pack dates only the stated stream, so its end is replaced.
+    dated_packs = {end.rule.pack.id for end in by_text.values()}
+    other_ends = [end for end in end_dates if not (end.rule.clause.part_of and end.rule.pack.id in dated_packs)]
+    listed_texts = {end.text for end in other_ends}
+    return earliest_first([*other_ends, *(end for text, end in by_text.items() if text not in listed_texts)])
 
 
 def _find_end(streams: Streams, context: Context, as_of: str) -> EndDate | None:
@@ -39,7 +40,7 @@ def _find_end(streams: Streams, context: Context, as_of: str) -> EndDate | None:
     if streams.last_day(streams.longest) < as_of or not streams.is_superseded(as_of):
         return None
     if not streams.own and day > add_days(as_of, NOTICE_DAYS):
-        # It would read as a promise, although it needs a purchase.
+        # The date would read as a promise, although it needs a purchase.
         return None
     end = make_stream_end(streams, stream, context)
     if end is None:

@@ -30,9 +30,12 @@ class Streams(NamedTuple):
     """The rows that date a node's minor release: one for the standard updates, and one for each offer that is sold for it."""
 
     node: Values
+    """The facts of the node, together with those of its deployment."""
     minors: MinorReleases
+    """How the vendor names and dates the minor releases of this family. Its `table` is the name of the standard stream."""
     pack: Pack
     rows: Mapping[str, Row]
+    """The row for each stream, by its name."""
 
     @property
     def release(self) -> str:
@@ -54,17 +57,17 @@ class Streams(NamedTuple):
         """The stated edition, or else the one that is assumed for the application."""
         if SYSTEM_EDITION in self.node:
             return self.node[SYSTEM_EDITION]
-        for entry in defaults_of([SYSTEM_EDITION]):
+        for default in defaults_of([SYSTEM_EDITION]):
             for edition in self.minors.editions:
-                if entry.values[SYSTEM_EDITION] == (edition,) and fits(entry.when, self.node):
+                if default.values[SYSTEM_EDITION] == (edition,) and fits(default.when, self.node):
                     return edition
         return ABSENT
 
     @property
     def has_undated_offer(self) -> bool:
         """Whether the node has an offer for which the pack has no dates at all."""
-        stated = self.node.get(SYSTEM_EXTENDED_SUPPORT)
-        return stated in self.minors.offers and stated not in map(_name_table, self.pack.matrices)
+        stated_offer = self.node.get(SYSTEM_EXTENDED_SUPPORT)
+        return stated_offer in self.minors.offers and stated_offer not in map(_name_table, self.pack.matrices)
 
     @property
     def own(self) -> str:
@@ -73,12 +76,12 @@ class Streams(NamedTuple):
             return self.minors.table
         if self.has_undated_offer:
             return ""
-        stated = self.node.get(SYSTEM_EXTENDED_SUPPORT)
+        stated_offer = self.node.get(SYSTEM_EXTENDED_SUPPORT)
         included = self.minors.editions.get(str(self.edition))
-        held = [name for name in self.rows if name in (stated, included)]
-        if held:
-            return max(held, key=self.last_day)
-        return self.minors.table if stated is ABSENT else ""
+        node_streams = [name for name in self.rows if name in (stated_offer, included)]
+        if node_streams:
+            return max(node_streams, key=self.last_day)
+        return self.minors.table if stated_offer is ABSENT else ""
 
     @property
     def has_offer(self) -> bool:
@@ -155,7 +158,7 @@ def needs_later_minor(context: Context, nodes: Collection[str] | None, day: str)
 
 
 def find_ended_streams(context: Context, strict: Sequence[ClauseOutcome]) -> list[Failure]:
-    """Return the further rules that fail, waived or not, if a node with a known stream has no longer one.
+    """Return the further rules that fail, waived or not, supposing that a node has no longer stream than its known one.
 
     The strict verdict leaves them unknown, because an edition or a purchase that nobody named may give a longer stream.
     """
@@ -163,13 +166,13 @@ def find_ended_streams(context: Context, strict: Sequence[ClauseOutcome]) -> lis
     for name, streams in streams_by_node(context).items():
         if streams.own and streams.rows[streams.own].over and not streams.rows[streams.longest].over:
             values = {SYSTEM_EDITION: streams.edition, SYSTEM_EXTENDED_SUPPORT: ABSENT}
-            missing = {field: fact_for(value, ASSUMED) for field, value in values.items() if field not in streams.node}
-            supposed = supposed.with_facts(missing, on={name})
+            assumed_facts = {field: fact_for(value, ASSUMED) for field, value in values.items() if field not in streams.node}
+            supposed = supposed.with_facts(assumed_facts, on={name})
     if supposed is context.known:
         return []
-    on_minors = [rule for rule in context.run(supposed) if rule.is_about_minor_updates]
-    failed = [rule for rule in on_minors if rule not in strict]
-    return [failure._replace(found=Found.BY_OWN_STREAM, fails_in=supposed) for failure in failures(supposed, failed, ())]
+    update_rules = [rule for rule in context.run(supposed) if rule.is_about_minor_updates]
+    failed = [rule for rule in update_rules if rule not in strict]
+    return [failure._replace(found=Found.BY_OWN_STREAM, fails_in=supposed) for failure in failures(supposed, failed, judged=())]
 
 
 def find_stream_waiver(context: Context) -> Waiver | None:
@@ -187,8 +190,8 @@ def find_stream_waiver(context: Context) -> Waiver | None:
     return max(waivers, key=lambda waiver: waiver.ending.last_day, default=None)
 
 
-def _is_stream_rule(clause: str) -> bool:
-    return any(clause in minors.stream_rules.values() for minors in all_minor_releases())
+def _is_stream_rule(clause_id: str) -> bool:
+    return any(clause_id in minors.stream_rules.values() for minors in all_minor_releases())
 
 
 def without_outlasted(failed: Sequence[Failure], context: Context) -> list[Failure]:
@@ -197,10 +200,10 @@ def without_outlasted(failed: Sequence[Failure], context: Context) -> list[Failu
         failed = [failure for failure in failed if not _is_stream_rule(failure.judged.clause.id)]
     if not any(failure.judged.clause.part_of for failure in failed):
         return list(failed)
-    of_nodes = streams_by_node(context).values()
-    if not all(streams.has_offer and not streams.rows[streams.own].over for streams in of_nodes):
+    node_streams = streams_by_node(context).values()
+    if not all(streams.has_offer and not streams.rows[streams.own].over for streams in node_streams):
         return list(failed)
-    roadmaps = {streams.pack.id for streams in of_nodes}
+    roadmaps = {streams.pack.id for streams in node_streams}
 
     def is_outlasted(rule: ClauseOutcome) -> bool:
         return bool(rule.clause.part_of) and rule.pack.id in roadmaps

@@ -1,1 +1,1 @@
-"""Clusters whose nodes differ. Each kind of member is judged as if all nodes were like it, and the worst decides."""
+"""Judges clusters whose nodes differ. Each kind of node is judged as if all nodes were like it, and the worst decides."""

@@ -1,4 +1,4 @@
-"""Combines the failures of a mixed cluster with those of each kind of member.
+"""Combines the failures of a cluster whose nodes differ with those of each kind of node.
 
 A kind is a group of nodes that are alike (`kinds.py`). The rules run once for the whole cluster, and once for each kind as if
 all nodes were like it, so the same rule may fail several times.
@@ -19,42 +19,42 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import ON_NODE, RELEASE, ROLLING
 from supportable.policy.engine.templates import placeholders_of
 
-_OfKinds = Sequence[tuple[Kind, Failure]]
+_KindFailures = Sequence[tuple[Kind, Failure]]
 
 
-def combine_failures(of_whole: Sequence[Failure], of_kinds: _OfKinds, stated: Deployment) -> Iterator[Failure]:
+def combine_failures(cluster_failures: Sequence[Failure], kind_failures: _KindFailures, stated: Deployment) -> Iterator[Failure]:
     """Yield each failure once, for the nodes that have it.
 
     The whole cluster decides the rules that compare nodes. Any other rule is decided by the kinds, each with its own version and purchase.
     """
-    whole_by_rule: dict[str, list[Failure]] = {}
-    for failure in of_whole:
-        whole_by_rule.setdefault(failure.judged.clause.id, []).append(failure)
-    by_rule: dict[str, list[tuple[Kind, Failure]]] = {rule: [] for rule in whole_by_rule}
-    for kind, failure in of_kinds:
+    cluster_failures_by_rule: dict[str, list[Failure]] = {}
+    for failure in cluster_failures:
+        cluster_failures_by_rule.setdefault(failure.judged.clause.id, []).append(failure)
+    by_rule: dict[str, list[tuple[Kind, Failure]]] = {clause_id: [] for clause_id in cluster_failures_by_rule}
+    for kind, failure in kind_failures:
         if not _is_about_the_mix(failure):
             by_rule.setdefault(failure.judged.clause.id, []).append((kind, failure))
 
-    with_own_version = sum(has_own_version(node, stated) for node in stated.nodes)
-    for rule, found in by_rule.items():
-        whole = whole_by_rule.get(rule, [])
-        united = _unite(found, stated)
-        if not whole:
-            yield from united
-        elif _is_about_the_mix(whole[0]):
-            yield from whole
-        elif not with_own_version or not whole[0].judged.reads_version:
-            yield from whole if all(_stands_for(whole[0], failure) for failure in united) else united
-        elif with_own_version == len(stated.nodes):
+    own_version_count = sum(has_own_version(node, stated) for node in stated.nodes)
+    for clause_id, rule_failures in by_rule.items():
+        of_cluster = cluster_failures_by_rule.get(clause_id, [])
+        merged = _merge_kinds(rule_failures, stated)
+        if not of_cluster:
+            yield from merged
+        elif _is_about_the_mix(of_cluster[0]):
+            yield from of_cluster
+        elif not own_version_count or not of_cluster[0].judged.reads_version:
+            yield from of_cluster if all(_stands_for(of_cluster[0], failure) for failure in merged) else merged
+        elif own_version_count == len(stated.nodes):
             # The cluster's version is not that of a listed node, so no kind has judged it.
-            yield from (*whole, *united)
+            yield from (*of_cluster, *merged)
         else:
-            yield from united
+            yield from merged
 
 
-def _stands_for(of_whole: Failure, of_kind: Failure) -> bool:
+def _stands_for(cluster_failure: Failure, kind_failure: Failure) -> bool:
     """Return whether the cluster's failure is at least as bad as that of a kind, and the same purchase applies to both."""
-    return _identify_purchase(of_kind) == _identify_purchase(of_whole) and of_kind.level >= of_whole.level
+    return _identify_purchase(kind_failure) == _identify_purchase(cluster_failure) and kind_failure.level >= cluster_failure.level
 
 
 def _is_about_the_mix(failure: Failure) -> bool:
@@ -73,20 +73,20 @@ def _list_version_fields(rule: ClauseOutcome) -> list[str]:
     return [field for field in ON_NODE if field in (*rule.required, *placeholders_of(rule.clause.failed))]
 
 
-def _unite(found: _OfKinds, stated: Deployment) -> list[Failure]:
-    """Return one failure for the kinds that break a rule in the same way."""
-    alike: dict[Hashable, list[tuple[Kind, Failure]]] = {}
-    for kind, failure in found:
+def _merge_kinds(rule_failures: _KindFailures, stated: Deployment) -> list[Failure]:
+    """Merge the failures of the kinds that break a rule in the same way."""
+    groups: dict[Hashable, list[tuple[Kind, Failure]]] = {}
+    for kind, failure in rule_failures:
         version = tuple(kind.context.known.values.get(field) for field in _list_version_fields(failure.judged))
-        alike.setdefault((version, _identify_purchase(failure), failure.found), []).append((kind, failure))
+        groups.setdefault((version, _identify_purchase(failure), failure.found), []).append((kind, failure))
 
-    united = []
-    for group in alike.values():
-        first, failure = min(group, key=lambda found: found[1].level)
+    merged = []
+    for group in groups.values():
+        worst_kind, failure = min(group, key=lambda pair: pair[1].level)
         if failure.found is Found.BY_KNOWN_FACTS:
             names = {name for kind, _ in group for name in kind.names}
             nodes = [node for node in stated.nodes if node.name in names]
-            fails_in = with_derived(first.stated.with_nodes(CollapsedNodes(nodes, len(stated.nodes))))
+            fails_in = with_derived(worst_kind.stated.with_nodes(CollapsedNodes(nodes, len(stated.nodes))))
             failure = failure._replace(found=Found.ON_SOME_NODES, fails_in=fails_in)
-        united.append(failure)
-    return united
+        merged.append(failure)
+    return merged

@@ -1,4 +1,4 @@
-"""Sorts the members of a cluster into kinds, by their application, operating system, platform and purchases."""
+"""Sorts the nodes of a cluster into kinds, by their application, operating system, platform and purchases."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import ON_NODE, ROLLING
 from supportable.upgrades.unfinished import differ_in
 
-_OF_A_KIND = (
+_DISTINGUISHING_FIELDS = (
     NODE_BUILD,
     field_names.SYSTEM,
     field_names.MINOR,
@@ -29,7 +29,7 @@ _OF_A_KIND = (
 
 
 class Kind(NamedTuple):
-    """Members that are alike. They stand for all nodes of `stated`, so that rules count as many as the cluster has."""
+    """Nodes that are alike. `stated` is the cluster as if all its nodes were like these, so that rules on their number still work."""
 
     names: tuple[str, ...]
     stated: Deployment
@@ -37,8 +37,8 @@ class Kind(NamedTuple):
 
 
 def list_kinds(stated: Deployment, known: Deployment, context_for: ContextFor) -> tuple[Kind, ...]:
-    """Return the kinds of member; none if nothing tells the nodes apart. `known` is the deployment with its derived facts."""
-    fields = [field for field in _OF_A_KIND if differ_in(known, field)]
+    """Return the kinds of node; none if nothing tells the nodes apart. `known` is the deployment with its derived facts."""
+    fields = [field for field in _DISTINGUISHING_FIELDS if differ_in(known, field)]
     if any(has_own_version(node, known) for node in known.nodes):
         fields += ON_NODE.values()
     if not fields:
@@ -52,7 +52,7 @@ def list_kinds(stated: Deployment, known: Deployment, context_for: ContextFor) -
     kinds = []
     for names in groups.values():
         # The rules on an upgrade in progress are about the mix.
-        part = only_nodes(stated, set(names)).without([ROLLING])
-        alike = derive(part.with_nodes(CollapsedNodes(part.nodes, len(stated.nodes))))
-        kinds.append(Kind(tuple(names), alike, context_for(alike)))
+        subset = only_nodes(stated, set(names)).without([ROLLING])
+        uniform_cluster = derive(subset.with_nodes(CollapsedNodes(subset.nodes, len(stated.nodes))))
+        kinds.append(Kind(tuple(names), uniform_cluster, context_for(uniform_cluster)))
     return tuple(kinds)

@@ -1,4 +1,4 @@
-"""Lets the kinds of member decide the rules that a mixed cluster leaves undecided, and adds what each kind leaves open."""
+"""Decides, by each kind of node, the rules that stay undecided for a cluster whose nodes differ, and adds what each kind leaves open."""
 
 from __future__ import annotations
 
@@ -15,32 +15,32 @@ def settle_by_kinds(whole: WithDefaults, kinds: Sequence[WithDefaults]) -> WithD
 
     Such a rule was held against a node that it is not about: another vendor's system, or a physical machine beside a virtual one.
     """
-    of_kinds: dict[str, list[ClauseOutcome]] = {}
+    outcomes_by_clause: dict[str, list[ClauseOutcome]] = {}
     for kind in kinds:
         for outcome in kind.judged:
-            of_kinds.setdefault(outcome.clause.id, []).append(outcome)
+            outcomes_by_clause.setdefault(outcome.clause.id, []).append(outcome)
 
-    entries = {field: entry for part in (*kinds, whole) for field, entry in part.defaulted.entries.items()}
+    defaults_by_field = {field: default for part in (*kinds, whole) for field, default in part.defaulted.entries.items()}
     settled = {outcome: outcome for outcome in whole.judged}
     for outcome, missing in whole.undecided():
-        alone = of_kinds.get(outcome.clause.id, [])
+        kind_outcomes = outcomes_by_clause.get(outcome.clause.id, [])
         # A default that only the mix would break is a question about the mix.
         is_about_the_mix = outcome.compares_nodes or any(read.field in whole.unsolved for read in missing)
-        if is_about_the_mix or any(other.code != CODE_TRUE for other in alone):
+        if is_about_the_mix or any(other.code != CODE_TRUE for other in kind_outcomes):
             continue
-        if alone:
-            settled[outcome] = alone[0]
-        elif missing and all(read.field in entries for read in missing):
+        if kind_outcomes:
+            settled[outcome] = kind_outcomes[0]
+        elif missing and all(read.field in defaults_by_field for read in missing):
             del settled[outcome]  # With its usual values, it applies to no kind.
-    return whole._replace(judged=tuple(settled.values()), defaulted=whole.defaulted._replace(entries=entries))
+    return whole._replace(judged=tuple(settled.values()), defaulted=whole.defaulted._replace(entries=defaults_by_field))
 
 
 def add_open_points(whole: Completeness, kinds: Sequence[Completeness]) -> Completeness:
     """Return the result for the whole cluster with the gaps and missing facts of each kind, so that no node answers for another."""
-    of_kinds = {gap.text: gap for kind in kinds for gap in kind.gaps if not gap.compares_nodes}
+    kind_gaps = {gap.text: gap for kind in kinds for gap in kind.gaps if not gap.compares_nodes}
     # A kind asks the same question about fewer products.
-    asked = {gap.fields for gap in of_kinds.values() if gap.fields}
-    gaps = of_kinds | {gap.text: gap for gap in whole.gaps if gap.fields not in asked}
+    gap_fields = {gap.fields for gap in kind_gaps.values() if gap.fields}
+    gaps = kind_gaps | {gap.text: gap for gap in whole.gaps if gap.fields not in gap_fields}
     parts = (whole, *kinds)
     return whole._replace(
         gaps=tuple(gaps.values()),

@@ -1,7 +1,7 @@
 """Decides whether two answers have the same problem, for changes, `fleet diff` and notifications.
 
-A problem is known by its rule and the facts that break it. Its text names releases and nodes, and
-so changes although the problem stays.
+A problem is identified by its rule and the facts that break it. Its text names releases and nodes, and
+so may change although the problem stays.
 """
 
 from __future__ import annotations
@@ -12,23 +12,26 @@ from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
 
 
-def find_same(problem: Problem, own: Sequence[Problem], others: Sequence[Problem]) -> list[Problem]:
-    """Return the problems of another answer that are the same fault as one of `own`, however severe."""
+def find_same(problem: Problem, own_problems: Sequence[Problem], others: Sequence[Problem]) -> list[Problem]:
+    """Return those of `others`, the problems of another answer, that are the same fault as `problem`, however severe.
+
+    `own_problems` are all problems of the answer that has `problem`.
+    """
     same_rule = [other for other in others if other.clause == problem.clause]
-    if _has_more_instances(problem, own, same_rule):
+    if _has_more_instances(problem, own_problems, same_rule):
         # SQL Server 2016 was added beside 2014. Had it replaced that, the problem would be the same.
         return [other for other in same_rule if other.text == problem.text]
     if same_rule:
         return same_rule
     # After an upgrade, the rule for the new release reports a fault in place of the old rule.
-    own_rules = {entry.clause for entry in own}
-    replaced = [other for other in others if other.clause not in own_rules]
-    return [other for other in replaced if _is_same_fault(problem, other)]
+    own_clauses = {own.clause for own in own_problems}
+    under_other_rules = [other for other in others if other.clause not in own_clauses]
+    return [other for other in under_other_rules if _is_same_fault(problem, other)]
 
 
-def _has_more_instances(problem: Problem, own: Sequence[Problem], same_rule: Sequence[Problem]) -> bool:
+def _has_more_instances(problem: Problem, own_problems: Sequence[Problem], same_rule: Sequence[Problem]) -> bool:
     """Return whether more applications break a problem's rule in its own answer than in the other."""
-    applications = {entry.application for entry in own if entry.clause == problem.clause}
+    applications = {own.application for own in own_problems if own.clause == problem.clause}
     return 0 < len({other.application for other in same_rule}) < len(applications)
 
 
@@ -43,16 +46,16 @@ def not_among(problems: Sequence[Problem], others: Sequence[Problem]) -> tuple[P
 
 def find_new_or_worse(before: Sequence[Problem], after: Sequence[Problem]) -> tuple[Problem, ...]:
     """Return the later problems that are new, more severe, or on more nodes."""
-    found = []
+    new_or_worse = []
     for problem in after:
         earlier = find_same(problem, after, before)
         if all(_is_more_severe(problem, old) for old in earlier) or has_spread(problem, before, after):
-            found.append(problem)
-    return tuple(found)
+            new_or_worse.append(problem)
+    return tuple(new_or_worse)
 
 
 def has_spread(problem: Problem, before: Sequence[Problem], after: Sequence[Problem]) -> bool:
-    """Whether an earlier problem is now on more nodes. A rule has a problem for each kind of node."""
+    """Return whether an earlier problem is now on more nodes. One rule gives a separate problem for each kind of node."""
     nodes_before = sum(old.node_count for old in find_same(problem, after, before))
     nodes_after = sum(new.node_count for new in after if new.clause == problem.clause)
     return 0 < nodes_before < nodes_after
@@ -63,9 +66,9 @@ def _is_same_fault(problem: Problem, other: Problem) -> bool:
     if (problem.issuer, problem.text) == (other.issuer, other.text):
         return True
     # A rule that compares the nodes cites all their values, and one that forbids a value cites only that.
-    own, others = set(problem.cause), set(other.cause)
-    has_same_cause = dict(own).keys() == dict(others).keys() and (own <= others or others <= own)
-    return bool(own) and has_same_cause and bool(other.last_day) == bool(problem.last_day)
+    cause, other_cause = set(problem.cause), set(other.cause)
+    has_same_cause = dict(cause).keys() == dict(other_cause).keys() and (cause <= other_cause or other_cause <= cause)
+    return bool(cause) and has_same_cause and bool(other.last_day) == bool(problem.last_day)
 
 
 def _has_worse_status(problem: Problem, other: Problem) -> bool:

@@ -1,4 +1,4 @@
-"""Finds the end of the extended support that a system is stated to have, once that has passed too.
+"""Finds the end of the extended support that a system is stated to have, if that has passed too.
 
 For Solaris 10 with Extended Support, the day that matters is in 2027, and not the regular end in 2018.
 """
@@ -30,7 +30,7 @@ class EndedExtension(NamedTuple):
     tables: tuple[str, ...]
 
     def reword(self, clause: Clause) -> Clause:
-        """Return a life-cycle rule whose failure names this end."""
+        """Return the life-cycle rule with a `failed` sentence that names this end instead of the regular one."""
         release_and_end = clause.failed.removeprefix(_SUBJECT).replace(_END, f" on {day_in_words(self.day)}")
         return clause._replace(failed=f"{self.name} for {release_and_end}")
 
@@ -42,25 +42,25 @@ def find_ended_extension(judged: ClauseOutcome, deployment: Deployment) -> Ended
     if not names_an_end or not states_a_purchase(deployment):
         return None
     deployment = deployment.with_all_nodes(deployment.nodes) if deployment.nodes else deployment
-    for selling in pack.clauses:
-        offer = selling.offer
+    for offer_clause in pack.clauses:
+        offer = offer_clause.offer
         if offer is None or clause.id not in offer.lifts or placeholders_of(offer.name):
             continue
-        tables = [matrix for matrix in pack.matrices if matrix.id in matrices_read(selling)]
+        tables = [matrix for matrix in pack.matrices if matrix.id in matrices_read(offer_clause)]
         day = _find_last_day(tables, deployment)
         if not day or _ends_all_support(day, clause, pack, deployment):
             continue
-        then = {matrix.id: _as_on(day, matrix) if matrix in tables else matrix for matrix in pack.matrices}
-        was_available = evaluate(selling.applies, deployment, then).truth is not FALSE
-        if was_available and evaluate(offer.bought, deployment, then).truth is TRUE:
+        tables_on_last_day = {matrix.id: _table_as_of(day, matrix) if matrix in tables else matrix for matrix in pack.matrices}
+        was_available = evaluate(offer_clause.applies, deployment, tables_on_last_day).truth is not FALSE
+        if was_available and evaluate(offer.bought, deployment, tables_on_last_day).truth is TRUE:
             return EndedExtension(offer.name, day, tuple(matrix.id for matrix in tables))
     return None
 
 
 def states_a_purchase(deployment: Deployment) -> bool:
     """Return whether extended support is stated for the application or for any node."""
-    owners = (deployment.values, *(node.values for node in deployment.nodes))
-    return any(isinstance(values.get(field), str) for values in owners for field in EXTENDED_RELEASES)
+    value_maps = (deployment.values, *(node.values for node in deployment.nodes))
+    return any(isinstance(values.get(field), str) for values in value_maps for field in EXTENDED_RELEASES)
 
 
 def _find_last_day(tables: list[Matrix], deployment: Deployment) -> str:
@@ -74,13 +74,13 @@ def _find_last_day(tables: list[Matrix], deployment: Deployment) -> str:
     return days.pop() if len(days) == 1 else ""
 
 
-def _ends_all_support(day: str, lifted: Clause, pack: Pack, deployment: Deployment) -> bool:
+def _ends_all_support(day: str, lifted_clause: Clause, pack: Pack, deployment: Deployment) -> bool:
     """Return whether a later phase of the life cycle ended on that day, as for RHEL 6. Its own rule then names the day."""
-    phases = [clause for clause in pack.clauses if clause.move and clause.id != lifted.id]
+    phases = [clause for clause in pack.clauses if clause.move and clause.id != lifted_clause.id]
     return any(row.until == day for clause in phases for row in endings(clause, pack.matrices, deployment))
 
 
-def _as_on(day: str, table: Matrix) -> Matrix:
+def _table_as_of(day: str, table: Matrix) -> Matrix:
     """Return a table as it was on an earlier day."""
     rows = [row._replace(listed=True, over=False) if row.over else row for row in (*table.rows, *table.ended)]
     return table._replace(rows=tuple(rows)).later_on(day)

@@ -1,7 +1,7 @@
 """Finds the problems of a cluster whose operating system is unknown, by trying each one that could ship its cluster software.
 
 A Pacemaker cluster without fencing has that problem on every system with a rule for fencing, so it is reported before the system is
-known. A stated setting is "blamed" for as long as no system that was tried accepts it.
+known. A stated setting stays suspect until an operating system that was tried accepts it.
 """
 
 from collections.abc import Iterator, Sequence
@@ -25,7 +25,7 @@ from supportable.policy.engine.compile import CODE_TRUE
 from supportable.policy.tables.products import makers
 
 
-class _OnRelease(NamedTuple):
+class _ReleaseResult(NamedTuple):
     """The certain failures on one release of an operating system, and the fields that its passed rules read."""
 
     failures: Sequence[Failure]
@@ -37,60 +37,64 @@ class _OnRelease(NamedTuple):
 
 
 def failing_on_every_system(deployment: Deployment, context_for: ContextFor) -> list[Failure]:
-    """Return the failures by a stated setting that fails on every system with a rule for it."""
+    """Return the failures of stated settings that fail on every operating system with a rule for them."""
     # A build or kernel is part of the real system, and means nothing on one that is only tried.
-    blamed = known_fields(deployment).difference(IDENTIFYING_FIELDS, DEPENDENT_FIELDS[SYSTEM])
-    if not blamed:
+    suspect_fields = known_fields(deployment).difference(IDENTIFYING_FIELDS, DEPENDENT_FIELDS[SYSTEM])
+    if not suspect_fields:
         return []
     # A question in words tries its own candidates, and a system that was found but is disputed is not replaced.
     if deployment.from_question or any(SYSTEM in node.facts for node in deployment.nodes):
         return []
     if is_machine(deployment):
         return []  # Some systems imply a cluster, whose rules would then be held against a single server.
-    return failing_on_families(deployment, FIELDS[SYSTEM].families, blamed, context_for)
+    return failing_on_families(deployment, FIELDS[SYSTEM].families, suspect_fields, context_for)
 
 
 def failing_on_families(
     deployment: Deployment, families: Sequence[Sequence[str]], settings: set[str], context_for: ContextFor, *, until_allowed: bool = False
 ) -> list[Failure]:
-    """Return the failures by those of the `settings` that no system of these families accepts.
+    """Return the failures of those `settings` that no release in these families of operating systems accepts.
 
     With `until_allowed`, what a release refuses stays refused on later ones that have no rule. That is enough for a warning only.
     """
-    blamed = set(settings)
+    suspect_fields = set(settings)
     by_clause: dict[str, Failure] = {}
     for family in families:
-        releases = list(_releases_in_support(family, deployment, context_for))
-        for place, tried in enumerate(releases):
-            others = releases[:place] if until_allowed else releases
+        releases = list(_try_supported_releases(family, deployment, context_for))
+        for index, release_result in enumerate(releases):
+            others = releases[:index] if until_allowed else releases
             refused_by_some = {field for other in others for field in other.refused}
             # What a vendor refuses on other releases only, it accepts on this one.
-            blamed -= (tried.accepted | refused_by_some) - tried.refused
-        reported = releases if until_allowed else releases[:1]  # The newest comes first.
-        for tried in reported:
-            for failure in tried.failures:
+            suspect_fields -= (release_result.accepted | refused_by_some) - release_result.refused
+        reported_releases = releases if until_allowed else releases[:1]  # The newest comes first.
+        for release_result in reported_releases:
+            for failure in release_result.failures:
                 by_clause.setdefault(failure.judged.clause.id, failure)
     # A rule that requires something of the operating system may fail only because of the one that was tried.
-    independent = [failure for failure in by_clause.values() if SYSTEM not in failure.judged.required]
-    return [failure for failure in independent if not blamed.isdisjoint(failure.judged.required)]
+    os_independent = [failure for failure in by_clause.values() if SYSTEM not in failure.judged.required]
+    return [failure for failure in os_independent if not suspect_fields.isdisjoint(failure.judged.required)]
 
 
-def _releases_in_support(family: Sequence[str], deployment: Deployment, context_for: ContextFor) -> Iterator[_OnRelease]:
+def _try_supported_releases(family: Sequence[str], deployment: Deployment, context_for: ContextFor) -> Iterator[_ReleaseResult]:
     """Try the releases of a family that could ship the cluster software, from the newest to the first whose support has ended."""
-    of_cluster_software = [maker for maker in makers() if maker.field == SERVICE]
-    shipping = [maker.when for maker in of_cluster_software if maker.with_system]
+    cluster_software_makers = [maker for maker in makers() if maker.field == SERVICE]
+    shipping_conditions = [maker.when for maker in cluster_software_makers if maker.with_system]
     for release in reversed(long_term_only(SYSTEM, family)):
-        if all(truth_for(when, {**deployment.values, SYSTEM: release}) is FALSE for when in shipping):
+        if all(truth_for(when, {**deployment.values, SYSTEM: release}) is FALSE for when in shipping_conditions):
             return
-        tried = try_value(deployment, SYSTEM, release, context_for)
-        if not is_known(SERVICE, tried.context.known):
+        release_result = try_value(deployment, SYSTEM, release, context_for)
+        if not is_known(SERVICE, release_result.context.known):
             return
-        failed = surely_failing(tried.context, tried.strict)
-        if any(failure.judged.clause.life_cycle for failure in failed):
+        release_failures = surely_failing(release_result.context, release_result.strict)
+        if any(failure.judged.clause.life_cycle for failure in release_failures):
             return
-        certain = [failure._replace(found=Found.ON_EVERY_SYSTEM, fails_in=tried.deployment) for failure in failed if failure.is_certain]
-        accepted: set[str] = set()
-        for outcome in tried.strict:
+        certain_failures = [
+            failure._replace(found=Found.ON_EVERY_SYSTEM, fails_in=release_result.deployment)
+            for failure in release_failures
+            if failure.is_certain
+        ]
+        accepted_fields: set[str] = set()
+        for outcome in release_result.strict:
             if outcome.code == CODE_TRUE and outcome.can_lower_status:
-                accepted.update(outcome.required)
-        yield _OnRelease(certain, accepted)
+                accepted_fields.update(outcome.required)
+        yield _ReleaseResult(certain_failures, accepted_fields)

@@ -24,7 +24,7 @@ from supportable.policy.tables.products import candidates
 
 ANY_APPLICATION = "other"
 
-_WHICH = "Which application runs on the cluster?"
+_WHICH_APPLICATION = "Which application runs on the cluster?"
 
 
 def application_in_doubt(context: Context, *, is_named: bool) -> list[Identity]:
@@ -36,127 +36,132 @@ def application_in_doubt(context: Context, *, is_named: bool) -> list[Identity]:
     if not isinstance(fact, Unknown):
         return []
     if fact.disputed and not is_named:
-        return [Identity(PRODUCT, _WHICH)]
-    usual = try_value(context.known, PRODUCT, ANY_APPLICATION, context.with_deployment)
-    for failure in failures(usual.context.known, failing(usual.strict), usual.strict):
+        return [Identity(PRODUCT, _WHICH_APPLICATION)]
+    with_ordinary_application = try_value(context.known, PRODUCT, ANY_APPLICATION, context.with_deployment)
+    for failure in failures(
+        with_ordinary_application.context.known, failing(with_ordinary_application.strict), with_ordinary_application.strict
+    ):
         # No application changes the dates of a minor release.
         if failure.is_certain and not (failure.judged.pack.life_cycle and MINOR in failure.judged.required):
-            problem = describe_failure(failure.judged.clause, failure.judged.pack, usual.context.known)
-            return [Identity(PRODUCT, f"{_WHICH} Unless it has its own support rules, this is a problem: {problem}")]
+            problem = describe_failure(failure.judged.clause, failure.judged.pack, with_ordinary_application.context.known)
+            return [Identity(PRODUCT, f"{_WHICH_APPLICATION} Unless it has its own support rules, this is a problem: {problem}")]
     return []
 
 
 def surely_failing(context: Context, strict: Sequence[ClauseOutcome]) -> list[Failure]:
-    """Return the failures by known facts, and those that occur for every unstated value.
+    """Return the failures that the known facts show, and those that occur whatever an unstated field is.
 
-    If a known fact ends all support, only the end of the operating system is still looked for, which ended hosts must not hide.
+    If a known fact ends all support, the search goes on only for the end of the operating system, so that hosts whose support has ended do
+    not hide it.
     """
     false_clauses = failing(strict)
     by_known_facts = failures(context.known, false_clauses, strict)
-    ends_all = any(failure.is_certain and failure.level is Level.UNSUPPORTED for failure in by_known_facts)
-    if ends_all and (PRODUCT in context.known.values or any(map(_is_end_of_system, by_known_facts))):
+    ends_all_support = any(failure.is_certain and failure.level is Level.UNSUPPORTED for failure in by_known_facts)
+    if ends_all_support and (PRODUCT in context.known.values or any(map(_is_end_of_os, by_known_facts))):
         return by_known_facts
     for_every_value = _failing_for_all(context, {outcome.clause.id for outcome in false_clauses})
-    if ends_all:
-        for_every_value = list(filter(_is_end_of_system, for_every_value))
+    if ends_all_support:
+        for_every_value = list(filter(_is_end_of_os, for_every_value))
     if not for_every_value:
         return by_known_facts
     fails_in = {failure.judged: failure.fails_in for failure in for_every_value}
     # Levels and offers follow from the known facts and from all failures together, not from the value that was tried.
-    together = failures(context.known, [*false_clauses, *fails_in], strict)
-    for place, failure in enumerate(together):
+    all_failures = failures(context.known, [*false_clauses, *fails_in], strict)
+    for index, failure in enumerate(all_failures):
         if failure.judged in fails_in:
-            together[place] = failure._replace(found=Found.FOR_EVERY_VALUE, fails_in=fails_in[failure.judged])
-    return together
+            all_failures[index] = failure._replace(found=Found.FOR_EVERY_VALUE, fails_in=fails_in[failure.judged])
+    return all_failures
 
 
-def _is_end_of_system(failure: Failure) -> bool:
+def _is_end_of_os(failure: Failure) -> bool:
     return failure.judged.clause.life_cycle and SYSTEM in failure.judged.required
 
 
-def _failing_for_all(context: Context, reported: set[str]) -> Sequence[Failure]:
-    """Return the failures common to all values of an unknown field, except the clauses already `reported`."""
+def _failing_for_all(context: Context, reported_clauses: set[str]) -> Sequence[Failure]:
+    """Return the failures common to all values of an unknown field, except the clauses already `reported_clauses`."""
     known = context.known
     if PRODUCT not in known.values:
-        return _for_every_application(_try_values(context, PRODUCT, _candidates_for(PRODUCT, known), reported))
+        return _common_to_applications(_try_values(context, PRODUCT, _candidates_for(PRODUCT, known), reported_clauses))
     field = _find_unstated_field(known)
     # Where sources name several releases, each server may run its own.
     if field is None or known.is_disputed(field):
         return []
     # A name that was not recognised may be none of the candidates.
-    words_for_field = [words for words in known.words if words.field == field]
-    if any(not words.fields and not words.text for words in words_for_field):
+    phrases = [phrase for phrase in known.words if phrase.field == field]
+    if any(not phrase.fields and not phrase.text for phrase in phrases):
         return []
-    return _for_every_value(known, _try_values(context, field, _candidates_for(field, known)[::-1], reported))
+    return _common_to_values(known, _try_values(context, field, _candidates_for(field, known)[::-1], reported_clauses))
 
 
 def _find_unstated_field(known: Deployment) -> str | None:
     """Return the first field that is not stated, and for which the packs list values to try."""
-    stated = known_fields(known)
-    for entry in candidates():
-        if entry.field not in stated and fits(entry.when, known.values):
-            return entry.field
+    stated_fields = known_fields(known)
+    for candidate in candidates():
+        if candidate.field not in stated_fields and fits(candidate.when, known.values):
+            return candidate.field
     return None
 
 
 def _candidates_for(field: str, known: Deployment) -> list[str]:
     values: list[str] = []
-    for entry in candidates():
-        if entry.field == field and fits(entry.when, known.values):
-            values += entry.values
-            for family in entry.families:
+    for candidate in candidates():
+        if candidate.field == field and fits(candidate.when, known.values):
+            values += candidate.values
+            for family in candidate.families:
                 values += FIELDS[field].family(family)
     return values
 
 
-def _try_values(context: Context, field: str, values: Sequence[str], reported: set[str]) -> Iterator[list[Failure]]:
-    """Yield the failures for each value, except the clauses already `reported`."""
+def _try_values(context: Context, field: str, values: Sequence[str], reported_clauses: set[str]) -> Iterator[list[Failure]]:
+    """Yield the failures for each value, except the clauses already `reported_clauses`."""
     for value in values:
         tried = try_value(context.known, field, value, context.with_deployment)
-        new = [failure for failure in surely_failing(tried.context, tried.strict) if failure.judged.clause.id not in reported]
-        yield [failure._replace(fails_in=failure.fails_in or tried.context.known) for failure in new]
+        new_failures = [
+            failure for failure in surely_failing(tried.context, tried.strict) if failure.judged.clause.id not in reported_clauses
+        ]
+        yield [failure._replace(fails_in=failure.fails_in or tried.context.known) for failure in new_failures]
 
 
-def _for_every_application(tried: Iterable[list[Failure]]) -> Sequence[Failure]:
-    """Return the failures without a special application, provided that no other application does better."""
+def _common_to_applications(failures_by_value: Iterable[list[Failure]]) -> Sequence[Failure]:
+    """Return the failures with an ordinary application, which is tried first, provided that no other application does better."""
     per_value = []
-    for failed in tried:
-        if not failed:
+    for value_failures in failures_by_value:
+        if not value_failures:
             return []
-        per_value.append(failed)
-    usual = per_value[0]
-    certain = max(map(_worst_level, per_value))  # The level that remains with the application that does best.
+        per_value.append(value_failures)
+    ordinary_failures = per_value[0]
+    best_level = max(map(_worst_level, per_value))  # The level that remains with the application that does best.
     # Report an expired operating system: only specific applications extend its support, and none was named.
-    if any(failure.judged.clause.life_cycle and failure.level is _worst_level(usual) for failure in usual):
-        return usual
-    return [failure for failure in usual if failure.level >= certain]
+    if any(failure.judged.clause.life_cycle and failure.level is _worst_level(ordinary_failures) for failure in ordinary_failures):
+        return ordinary_failures
+    return [failure for failure in ordinary_failures if failure.level >= best_level]
 
 
-def _for_every_value(known: Deployment, tried: Iterable[list[Failure]]) -> Sequence[Failure]:
+def _common_to_values(known: Deployment, failures_by_value: Iterable[list[Failure]]) -> Sequence[Failure]:
     """Return the failures that the same stated fact causes for every value."""
-    stated = known_fields(known).difference(IDENTIFYING_FIELDS)
-    blamed = stated  # The stated fields that have caused a failure for every value so far.
+    stated_fields = known_fields(known).difference(IDENTIFYING_FIELDS)
+    suspect_fields = stated_fields  # The stated fields that have caused a failure for every value so far.
     per_value = []
-    for failed in tried:
-        if any(_rules_out_value(failure, stated) for failure in failed):
+    for value_failures in failures_by_value:
+        if any(_rules_out_value(failure, stated_fields) for failure in value_failures):
             continue
-        blamed = blamed & {name for failure in failed for name in failure.judged.required}
-        if not blamed:
+        suspect_fields = suspect_fields & {name for failure in value_failures for name in failure.judged.required}
+        if not suspect_fields:
             return []
-        per_value.append(failed)
-    by_blamed_fields = []
-    for failed in per_value:
-        by_blamed_fields.append([failure for failure in failed if not blamed.isdisjoint(failure.judged.required)])
+        per_value.append(value_failures)
+    suspect_failures = []
+    for value_failures in per_value:
+        suspect_failures.append([failure for failure in value_failures if not suspect_fields.isdisjoint(failure.judged.required)])
     # Only the mildest outcome is certain.
-    return max(by_blamed_fields, key=_worst_level, default=[])
+    return max(suspect_failures, key=_worst_level, default=[])
 
 
-def _rules_out_value(failure: Failure, stated: set[str]) -> bool:
-    """Return whether the value that was tried is itself at fault: it is out of support, or fails whatever the `stated` settings are."""
+def _rules_out_value(failure: Failure, stated_fields: set[str]) -> bool:
+    """Return whether the tried value is itself at fault: it is out of support, or fails whatever the `stated_fields` settings are."""
     if not failure.is_certain:
         return False
-    return failure.judged.clause.life_cycle or stated.isdisjoint(failure.judged.required)
+    return failure.judged.clause.life_cycle or stated_fields.isdisjoint(failure.judged.required)
 
 
-def _worst_level(failed: Sequence[Failure]) -> Level:
-    return min(failure.level for failure in failed)
+def _worst_level(value_failures: Sequence[Failure]) -> Level:
+    return min(failure.level for failure in value_failures)

@@ -2,7 +2,7 @@
 
 A clause has a `failed` sentence and a `fix`, both templates. If node a runs Windows Server 2008 R2 and node b Windows Server 2012,
 one clause gives two wordings, of which the first is "Support for Windows Server 2008 R2 on a ended on 14 January 2020."
-A read (`Read`) is a fact that the clause looked at, with the node that has it.
+`reads` are the facts that the clause looked at, each with the node that has it.
 """
 
 import re
@@ -27,7 +27,7 @@ from supportable.policy.tables.causes import Cause, find_cause, list_causes
 from supportable.verdict.expired_rows import ExpiredRow, endings, rows_about
 from supportable.verdict.explain import Explainer
 
-_APPLICATION = re.compile(r"\{workload\.release\}(?:\[[^]]*\])*")
+_RELEASE_PLACEHOLDER = re.compile(r"\{workload\.release\}(?:\[[^]]*\])*")
 """The placeholders for a release of the application and its updates."""
 
 
@@ -58,23 +58,23 @@ def wordings_of(clause: Clause, pack: Pack, deployment: Deployment, *, names_nod
         reads += _reads_of_failed_alternatives(clause, explainer)
     reads_no_node = all(read.item is None for read in reads)
     if names_nodes and clause.life_cycle and reads_no_node:
-        clause = clause._replace(failed=_APPLICATION.sub(r"\g<0>[ on {nodes}]", clause.failed))
+        clause = clause._replace(failed=_RELEASE_PLACEHOLDER.sub(r"\g<0>[ on {nodes}]", clause.failed))
         reads += tuple(Read(NODES, node.name, deployment.fact(RELEASE)) for node in deployment.nodes)
     if by_cause := _word_causes(clause, pack, deployment, reads):
         return by_cause
-    concerned = _with_nodes_read(deployment, reads) or _with_nodes_read(deployment, applies.reads) or deployment
-    groups = node_groups(concerned, clause.failed + clause.fix, partial(_last_day, clause, pack))
+    affected = _with_nodes_read(deployment, reads) or _with_nodes_read(deployment, applies.reads) or deployment
+    groups = node_groups(affected, clause.failed + clause.fix, partial(_last_day, clause, pack))
     is_separable = len(groups) > 1 and all(_fails_alone(clause, pack, group) for group in groups)
     if not is_separable:
-        return [_word_group(clause, pack, concerned, reads)]
+        return [_word_group(clause, pack, affected, reads)]
     wordings = [_word_group(clause, pack, group, _reads_about(group, reads)) for group in groups]
     return sorted(wordings, key=lambda wording: wording.ended or "")
 
 
 def _reads_of_failed_alternatives(clause: Clause, explainer: Explainer) -> tuple[Read, ...]:
-    """Return the stated facts against a clause that has several ways to hold, where only an assumption rules out the last one.
+    """Return the stated facts that rule out alternatives of a clause, where only an assumption rules out the last alternative.
 
-    A node needs a fence device or a watchdog. That web2 has no device is stated, and that no watchdog fences it is assumed.
+    For example, a node needs a fence device or a watchdog. It is stated that web2 has no device, and assumed that it has no watchdog.
     """
     if not isinstance(clause.requires, Any):
         return ()
@@ -94,11 +94,11 @@ def _word_causes(clause: Clause, pack: Pack, deployment: Deployment, reads: tupl
     for cause, nodes in by_cause.items():
         group = deployment.with_nodes(nodes)
         fields = [atom.field for atom in atoms_of(cause.when)]
-        shown: list[Read] = []
+        cause_reads: list[Read] = []
         for node in nodes:
-            shown += [Read(field, node.name, node.facts[field]) for field in fields if field in node.facts]
-        shown += [Read(field, None, deployment.facts[field]) for field in fields if field in deployment.facts]
-        wordings.append(_word_group(cause.reword(clause), pack, group, (*shown, *_reads_about(group, reads))))
+            cause_reads += [Read(field, node.name, node.facts[field]) for field in fields if field in node.facts]
+        cause_reads += [Read(field, None, deployment.facts[field]) for field in fields if field in deployment.facts]
+        wordings.append(_word_group(cause.reword(clause), pack, group, (*cause_reads, *_reads_about(group, reads))))
     return wordings
 
 
@@ -127,31 +127,33 @@ def _fails_alone(clause: Clause, pack: Pack, group: Deployment) -> bool:
 
 def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[Read, ...]) -> Wording:
     """Fill a clause's sentence and fix for one group of nodes."""
-    expired = endings(clause, pack.matrices, group)
+    expired_rows = endings(clause, pack.matrices, group)
     ended = _last_day(clause, pack, group)
-    ended_last = [row for row in expired if row.until == ended]
-    planned = _find_planned_end(ended_last, pack)
-    listed = None
+    last_rows = [row for row in expired_rows if row.until == ended]
+    planned_end = _find_planned_end(last_rows, pack)
+    nearest_listed = None
     if "listed" in placeholders_of(clause.fix):
-        listed = describe_nearest(pairs_of(clause, pack), group.node_views()[0])
-    ended_by = _fields_tested(expired, pack)
-    places = Placeholders(pack.issuer, group, reads, end=planned or ended, ended_by=ended_by, listed=listed, is_planned=bool(planned))
-    text = places.fill(clause.failed) if clause.failed else None
+        nearest_listed = describe_nearest(pairs_of(clause, pack), group.node_views()[0])
+    ended_by = _fields_tested(expired_rows, pack)
+    placeholders = Placeholders(
+        pack.issuer, group, reads, end=planned_end or ended, ended_by=ended_by, listed=nearest_listed, is_planned=bool(planned_end)
+    )
+    text = placeholders.fill(clause.failed) if clause.failed else None
     return Wording(
         text=text,
-        fix=_fill_fix(clause, group, places),
+        fix=_fill_fix(clause, group, placeholders),
         reads=reads,
         ended=ended,
-        date_tables=tuple(row.matrix for row in ended_last),
-        without_nodes=places.fill_without_nodes(clause.failed) or "",
+        date_tables=tuple(row.matrix for row in last_rows),
+        without_nodes=placeholders.fill_without_nodes(clause.failed) or "",
     )
 
 
-def _find_planned_end(expired: Sequence[ExpiredRow], pack: Pack) -> str:
+def _find_planned_end(expired_rows: Sequence[ExpiredRow], pack: Pack) -> str:
     """Return the planned date behind the last day of these rows; empty if that day is certain."""
-    if not expired:
+    if not expired_rows:
         return ""
-    ids = {(row.matrix, row.row) for row in expired}
+    ids = {(row.matrix, row.row) for row in expired_rows}
     for matrix in pack.matrices:
         for row in matrix.rows:
             if (matrix.id, row.id) in ids:
@@ -159,30 +161,30 @@ def _find_planned_end(expired: Sequence[ExpiredRow], pack: Pack) -> str:
     return ""
 
 
-def _fill_fix(clause: Clause, group: Deployment, places: Placeholders) -> Fix | None:
+def _fill_fix(clause: Clause, group: Deployment, placeholders: Placeholders) -> Fix | None:
     """Return the fix for these nodes, or `None` if there is none that can be filled."""
     fix = clause.choose_fix(group.node_views())
     # Only the general fix is a template.
-    text = places.fill(fix.text) if fix == clause.general_fix else fix.text
+    text = placeholders.fill(fix.text) if fix == clause.general_fix else fix.text
     return fix._replace(text=text) if text else None
 
 
 def _last_day(clause: Clause, pack: Pack, deployment: Deployment) -> str | None:
     """Return the date on which support for these nodes ended, if the clause's tables give one."""
-    lapsing = {matrix.id for matrix in pack.matrices if matrix.lapses}
+    lapsing_tables = {matrix.id for matrix in pack.matrices if matrix.lapses}
     days: dict[tuple[str, str | None], list[str]] = {}
     for row in endings(clause, pack.matrices, deployment):
         days.setdefault((row.matrix, row.item), []).append(row.until)
     # For one node, the earliest matching row ends support; if rows lapse, the latest does.
-    ends = [max(dates) if matrix in lapsing else min(dates) for (matrix, _), dates in days.items()]
+    ends = [max(dates) if matrix in lapsing_tables else min(dates) for (matrix, _), dates in days.items()]
     return max(ends, default=None) or _latest_possible_end(clause, pack, deployment)
 
 
-def _fields_tested(expired: Sequence[ExpiredRow], pack: Pack) -> set[str]:
+def _fields_tested(expired_rows: Sequence[ExpiredRow], pack: Pack) -> set[str]:
     """Return the fields that expired rows test; the end date applies only to these values."""
-    if not expired:
+    if not expired_rows:
         return set()
-    ids = {(row.matrix, row.row) for row in expired}
+    ids = {(row.matrix, row.row) for row in expired_rows}
     fields: set[str] = set()
     for matrix in pack.matrices:
         for row in (*matrix.rows, *matrix.ended):

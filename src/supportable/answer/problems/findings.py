@@ -1,7 +1,7 @@
 """Turns failed requirements into problems: the description, the remaining support level, and any paid offer that would help.
 
-`failures` makes a `Failure` of each false clause, and `problems_of` puts it into words. An offer is something that a vendor sells or
-includes, and that lifts a failure. Support for Windows Server 2008 R2 has ended, and its offer was Extended Security Updates.
+`make_failures` makes a `Failure` of each false clause, and `problems_of` puts it into words. An offer is something that a vendor sells
+or includes, and that lifts a failure. Support for Windows Server 2008 R2 has ended, and its offer was Extended Security Updates.
 """
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -35,17 +35,17 @@ from supportable.policy.tables.required_questions import required_questions
 
 
 class Found(Enum):
-    """How a failure was found. Except by known facts, the strict verdict leaves its clause unknown."""
+    """How a failure was found. In all but the first case, the strict verdict leaves its clause unknown."""
 
     BY_KNOWN_FACTS = auto()
     FOR_EVERY_VALUE = auto()
-    """Whatever an unstated application, release or topology is."""
+    """It fails whatever an unstated application, release or topology is."""
     ON_SOME_NODES = auto()
-    """On some kinds of member of a mixed cluster."""
+    """It fails on some kinds of node in a cluster whose nodes differ."""
     BY_OWN_STREAM = auto()
-    """If the stated or included update stream is the longest that the nodes have."""
+    """It fails unless the nodes have a longer update stream than the one that is stated or included."""
     ON_EVERY_SYSTEM = auto()
-    """On every operating system with a rule for it. The status stays open, because the vendor is not known."""
+    """It fails on every operating system with a rule for it. The status stays open, because the vendor is not known."""
 
 
 class Failure(NamedTuple):
@@ -80,13 +80,13 @@ class Failure(NamedTuple):
         return self.sold_by is None
 
     def repeats(self, earlier: "Failure", changed: Collection[str]) -> bool:
-        """Return whether it is an earlier fault, no worse and untouched by a change, under the rule of another release."""
+        """Return whether this is an earlier fault again, under the rule of another release: no worse, and not in a `changed` field."""
         fields = self.judged.required
         is_same_fault = bool(fields) and fields == earlier.judged.required
         return is_same_fault and fields.isdisjoint(changed) and self.level >= earlier.level
 
     def may_concern(self, nodes: Collection[str]) -> bool:
-        """Return whether it may be about these nodes: it was not found on others alone."""
+        """Return whether the failure may be about these nodes. It is not if it was found only on other nodes."""
         if self.found is not Found.ON_SOME_NODES or self.fails_in is None:
             return True
         return any(node.name in nodes for node in self.fails_in.nodes)
@@ -100,27 +100,27 @@ def failing(outcomes: Iterable[ClauseOutcome]) -> list[ClauseOutcome]:
 def failures(deployment: Deployment, failed: Iterable[ClauseOutcome], judged: Sequence[ClauseOutcome]) -> list[Failure]:
     """Return the requirements that fail, the worst first, each with an offer that lifts it or may lift it."""
     with_offer = [outcome for outcome in judged if outcome.clause.offer is not None]
-    selling = [outcome for outcome in with_offer if outcome.code != CODE_FALSE]
-    if selling and deployment.nodes:
+    offer_rules = [outcome for outcome in with_offer if outcome.code != CODE_FALSE]
+    if offer_rules and deployment.nodes:
         # As everywhere in the answer, assume that the listed nodes are all the nodes.
         deployment = deployment.with_all_nodes(deployment.nodes)
     failed = list(failed)
-    unsorted = [_make_failure(outcome, _remaining_level(outcome, failed), selling, deployment) for outcome in failed]
+    unsorted = [_make_failure(outcome, _remaining_level(outcome, failed), offer_rules, deployment) for outcome in failed]
     # On one level, the clauses with a sentence of their own come first.
     return sorted(unsorted, key=lambda failure: (failure.level, not failure.judged.clause.failed))
 
 
-def _make_failure(outcome: ClauseOutcome, level: Level, selling: Sequence[ClauseOutcome], deployment: Deployment) -> Failure:
+def _make_failure(outcome: ClauseOutcome, level: Level, offer_rules: Sequence[ClauseOutcome], deployment: Deployment) -> Failure:
     """Return a failure with the last of the offers that lift it, and that the deployment has or may have."""
     failure = Failure(outcome, level)
-    for seller in selling:
-        offer = seller.clause.offer
+    for offer_rule in offer_rules:
+        offer = offer_rule.clause.offer
         if offer is None or outcome.clause.id not in offer.lifts:
             continue
-        bought = evaluate(offer.bought, _without_what_includes_it(deployment), matrices_of(seller)).truth
-        if bought is not FALSE:
-            included = bought is TRUE and bool(offer.included) and not _names_a_purchase(offer, deployment)
-            failure = Failure(outcome, level, sold_by=seller, bought=bought is TRUE, included=included)
+        has_offer = evaluate(offer.bought, _assume_no_platform_offer(deployment), matrices_of(offer_rule)).truth
+        if has_offer is not FALSE:
+            included = has_offer is TRUE and bool(offer.included) and not _names_a_purchase(offer, deployment)
+            failure = Failure(outcome, level, sold_by=offer_rule, bought=has_offer is TRUE, included=included)
     return failure
 
 
@@ -144,11 +144,11 @@ def purchase_fields(offer: Offer) -> list[str]:
 
 def _names_a_purchase(offer: Offer, deployment: Deployment) -> bool:
     field = purchase_fields(offer)[0]
-    around = (deployment.values, *(node.values for node in deployment.nodes))
-    return any(values.get(field, ABSENT) is not ABSENT for values in around)
+    value_maps = (deployment.values, *(node.values for node in deployment.nodes))
+    return any(values.get(field, ABSENT) is not ABSENT for values in value_maps)
 
 
-def _without_what_includes_it(deployment: Deployment) -> Deployment:
+def _assume_no_platform_offer(deployment: Deployment) -> Deployment:
     """For nodes stated to have no extended support, treat an unknown cloud or hypervisor as absent.
 
     Some platforms include extended support for free, so an unknown platform would leave the offer undecided.
@@ -178,24 +178,24 @@ def problems_of(failure: Failure, evaluator: Evaluator) -> list[Problem]:
 
 def problems_and_wording(failure: Failure, evaluator: Evaluator) -> tuple[tuple[Problem, bool], ...]:
     """Return the problems for a failure, each with whether its text is the clause's own `failed` sentence."""
-    whole = evaluator.deployment
+    whole_deployment = evaluator.deployment
     # A problem for every value must not name the one that was tried.
     if failure.fails_in is not None and failure.found is not Found.FOR_EVERY_VALUE:
         evaluator = Evaluator(failure.fails_in)
-    unless = _describe_way_out(failure, evaluator.deployment)
+    unless = _describe_unless(failure, evaluator.deployment)
     extension = find_ended_extension(failure.judged, evaluator.deployment) if failure.is_certain else None
     work = partial(_word_problems, failure, evaluator.deployment, unless, extension)
-    worded = evaluator.worded(failure.judged, (failure.level, unless, extension), work=work)
+    wordings = evaluator.worded(failure.judged, (failure.level, unless, extension), work=work)
     # Systems with different numbers of nodes share the words.
     problems = []
-    for problem, has_own_words in worded:
-        counted = _count_nodes(problem, evaluator.deployment)
-        problems.append((_drop_generated_names(counted, whole), has_own_words))
+    for problem, has_own_sentence in wordings:
+        with_count = _count_nodes(problem, evaluator.deployment)
+        problems.append((_drop_generated_names(with_count, whole_deployment), has_own_sentence))
     return tuple(problems)
 
 
 def _drop_generated_names(problem: Problem, deployment: Deployment) -> Problem:
-    """Leave out "on node 1 and node 2" if those are all nodes, and the user has only counted them."""
+    """Leave out "on node 1 and node 2" if those are all the nodes, and the user gave only their number."""
     names = [node.name for node in deployment.nodes]
     if problem.without_nodes and problem.node_count == len(names) and is_only_counted(names):
         return problem._replace(text=problem.without_nodes, without_nodes="")
@@ -225,19 +225,19 @@ def _find_cause(failure: Failure, reads: Iterable[Read]) -> tuple[tuple[str, str
             facts.add((read.field, str(ABSENT)))
     if not failure.judged.required:
         # A prohibition reads what makes it apply. The release only selects the rule, unless it is what is prohibited.
-        beside_releases = {(field, value) for field, value in facts if field not in (SYSTEM, RELEASE)}
-        facts = beside_releases or facts
+        other_facts = {(field, value) for field, value in facts if field not in (SYSTEM, RELEASE)}
+        facts = other_facts or facts
     return tuple(sorted(facts))
 
 
-def _describe_way_out(failure: Failure, deployment: Deployment) -> str | None:
-    """Return what would lift a failure: a purchase or, where it is stated that there was none, what includes the offer."""
+def _describe_unless(failure: Failure, deployment: Deployment) -> str | None:
+    """Return the words after "unless": a purchase or, if it is stated that there was none, whatever includes the offer."""
     offer = failure.offer
     if offer is None or failure.bought:
         return None
     if offer.included and deployment.nodes:
-        purchase = purchase_fields(offer)[0]
-        if all(node.values.get(purchase) is ABSENT for node in deployment.nodes):
+        purchase_field = purchase_fields(offer)[0]
+        if all(node.values.get(purchase_field) is ABSENT for node in deployment.nodes):
             return f"you have {offer.included}"
     return f"you bought {offer.name}"
 

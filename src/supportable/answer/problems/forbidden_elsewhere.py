@@ -26,11 +26,11 @@ from supportable.policy.engine.fixes import Fix
 from supportable.policy.tables.causes import find_cause, shows_cause
 from supportable.policy.tables.defaults import Default, defaults
 
-_OF_THE_CLUSTER = "cluster."
+_CLUSTER_PREFIX = "cluster."
 
 
 def forbidden_elsewhere(stated: Deployment, context: Context, strict: Sequence[ClauseOutcome]) -> tuple[tuple[Problem, ...], ...]:
-    """Return for each such setting the problems that it would be, one for each other vendor."""
+    """Return, for each dangerous setting, the problems that it would be on other vendors' operating systems."""
     # Other systems are tried only for a marked setting, because that loads their packs.
     warnings = find_dangerous_settings(context.known)
     if not warnings:
@@ -55,10 +55,11 @@ def _try_on_other_systems(settings: Sequence[str], stated: Deployment, context: 
     # Imported lazily for fast startup: few systems get this far.
     from supportable.answer.problems.every_system import failing_on_families
 
-    systems = {node.values.get(SYSTEM) for node in stated.nodes}
-    families = [family for family in FIELDS[SYSTEM].families if systems.isdisjoint(family)]
-    context_for = partial(_opened_context, packs=context.available)
-    # Where the cause is shown, a rule that passes has only not looked at it, so it outweighs no other vendor's.
+    os_releases = {node.values.get(SYSTEM) for node in stated.nodes}
+    families = [family for family in FIELDS[SYSTEM].families if os_releases.isdisjoint(family)]
+    context_for = partial(_context_with_loaded_packs, packs=context.available)
+    # If the nodes show the cause, each family is tried alone. A rule that passes has then merely ignored the cause, and must not outweigh
+    # another vendor's rule.
     groups = [[family] for family in families] if any(map(shows_cause, context.known.node_views())) else [families]
     cluster = stated.keeping(_describes_the_cluster)
     failures: list[Failure] = []
@@ -68,7 +69,7 @@ def _try_on_other_systems(settings: Sequence[str], stated: Deployment, context: 
 
 
 def _find_fix_of_cause(clause: Clause, known: Deployment) -> Fix | None:
-    """Return the fix for this system, if it shows why the rule would fail. A cause is no vendor's own."""
+    """Return the fix for the cause, if this system shows why the rule would fail. Such a fix holds for any vendor."""
     for node in known.node_views():
         if cause := find_cause(clause, node):
             return cause.reword(clause).choose_fix([node])
@@ -76,66 +77,66 @@ def _find_fix_of_cause(clause: Clause, known: Deployment) -> Fix | None:
 
 
 def _choose_settings(warnings: Mapping[str, Fix], context: Context, strict: Sequence[ClauseOutcome]) -> list[str]:
-    """Return one setting for each warning, on which this system's vendors have no rule. A waived rule is a rule."""
+    """Return one setting for each warning, among those on which this system's vendors have no rule, not even a waived one."""
     fields_with_a_rule: set[str] = set()
-    reported: set[Fix] = set()
+    reported_warnings: set[Fix] = set()
     for outcome in strict:
         is_waived = outcome.clause.id in context.waived
         if outcome.can_lower_status or is_waived:
             fields_with_a_rule.update(outcome.required)
             if is_waived or outcome.code == CODE_FALSE:
-                reported.update(warnings[field] for field in outcome.required if field in warnings)
+                reported_warnings.update(warnings[field] for field in outcome.required if field in warnings)
     settings = []
     for field, warning in warnings.items():
         # Settings with the same warning are one fault, such as no fencing device at all and a node without one.
-        if field not in fields_with_a_rule and warning not in reported:
+        if field not in fields_with_a_rule and warning not in reported_warnings:
             settings.append(field)
-            reported.add(warning)
+            reported_warnings.add(warning)
     return settings
 
 
 def find_dangerous_settings(known: Deployment) -> dict[str, Fix]:
     """Return the settings that contradict a default with a `warning`, each with its fix."""
-    found: dict[str, Fix] = {}
+    fixes_by_field: dict[str, Fix] = {}
     nodes = known.node_views()
-    for entry in _marked_defaults():
-        for field in entry.values:
-            if entry.warning and any(_is_unusual(field, entry, values) for values in nodes):
-                found.setdefault(field, entry.warning)
-    return found
+    for default in _defaults_with_warning():
+        for field in default.values:
+            if default.warning and any(_is_unusual(field, default, values) for values in nodes):
+                fixes_by_field.setdefault(field, default.warning)
+    return fixes_by_field
 
 
 def list_safeguards(known: Deployment) -> set[str]:
     """Return the fields of which an unusual value would bring this system a warning."""
-    fitting = [entry for entry in _marked_defaults() if any(fits(entry.when, values) for values in known.node_views())]
-    return {field for entry in fitting for field in entry.values}
+    fitting_defaults = [default for default in _defaults_with_warning() if any(fits(default.when, values) for values in known.node_views())]
+    return {field for default in fitting_defaults for field in default.values}
 
 
 @per_catalogue
-def _marked_defaults() -> list[Default]:
-    return [entry for entry in defaults() if entry.warning]
+def _defaults_with_warning() -> list[Default]:
+    return [default for default in defaults() if default.warning]
 
 
-def _is_unusual(field: str, entry: Default, values: Known) -> bool:
-    if values.get(field, ABSENT) is ABSENT or values[field] in entry.usual(field):
+def _is_unusual(field: str, default: Default, values: Known) -> bool:
+    if values.get(field, ABSENT) is ABSENT or values[field] in default.usual(field):
         return False
-    if FIELDS[field].kind == "integer" and values[field] != 0 and field != entry.subject:
+    if FIELDS[field].kind == "integer" and values[field] != 0 and field != default.subject:
         return False  # More of a safeguard is no danger.
     # Where fencing is off, a missing fencing device is no second fault.
-    if field != entry.subject and entry.is_known_to_be_unmet(values):
+    if field != default.subject and default.is_known_to_be_unmet(values):
         return False
-    return fits(entry.when, values)
+    return fits(default.when, values)
 
 
 def _describes_the_cluster(field: str, _fact: Fact) -> bool:
     """Whether a fact would be the same on another system. Releases and versions would not, and could fail there by themselves."""
     if FIELDS[field].listing:
         return FIELDS[field].kind == "boolean" or field == FENCING_OBSTACLE
-    return field.startswith(_OF_THE_CLUSTER) and FIELDS[field].kind != "version"
+    return field.startswith(_CLUSTER_PREFIX) and FIELDS[field].kind != "version"
 
 
-def _opened_context(deployment: Deployment, packs: Sequence[Compiled]) -> Context:
+def _context_with_loaded_packs(deployment: Deployment, packs: Sequence[Compiled]) -> Context:
     """Return the context on another system, whose vendor's packs may have been skipped for the real one."""
     involved = context_for_packs(deployment, packs, applying=()).involved
-    opened = [pack.skipped.open() if pack.skipped else pack for pack in packs if pack.pack.issuer in involved]
-    return context_for_packs(deployment, opened, applying=())
+    loaded_packs = [pack.skipped.open() if pack.skipped else pack for pack in packs if pack.pack.issuer in involved]
+    return context_for_packs(deployment, loaded_packs, applying=())

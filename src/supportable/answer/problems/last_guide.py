@@ -1,6 +1,6 @@
-"""Tries a cluster by the vendor's last known guide, for the releases of a hypervisor whose own guide was not found.
+"""Checks a cluster against the vendor's last known guide, for the releases of a hypervisor whose own guide was not found.
 
-What that guide forbids is a warning on a later release, and a plan does not count the upgrade as its cure. What it allows proves nothing.
+What that guide forbids is a warning on a later release, and a plan does not count the upgrade as its fix. What it allows proves nothing.
 """
 
 from __future__ import annotations
@@ -34,19 +34,19 @@ class LastGuide(NamedTuple):
         """Return what would fail on that version, apart from life cycles."""
         supposed = self.suppose(context.known)
         failed = [rule for rule in failing(context.run(supposed)) if HYPERVISOR_VERSION in rule.fields and not rule.clause.life_cycle]
-        return failures(supposed, failed, ())
+        return failures(supposed, failed, judged=())
 
 
 def find_last_guide(context: Context) -> LastGuide | None:
     """Return the last guide for this kind of cluster, if a pack records that the next one is missing."""
-    for missing in context.looked_for:
-        if not missing.last_covered:
+    for missing_guide in context.looked_for:
+        if not missing_guide.last_covered:
             continue
-        of_cluster = dict(missing.about)
-        later_releases = of_cluster.pop(HYPERVISOR_VERSION)
-        nodes = [node for node in context.known.node_views() if all(fits(test, node) for test in of_cluster.values())]
+        cluster_tests = dict(missing_guide.about)
+        later_releases = cluster_tests.pop(HYPERVISOR_VERSION)
+        nodes = [node for node in context.known.node_views() if all(fits(test, node) for test in cluster_tests.values())]
         if nodes:
-            return LastGuide(missing.last_covered, is_outgrown=all(fits(later_releases, node) for node in nodes))
+            return LastGuide(missing_guide.last_covered, is_outgrown=all(fits(later_releases, node) for node in nodes))
     return None
 
 
@@ -57,8 +57,8 @@ def warn_by_last_guide(stated: Deployment, context: Context, strict: Sequence[Cl
         return
     release = release_name(HYPERVISOR_VERSION, guide.suppose(context.known).node_views()[0])
     evaluator = Evaluator(guide.suppose(stated))
-    reported = {rule.required for rule in failing(strict)}
+    reported_fields = {rule.required for rule in failing(strict)}
     for failure in guide.list_failures(context):
-        if failure.judged.required not in reported:
-            reported.add(failure.judged.required)
+        if failure.judged.required not in reported_fields:
+            reported_fields.add(failure.judged.required)
             yield problem_of(failure, evaluator)._replace(guide_for=release)

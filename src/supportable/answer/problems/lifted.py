@@ -40,7 +40,7 @@ def waived_checks(context: Context, strict: Iterable[ClauseOutcome]) -> Iterator
             from supportable.verdict.words import tier_in_words
 
             problem = describe_failure(judged.clause, judged.pack, context.known)
-            left = f", with {tier_in_words(judged.pack.tier(judged.clause.caps or ''))}" if judged.can_lower_status else ""
+            remaining_level = f", with {tier_in_words(judged.pack.tier(judged.clause.caps or ''))}" if judged.can_lower_status else ""
             until = day_in_words(waiver.ending.last_day)
-            text = f"Waived by {issuer_name(waiver.issuer)} until {until} ({waiver.reference}){left}: {problem}"
+            text = f"Waived by {issuer_name(waiver.issuer)} until {until} ({waiver.reference}){remaining_level}: {problem}"
             yield PassedCheck(issuer=judged.pack.issuer, clause=judged.clause.id, text=text, by_waiver=True)

@@ -12,8 +12,8 @@ from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 
 _SERVICE_PACK = "workload.service_pack"
-_APPLICATION = (RELEASE, "workload.edition", _SERVICE_PACK)
-_SYSTEM = (SYSTEM, SYSTEM_EDITION)
+_APPLICATION_FIELDS = (RELEASE, "workload.edition", _SERVICE_PACK)
+_OS_FIELDS = (SYSTEM, SYSTEM_EDITION)
 
 _Cells = dict[str, Is | Order | Present]
 
@@ -27,20 +27,20 @@ class Pair(NamedTuple):
     def differences(self, values: Known) -> set[str]:
         """Return the fields in which known values contradict the row."""
         cells = self.application | self.system
-        known = cells.keys() & values.keys()
-        return {field for field in known if holds(cells[field], values[field]) is FALSE}
+        known_fields = cells.keys() & values.keys()
+        return {field for field in known_fields if holds(cells[field], values[field]) is FALSE}
 
 
 def pairs_of(clause: Clause, pack: Pack) -> list[Pair]:
     """Return the rows of a clause's table, if that is a closed, undated list of such pairs."""
-    read = matrices_read(clause)
-    tables = [matrix for matrix in pack.matrices if matrix.id in read]
-    if len(tables) != 1 or set(tables[0].columns) != {*_APPLICATION, *_SYSTEM}:
+    table_ids = matrices_read(clause)
+    tables = [matrix for matrix in pack.matrices if matrix.id in table_ids]
+    if len(tables) != 1 or set(tables[0].columns) != {*_APPLICATION_FIELDS, *_OS_FIELDS}:
         return []
     table = tables[0]
     if table.dated or table.unlisted is not FALSE or not all(row.listed for row in table.rows):
         return []
-    pairs = [Pair(_cells(row, _APPLICATION), _cells(row, _SYSTEM)) for row in table.rows]
+    pairs = [Pair(_cells(row, _APPLICATION_FIELDS), _cells(row, _OS_FIELDS)) for row in table.rows]
     has_releases = all(RELEASE in pair.application and SYSTEM in pair.system for pair in pairs)
     return pairs if has_releases else []
 
@@ -50,7 +50,7 @@ def describe_pairs(pairs: Iterable[Pair]) -> list[str]:
     by_application: dict[str, list[Pair]] = {}
     for pair in pairs:
         by_application.setdefault(_name_application(pair), []).append(pair)
-    return [f"{name} on {_name_systems(own)}" for name, own in by_application.items()]
+    return [f"{name} on {_name_systems(application_pairs)}" for name, application_pairs in by_application.items()]
 
 
 def describe_nearest(pairs: Iterable[Pair], values: Known) -> str | None:
@@ -64,26 +64,26 @@ def describe_nearest(pairs: Iterable[Pair], values: Known) -> str | None:
     if not by_effort:
         return None
     nearest = by_effort[min(by_effort)]
-    changed = {field for pair in nearest for field in pair.differences(values)}
+    changed_fields = {field for pair in nearest for field in pair.differences(values)}
     applications = list(dict.fromkeys(map(_name_application, nearest)))
-    if changed.isdisjoint(_SYSTEM):
+    if changed_fields.isdisjoint(_OS_FIELDS):
         return joined(applications, "or")
-    if changed.isdisjoint(_APPLICATION) and RELEASE in values:
+    if changed_fields.isdisjoint(_APPLICATION_FIELDS) and RELEASE in values:
         return _name_systems(pair for pair in nearest if pair.application == nearest[0].application)
     return "; or ".join(describe_pairs(nearest))
 
 
 def describe_unstated(pairs: Iterable[Pair], values: Known) -> str:
-    """Return the halves of the fitting rows that known values do not confirm."""
+    """Return the halves of a matching row, application or operating system, that the known values do not yet confirm."""
     fitting = [pair for pair in pairs if not pair.differences(values)]
     if not fitting:
         return ""
-    least = min(fitting, key=lambda pair: len(_named_cells(pair).keys() - values.keys()))
+    best_confirmed = min(fitting, key=lambda pair: len(_named_cells(pair).keys() - values.keys()))
     halves = []
-    if _named_cells(least).keys() - values.keys():
-        halves.append(_name_application(least))
-    if least.system.keys() - values.keys():
-        halves.append(_name_systems(pair for pair in fitting if pair.application == least.application))
+    if _named_cells(best_confirmed).keys() - values.keys():
+        halves.append(_name_application(best_confirmed))
+    if best_confirmed.system.keys() - values.keys():
+        halves.append(_name_systems(pair for pair in fitting if pair.application == best_confirmed.application))
     return " on ".join(halves)
 
 

@@ -20,7 +20,7 @@ def problems_in_order(failed: Sequence[Failure], evaluator: Evaluator) -> tuple[
     on_every_system: list[Problem] = []
     for failure in failed:
         if failure.found is Found.ON_EVERY_SYSTEM:
-            on_every_system += _name_tried_system(failure, problems_of(failure, evaluator))
+            on_every_system += _name_tried_os(failure, problems_of(failure, evaluator))
         elif failure.is_certain:
             certain.append(failure)
         elif not failure.bought:
@@ -28,14 +28,14 @@ def problems_in_order(failed: Sequence[Failure], evaluator: Evaluator) -> tuple[
     return (*_worst_first(certain, evaluator), *_distinct(unless_bought), *_distinct(on_every_system))
 
 
-def _name_tried_system(failure: Failure, problems: Iterable[Problem]) -> Iterator[Problem]:
+def _name_tried_os(failure: Failure, problems: Iterable[Problem]) -> Iterator[Problem]:
     """Say which operating system each fix is for, because the real one may be another vendor's."""
     assert failure.fails_in is not None
-    system = name_of(SYSTEM, failure.fails_in.nodes[0].values[SYSTEM])
+    os_name = name_of(SYSTEM, failure.fails_in.nodes[0].values[SYSTEM])
     for problem in problems:
         fix = problem.remedy or Fix(problem.fix or "")
-        named = problem.with_fix(fix.begin_with(f"On {system}:")) if fix.text else problem
-        yield named._replace(is_on_every_system=True)
+        labelled = problem.with_fix(fix.begin_with(f"On {os_name}:")) if fix.text else problem
+        yield labelled._replace(is_on_every_system=True)
 
 
 def _worst_first(failed: Sequence[Failure], evaluator: Evaluator) -> list[Problem]:
@@ -44,21 +44,21 @@ def _worst_first(failed: Sequence[Failure], evaluator: Evaluator) -> list[Proble
     Problems with their own `failed` sentence follow, ordered by how many vendors report them.
     """
     failed = [failure for failure in failed if not any(_only_repeats(failure, other) for other in failed)]
-    has_own_words = dict(worded for failure in failed for worded in problems_and_wording(failure, evaluator))
-    ended = {failure.judged.clause.id for failure in failed if failure.judged.clause.life_cycle}
-    problems = _distinct(has_own_words)
+    has_own_sentence = dict(problem_and_flag for failure in failed for problem_and_flag in problems_and_wording(failure, evaluator))
+    life_cycle_clauses = {failure.judged.clause.id for failure in failed if failure.judged.clause.life_cycle}
+    problems = _distinct(has_own_sentence)
     vendors_by_text = Counter(problem.text for problem in problems)
-    order = {status: number for number, status in enumerate(dict.fromkeys(problem.status for problem in problems))}
+    status_order = {status: number for number, status in enumerate(dict.fromkeys(problem.status for problem in problems))}
 
     def rank(problem: Problem) -> tuple[int, bool, bool, int]:
-        is_end_of_support = problem.clause in ended
-        return order[problem.status], not is_end_of_support, not has_own_words[problem], -vendors_by_text[problem.text]
+        is_end_of_support = problem.clause in life_cycle_clauses
+        return status_order[problem.status], not is_end_of_support, not has_own_sentence[problem], -vendors_by_text[problem.text]
 
     return sorted(problems, key=rank)
 
 
 def _only_repeats(failure: Failure, other: Failure) -> bool:
-    """Whether a document repeats the requirement of another, to which it refers. That one is then cited."""
+    """Return whether a failed rule only repeats that of another document, to which its own refers. The other is then cited."""
     if failure is other or failure.level != other.level or failure.judged.clause.requires != other.judged.clause.requires:
         return False
     if PRODUCT not in other.judged.fields:

@@ -22,7 +22,7 @@ def not_followed(judged: Iterable[ClauseOutcome], known: Deployment) -> list[Cla
 
     Life-cycle phases are excluded, because the answer already gives the end of support.
     """
-    broken = []
+    violated = []
     for outcome in judged:
         if outcome.code != CODE_FALSE or outcome.clause.requires is None:
             continue
@@ -30,12 +30,12 @@ def not_followed(judged: Iterable[ClauseOutcome], known: Deployment) -> list[Cla
         if not gives_a_note or any(table.dated for table in outcome.tables):
             continue
         if evaluate(outcome.clause.requires, known, matrices_of(outcome)).truth is Truth.FALSE:
-            broken.append(outcome)
-    return broken
+            violated.append(outcome)
+    return violated
 
 
 def leaves_full_support(judged: ClauseOutcome) -> bool:
-    """Return whether a requirement caps at a lesser grade of full support. A waived one, which caps at the best tier, does not."""
+    """Return whether failing a requirement leaves a lesser grade of full support. A waived one leaves the best grade."""
     caps, pack = judged.clause.caps, judged.pack
     return caps is not None and caps != pack.tiers[0].id and pack.tier(caps).level is Level.FULL
 
@@ -44,13 +44,13 @@ def advice_of(judged: Iterable[ClauseOutcome], deployment: Deployment) -> tuple[
     """Return a sentence for each clause that is `not_followed`."""
     passages: dict[str, Passage] = {}
     for outcome in not_followed(judged, deployment):
-        text, in_short = _note(outcome.clause, outcome.pack, deployment)
+        text, in_short = _write_note(outcome.clause, outcome.pack, deployment)
         is_recommendation = outcome.clause.kind == "recommendation"
         passages.setdefault(text, passage_of(outcome)._replace(text=text, is_recommendation=is_recommendation, in_short=in_short))
     return tuple(passages.values())
 
 
-def _note(clause: Clause, pack: Pack, deployment: Deployment) -> tuple[str, str]:
+def _write_note(clause: Clause, pack: Pack, deployment: Deployment) -> tuple[str, str]:
     """Return the note, and a short form of one that has a fix."""
     if clause.kind == "requirement":
         return describe_failure(clause, pack, deployment), ""
@@ -61,5 +61,5 @@ def _note(clause: Clause, pack: Pack, deployment: Deployment) -> tuple[str, str]
         source = f"{origin}: {document.address}"
         failure = describe_failure(clause, pack, deployment)
         return " ".join((failure, *fixes, source)), f"{issuer_name(pack.issuer)}'s advice is not followed: {failure}"
-    seen = f"{describe_failure(clause, pack, deployment)} " if clause.failed else ""
-    return f"{seen}{issuer_name(pack.issuer)}'s recommendation is not met: {clause.says}", ""
+    failure_prefix = f"{describe_failure(clause, pack, deployment)} " if clause.failed else ""
+    return f"{failure_prefix}{issuer_name(pack.issuer)}'s recommendation is not met: {clause.says}", ""

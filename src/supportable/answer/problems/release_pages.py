@@ -16,6 +16,6 @@ def find_release_page(rule: ClauseOutcome, deployment: Deployment, nodes: Collec
         return ""
     release = deployment.values.get(RELEASE)
     if SYSTEM in rule.fields and deployment.nodes:
-        named = [node for node in deployment.nodes if node.name in nodes]
-        release = (named or deployment.nodes)[0].values.get(SYSTEM)
+        matching_nodes = [node for node in deployment.nodes if node.name in nodes]
+        release = (matching_nodes or deployment.nodes)[0].values.get(SYSTEM)
     return dict(rule.pack.release_pages).get(str(release), "")

@@ -23,7 +23,7 @@ from supportable.policy.tables.procedures import numbered_releases
 from supportable.policy.tables.required_questions import not_covered_text
 
 _WITH_MINOR = "{nodes.os.release}.{nodes.os.minor_release}"
-_ORDER = {"at_least": "{} or later", "at_most": "{} or earlier", "above": "after {}", "below": "before {}"}
+_ORDER_TEMPLATES = {"at_least": "{} or later", "at_most": "{} or earlier", "above": "after {}", "below": "before {}"}
 
 
 def cell_in_words(cell: Is | Order | Present) -> str:
@@ -36,7 +36,7 @@ def cell_in_words(cell: Is | Order | Present) -> str:
         case Is(field, values):
             return joined([name_of(field, value) for value in values], "or")
         case Order(field, operator, bound):
-            return _ORDER[operator].format(name_of(field, bound))
+            return _ORDER_TEMPLATES[operator].format(name_of(field, bound))
         case _:
             return "any"
 
@@ -73,26 +73,28 @@ class Placeholders:
 
     def fill_without_nodes(self, text: str) -> str | None:
         """Return the completed sentence as if the nodes had no names."""
-        return render_template(self._name_minor_releases(text), lambda place: None if place == "nodes" else self.value(place))
+        return render_template(
+            self._name_minor_releases(text), lambda placeholder: None if placeholder == "nodes" else self.value(placeholder)
+        )
 
-    def value(self, place: str) -> str | None:
+    def value(self, placeholder: str) -> str | None:
         """Return the text for a placeholder."""
-        if place == "issuer":
+        if placeholder == "issuer":
             return issuer_name(self.issuer)
-        if place == "listed":
+        if placeholder == "listed":
             return self.listed
-        if place == "end":
+        if placeholder == "end":
             return end_in_words(self.end, is_planned=self.is_planned) if self.end else None
-        if place == "nodes":
+        if placeholder == "nodes":
             return self._name_nodes()
-        return self._name_values(place)
+        return self._name_values(placeholder)
 
     def _name_nodes(self) -> str | None:
         """Return the names of the nodes whose facts were read."""
         # The nodes in a question have only generated names, which mean nothing to the user.
         reads = () if self.deployment.from_question else self.reads
-        of_nodes = [read for read in reads if read.field.startswith("nodes")]
-        return nodes_named(read.item for read in of_nodes if read.item is not None)
+        node_reads = [read for read in reads if read.field.startswith("nodes")]
+        return nodes_named(read.item for read in node_reads if read.item is not None)
 
     def _name_values(self, field: str) -> str | None:
         """Return the names of a field's values, or `None` if the sentence is better without them."""
@@ -134,18 +136,18 @@ class Placeholders:
 def point_release_name(node: Values) -> str:
     """Return the name that a pack gives to a node's system together with its service pack, or "" if there is none."""
     number = node.get(SYSTEM_SERVICE_PACK)
-    for entry in numbered_releases(SYSTEM_SERVICE_PACK):
-        if isinstance(number, int) and fits(entry.when, node):
-            return entry.name.replace("{release}", str(number))
+    for naming in numbered_releases(SYSTEM_SERVICE_PACK):
+        if isinstance(number, int) and fits(naming.when, node):
+            return naming.name.replace("{release}", str(number))
     return ""
 
 
 def names_of(field: str, values: Iterable[Value | Absence]) -> list[str]:
     """Return the names of values, each once, in the order of the field where it has one."""
-    once = list(dict.fromkeys(values))
+    distinct_values = list(dict.fromkeys(values))
     order = {value: number for number, value in enumerate(FIELDS[field].values)}
-    once.sort(key=lambda value: order.get(value, len(order)))  # type: ignore[arg-type]
-    return [name_of(field, value) for value in once]
+    distinct_values.sort(key=lambda value: order.get(value, len(order)))  # type: ignore[arg-type]
+    return [name_of(field, value) for value in distinct_values]
 
 
 def reads_that_fail(applies: Evaluation, requires: Evaluation) -> tuple[Read, ...]:
@@ -167,12 +169,12 @@ def support_question(field: str, value: Value | Absence) -> str:
     if isinstance(value, bool):
         stated = meaning.removeprefix("whether ")
         return f"Is it supported that {stated}?" if value else f"Is it supported although it is not true that {stated}?"
-    what = meaning.partition(":")[0].partition(" (")[0]  # Without the explanation after a colon or in brackets.
+    subject = meaning.partition(":")[0].partition(" (")[0]  # Without the explanation after a colon or in brackets.
     name = name_of(field, value)
     if FIELDS[field].kind != "integer":
-        return f'Is it supported with "{name}" as {what}?'
-    without_unit = what.partition(", in ")[0]
-    if what.startswith("the "):
+        return f'Is it supported with "{name}" as {subject}?'
+    without_unit = subject.partition(", in ")[0]
+    if subject.startswith("the "):
         return f"Is it supported with {name} as {without_unit}?"
     return f"Is it supported with {name} {without_unit}?"
 

@@ -1,4 +1,4 @@
-"""Says so where an objection rests on less than the vendor's own, complete document."""
+"""Writes a note if a failed rule is based on less than the vendor's own, complete document."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _WEAK_SOURCES = {
     "secondary": "a secondary source",
     "code": "published source code",
 }
-"""By confidence. The values `full` and `part` mean that the vendor's own page was opened."""
+"""The words for each weak level of confidence. The other levels, `full` and `part`, mean that the vendor's own page was opened."""
 
 
 def source_note(clause: Clause, pack: Pack, date_tables: Sequence[str]) -> str:

@@ -1,1 +1,1 @@
-"""Judges the programs that a system has beside its main application. `judging.py` has the result for each."""
+"""Judges the programs of a system: the software that it has besides its main application. `sorting.py` says how each is judged."""

@@ -1,7 +1,7 @@
 """Turns the dates of the table of programs into rows, problems and ends, and words what the table leaves open.
 
 No pack has a rule on `Tomcat 8.5`. Its end of support still needs one to cite, so that plans, fleets and reports treat it like any
-other. `cite_end` makes that rule from the date's source. It is never evaluated.
+other. `make_end_rule` makes that rule from the date's source. It is never evaluated.
 """
 
 from __future__ import annotations
@@ -35,16 +35,19 @@ from supportable.policy.engine.documents import Document
 from supportable.program_dates.records import ENDED, WITH_SYSTEM, identify_vendor
 from supportable.program_dates.support import End, Standing, Support
 
-_ENDED = Tier("ended", "Support has ended", Level.UNSUPPORTED, "The release gets no more fixes.")
+_ENDED_TIER = Tier("ended", "Support has ended", Level.UNSUPPORTED, "The release gets no more fixes.")
 _DATES_SITE = "endoflife.date"
 _ANY_MOVE = "Move to a release that is still supported."
-_HOW_TO_SAY = (
+_HOW_TO_STATE_ORIGIN = (
     "Write `(distribution's package)` or `(vendor's package)` after its name, or state `nodes.os.distribution_packages` for the machine."
 )
 
 
 class DatedProgram(JudgedProgram):
-    """A release that the table dates, from all its `records`. `find_system_end` gives the last day of its operating system."""
+    """A program that has an end date in the table of programs, and no rules.
+
+    `records` are all its entries in the input. `find_system_end` returns the last day of support of its operating system.
+    """
 
     def __init__(self, records: Sequence[Dating], stated: Deployment, find_system_end: Callable[[], str]) -> None:
         programs = [record.program for record in records]
@@ -93,12 +96,12 @@ class DatedProgram(JudgedProgram):
     @property
     def issuers(self) -> tuple[str, ...]:
         """Its maintainer, unless it is only installed and in support."""
-        is_aside = self.program.presence is Presence.INSTALLED and not self.has_ended
-        return () if is_aside else (self._rule.pack.issuer,)
+        is_irrelevant = self.program.presence is Presence.INSTALLED and not self.has_ended
+        return () if is_irrelevant else (self._rule.pack.issuer,)
 
     @property
     def is_undecided(self) -> bool:
-        """Never: such a program is a `DoubtfulProgram`."""
+        """Always false: an undecided program is a `DoubtfulProgram` instead."""
         return False
 
     def replaces(self, row: StackRow) -> bool:
@@ -107,7 +110,7 @@ class DatedProgram(JudgedProgram):
         return is_unchecked and table_in_use().find_product(row.product) == self.product
 
     def add_to(self, machine: Machine) -> Machine:
-        """Return the life cycles of a single machine with its own, if it runs or is the first to end."""
+        """Add the program's end to the life cycles of a single machine, if the program runs or is the first to end."""
         ends_first = bool(self.end_dates) and all(self.end_dates[0].day < end.day for end in machine.releases)
         is_listed = any(end.product == self.support.release for end in machine.releases)
         if is_listed or (self.program.presence is Presence.INSTALLED and not ends_first):
@@ -124,7 +127,7 @@ class DatedProgram(JudgedProgram):
             issuer=pack.issuer,
             clause=clause.id,
             status=NOT_SUPPORTED,
-            text=f"Support for {self.support.release} {_say_ended(self.end)}.",
+            text=f"Support for {self.support.release} {_describe_ended(self.end)}.",
             fix=" ".join(filter(None, (clause.move, _describe_other_dates(self.support)))),
             move=clause.move,
             unless=None,
@@ -141,7 +144,7 @@ class DatedProgram(JudgedProgram):
 
 
 def judge_dated_programs(datings: Iterable[Dating], stated: Deployment, find_system_end: Callable[[], str]) -> tuple[DatedProgram, ...]:
-    """Return each release once, in the order of their names. .NET alone has up to five entries for one."""
+    """Return one program for each release, in the order of their names. The input may have up to five entries for one of .NET."""
     return tuple(DatedProgram(records, stated, find_system_end) for records in _group_releases(datings))
 
 
@@ -155,28 +158,27 @@ def _group_releases(datings: Iterable[Dating]) -> list[list[Dating]]:
 @lru_cache(maxsize=4096)
 def cite_end(end: End, move: str = _ANY_MOVE, code: int = CODE_TRUE) -> ClauseOutcome:
     """Return the rule that stands for a date, in a pack of its own. Its id names the product, and any distribution."""
-    rule = ".".join(filter(None, (PROGRAM_DATES, end.product, end.system)))
+    rule_id = ".".join(filter(None, (PROGRAM_DATES, end.product, end.system)))
     product = table_in_use().products[end.product]
     author = _DATES_SITE if _DATES_SITE in end.source else ""
     title = f"{end.maintainer}'s packages: life cycles" if end.system else f"{product.title}: life cycle"
     title += f", via {author}" if author else ""
-    document = Document(rule, title, end.source, end.as_of, None, None, None, None, end.as_of, "secondary" if author else "full", "")
+    document = Document(rule_id, title, end.source, end.as_of, None, None, None, None, end.as_of, "secondary" if author else "full", "")
     says = f"The release of {product.title} is within its life cycle."
     citation = Citation(document.id, "releases", "")
-    clause = Clause(rule, "requirement", All(()), All(()), _ENDED.id, says, "", citation, document.confidence, Place(PROGRAM_DATES))
+    clause = Clause(rule_id, "requirement", All(()), All(()), _ENDED_TIER.id, says, "", citation, document.confidence, Place(PROGRAM_DATES))
     documents, clauses = (document._replace(current_on=end.as_of, author=author),), (clause._replace(life_cycle=True, move=move),)
     issuer = issuer_called(end.maintainer)
     if issuer == end.maintainer:
         issuer = identify_vendor(end.maintainer)
-    return ClauseOutcome(
-        clauses[0], Pack(PROGRAM_DATES, issuer, product.title, end.as_of, (_ENDED,), documents, clauses, life_cycle=True), code
-    )
+    pack = Pack(PROGRAM_DATES, issuer, product.title, end.as_of, (_ENDED_TIER,), documents, clauses, life_cycle=True)
+    return ClauseOutcome(clauses[0], pack, code)
 
 
-def find_cited_pack(rule: str) -> Pack:
-    """Return the pack of a rule that `cite_end` made."""
+def find_cited_pack(rule_id: str) -> Pack:
+    """Return the pack of a rule that `make_end_rule` made."""
     table = table_in_use()
-    product, _, system = rule.removeprefix(f"{PROGRAM_DATES}.").partition(".")
+    product, _, system = rule_id.removeprefix(f"{PROGRAM_DATES}.").partition(".")
     dates = table.distributions[system] if system else table.life_cycles[product]
     maintainer = table.distributions[system].maintainer if system else table.products[product].vendor
     return cite_end(End("", maintainer, dates.source, dates.as_of, product, system=system)).pack
@@ -186,21 +188,21 @@ def _find_day(end: End) -> str:
     return "" if end.day == ENDED else end.day
 
 
-def _say_ended(end: End) -> str:
+def _describe_ended(end: End) -> str:
     return f"ended on {day_in_words(end.day)}" if _find_day(end) else "has ended"
 
 
 def _describe_other_dates(support: Support) -> str:
     """Say what an ended release gets from paid support, and when it ended for the other maintainer."""
-    end, other = support.end, support.other_end
+    end, other_end = support.end, support.other_end
     if end and end.extended:
         return f"Paid support is available until {day_in_words(end.extended)}; if you have it, import that as your own date."
-    return describe_ended_package(other) if other else ""
+    return describe_ended_package(other_end) if other_end else ""
 
 
 def describe_ended_package(end: End) -> str:
     """Say when a distribution's package of a release ended."""
-    return f"{end.maintainer}'s package {_say_ended(end)}."
+    return f"{end.maintainer}'s package {_describe_ended(end)}."
 
 
 def list_doubtful_programs(datings: Iterable[Dating], stated: Deployment) -> Iterator[DoubtfulProgram]:
@@ -210,28 +212,31 @@ def list_doubtful_programs(datings: Iterable[Dating], stated: Deployment) -> Ite
         program, support = choose_surest(programs), records[0].support
         reason, remedy = _describe_doubt(support)
         doubt = Unsettled((PRODUCT,), reason, program.source, words=support.release, remedy=remedy, obstacle=Obstacle.MENTIONED)
-        row = StackRow(Layer.APPLICATION, support.release, None, nodes=list_nodes(programs, stated), status=RowStatus.OPEN)
+        row = StackRow(Layer.APPLICATION, support.release, vendor=None, nodes=list_nodes(programs, stated), status=RowStatus.OPEN)
         row = row._replace(where=(location_of(program.source),), program=program)
         yield DoubtfulProgram(doubt, row)
 
 
 def _describe_doubt(support: Support) -> tuple[str, str]:
     """Return what follows the name of a release in the headline, and what to do."""
-    end, other = support.end, support.other_end
+    end, other_end = support.end, support.other_end
     if support.choices:
         return "may have ended", f"Which is it? Write its release as {' or '.join(f'`{choice}`' for choice in support.choices)}."
     if end is None:
         return "may have ended", f"Write the full version of {support.release}."
     if support.standing is Standing.ENDED:
-        return f"is mentioned, and {_say_ended(end)}", f"If {support.release} runs here, list it as software that runs."
+        return f"is mentioned, and {_describe_ended(end)}", f"If {support.release} runs here, list it as software that runs."
     if support.standing is Standing.WHOSE_BUILD:
-        reason = f"{_say_ended(end)} if it is {end.maintainer}'s"
-        builds = [f"`{table_in_use().products[build.product].title}`" for build in (end, other) if build]
+        reason = f"{_describe_ended(end)} if it is {end.maintainer}'s"
+        builds = [f"`{table_in_use().products[build.product].title}`" for build in (end, other_end) if build]
         return reason, f"Whose {support.release} is it? Write its full name, such as {' or '.join(builds)}."
-    if other is None:
-        return f"{_say_ended(end)}, unless it is the distribution's package", f"Whose package is {support.release}? {_HOW_TO_SAY}"
-    whose = f"{other.maintainer}'s package" if other.system else "the vendor's package"
-    return f"{_say_ended(end)}, unless it is {whose}", f"{describe_lasting(support.release, other)} {_HOW_TO_SAY}"
+    if other_end is None:
+        return (
+            f"{_describe_ended(end)}, unless it is the distribution's package",
+            f"Whose package is {support.release}? {_HOW_TO_STATE_ORIGIN}",
+        )
+    whose = f"{other_end.maintainer}'s package" if other_end.system else "the vendor's package"
+    return f"{_describe_ended(end)}, unless it is {whose}", f"{describe_lasting(support.release, other_end)} {_HOW_TO_STATE_ORIGIN}"
 
 
 def describe_lasting(release: str, end: End) -> str:

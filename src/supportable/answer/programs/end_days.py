@@ -1,4 +1,4 @@
-"""Lists the last days in the table of programs, for all that computes answers only on the days on which they can change."""
+"""Lists the end dates in the table of programs. Callers use them to compute answers only for the days on which these can change."""
 
 from __future__ import annotations
 

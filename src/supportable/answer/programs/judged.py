@@ -24,7 +24,7 @@ PROGRAM_DATES = "program-dates"
 
 
 class Dating(NamedTuple):
-    """What the table says about a program."""
+    """A program, the product in the table of programs that it matches, and its support by that table."""
 
     program: Program
     match: Match
@@ -32,15 +32,18 @@ class Dating(NamedTuple):
 
 
 class SortedPrograms(NamedTuple):
-    """The programs of a system by the four ways of `sorting.py`. Mentions are in none, unless the table says that they have ended."""
+    """The programs of a system, by how they are judged. One that is only mentioned is left out, unless the table says that it ended."""
 
     ruled: list[Program]
+    """Those whose release a pack knows. Its rules judge them."""
     dated: list[Dating]
+    """Those that have one end date in the table of programs."""
     doubtful: list[Dating]
+    """Those whose name does not say which of several dates counts, and the ended ones that are only mentioned."""
     undated: list[Program]
 
 
-NO_PROGRAMS = SortedPrograms([], [], [], [])
+NO_PROGRAMS = SortedPrograms(ruled=[], dated=[], doubtful=[], undated=[])
 
 
 class DoubtfulProgram(NamedTuple):
@@ -90,7 +93,7 @@ class JudgedProgram(ABC):
         return any(failure.bought for failure in self.failures) or any(end.bought_ahead for end in self.end_dates)
 
     def add_to(self, machine: Machine) -> Machine:
-        """Return the life cycles of a single machine with its own."""
+        """Add the program's end to the life cycles of a single machine."""
         if self.is_undecided:
             return machine
         first_end = next((end for end in self.end_dates if end.ends_support), None)
@@ -100,7 +103,7 @@ class JudgedProgram(ABC):
         return machine._replace(releases=tuple(releases))
 
     def say_where(self, problem: Problem) -> Problem:
-        """Return one of its problems with its name. The text says if it is only installed, or not on all nodes."""
+        """Return one of the program's problems, marked with its name. The text says if it is only installed, or not on all nodes."""
         problem = problem._replace(application=self.name)
         remarks = ["installed"] if self.program.presence is Presence.INSTALLED else []
         without_nodes = _add_remark(problem.without_nodes or problem.text, remarks)
@@ -111,5 +114,5 @@ class JudgedProgram(ABC):
         return problem._replace(text=_add_remark(problem.text, remarks), without_nodes=without_nodes)
 
 
-def _add_remark(text: str, words: Sequence[str]) -> str:
-    return f"{text.removesuffix('.')} ({' '.join(words)})." if words else text
+def _add_remark(text: str, remarks: Sequence[str]) -> str:
+    return f"{text.removesuffix('.')} ({' '.join(remarks)})." if remarks else text

@@ -1,12 +1,12 @@
 """Judges the programs of a system. What follows from a program depends on what the input says of it:
 
-    it                ended, or ends soon         no dates
+    the program       has ended, or ends soon     has no dates
     runs              Act now, or Ends soon       Unknown, until it is accepted
     is installed      the same                    changes nothing
     is mentioned      at best Unknown             changes nothing
 
-Each of those that change something has a row in the answer. `sorting.py` says which way a program is judged. This module has those
-that a pack knows, and those without dates.
+A program that changes something has a row in the answer. This module judges the programs whose release a pack knows, and lists those
+without dates.
 """
 
 from __future__ import annotations
@@ -59,7 +59,7 @@ _Assessment = TypeVar("_Assessment", bound=_Assessed)
 
 
 class RuledProgram(JudgedProgram, Generic[_Assessment]):
-    """A release that a pack knows, and its `assessment` alone."""
+    """A program whose release a pack knows. `assessment` has what the rules say of a machine with only this program."""
 
     def __init__(self, placed: PlacedProgram, assessment: _Assessment) -> None:
         super().__init__(placed.program, placed.field, placed.nodes, is_on_other_machine=placed.is_on_other_machine)
@@ -79,11 +79,11 @@ class RuledProgram(JudgedProgram, Generic[_Assessment]):
     def row(self) -> StackRow:
         """Its row of the stack."""
         layer = Layer.APPLICATION if self.field == RELEASE else Layer.OPERATING_SYSTEM
-        alone = next(row for row in self.assessment.statuses.stack if row.layer is layer)
+        row = next(row for row in self.assessment.statuses.stack if row.layer is layer)
         waived_until = next((end.day for end in self.end_dates if end.kind is EndKind.WAIVER), None)
-        if waived_until and waived_until < (alone.until or NO_DATE):
-            alone = alone._replace(earlier_end=waived_until)
-        return alone._replace(program=self.program, nodes=self.nodes)
+        if waived_until and waived_until < (row.until or NO_DATE):
+            row = row._replace(earlier_end=waived_until)
+        return row._replace(program=self.program, nodes=self.nodes)
 
     @property
     def issuers(self) -> tuple[str, ...]:
@@ -91,7 +91,7 @@ class RuledProgram(JudgedProgram, Generic[_Assessment]):
         return self.assessment.context.involved
 
     def claim_problems(self, problems: Sequence[Problem]) -> Iterator[Problem]:
-        """Yield those problems of its assessment that are its own. Each says where it is, unless it runs on all nodes."""
+        """Yield the problems of its assessment that are the program's own. Each names its nodes, unless it runs on all."""
         own_rules = {failure.judged.clause.id for failure in self.failures}
         for problem in problems:
             if problem.clause in own_rules:
@@ -102,20 +102,20 @@ def judge_ruled_programs(
     programs: Sequence[Program], system: _Assessment, assess: Callable[[Deployment], _Assessment]
 ) -> tuple[RuledProgram[_Assessment], ...]:
     """Return the programs that a pack knows, and the releases of the system's other machines that end before its own."""
-    judged = [RuledProgram(placed, assess(placed.alone)) for placed in place_applications(programs, system.stated)]
+    ruled_programs = [RuledProgram(placed, assess(placed.alone)) for placed in place_applications(programs, system.stated)]
     for placed in place_other_machines(system.stated):
-        other = RuledProgram(placed, assess(placed.alone))
-        if other.failures or _ends_before(other, system):
-            judged.append(other)
-    return tuple(judged)
+        other_machine = RuledProgram(placed, assess(placed.alone))
+        if other_machine.failures or _ends_before(other_machine, system):
+            ruled_programs.append(other_machine)
+    return tuple(ruled_programs)
 
 
-def _ends_before(other: RuledProgram[_Assessment], system: _Assessment) -> bool:
+def _ends_before(other_machine: RuledProgram[_Assessment], system: _Assessment) -> bool:
     """Return whether the release of another machine ends before that of the nodes. Otherwise it adds nothing to the answer."""
-    if not other.end_dates:
+    if not other_machine.end_dates:
         return False
-    own_days = [end.day for end in system.end_dates if end.field == other.field]
-    return not own_days or other.end_dates[0].day < min(own_days)
+    own_days = [end.day for end in system.end_dates if end.field == other_machine.field]
+    return not own_days or other_machine.end_dates[0].day < min(own_days)
 
 
 class UndatedProgram(NamedTuple):
@@ -134,20 +134,20 @@ class UndatedProgram(NamedTuple):
 
 def list_undated_programs(programs: Sequence[Program], stated: Deployment) -> tuple[UndatedProgram, ...]:
     """Return each of these undated programs that runs once, in the order of their names."""
-    alike: dict[str, list[Program]] = {}
+    records_by_name: dict[str, list[Program]] = {}
     for program in programs:
         if program.presence is Presence.RUNNING:
-            alike.setdefault(program.full_name.casefold(), []).append(program)
-    if not alike:
+            records_by_name.setdefault(program.full_name.casefold(), []).append(program)
+    if not records_by_name:
         return ()
     # Imported lazily for fast startup: most systems have no such program.
     from supportable.evidence.names.acceptance import is_among
 
     undated = []
-    for _, same in sorted(alike.items()):
-        program = choose_surest(same)
-        where = tuple(dict.fromkeys(location_of(record.source) for record in same))
-        row = StackRow(Layer.APPLICATION, program.full_name, None, nodes=list_nodes(same, stated), where=where, program=program)
+    for _, records in sorted(records_by_name.items()):
+        program = choose_surest(records)
+        where = tuple(dict.fromkeys(location_of(record.source) for record in records))
+        row = StackRow(Layer.APPLICATION, program.full_name, vendor=None, nodes=list_nodes(records, stated), where=where, program=program)
         lacks_release = not is_unknown_software(program.full_name)
         is_accepted = not lacks_release and is_among(program.full_name, stated.accepted)
         undated.append(UndatedProgram(row, lacks_release, is_accepted))

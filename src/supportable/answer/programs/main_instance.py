@@ -32,9 +32,9 @@ def list_instances(deployment: Deployment) -> list[Program]:
     # A dispute that names its values is one between sources, or between rows that should agree.
     if not reasons or any(map(read_disputed_values, reasons)):
         return []
-    shared = {field: deployment.values[field] for field in (PRODUCT, RELEASE) if field in deployment.values}
+    shared_values = {field: deployment.values[field] for field in (PRODUCT, RELEASE) if field in deployment.values}
     releases = [program for program in deployment.list_running_programs() if RELEASE in read_program(program)]
-    instances = [program for program in releases if not program.node and shared.items() <= read_program(program).items()]
+    instances = [program for program in releases if not program.node and shared_values.items() <= read_program(program).items()]
     return instances if len(instances) > 1 else []
 
 
@@ -63,22 +63,24 @@ def _choose_main(deployment: Deployment, instances: Sequence[Program], context_f
     """Return the most urgent instance that the cluster may be about, and the deployment with its facts."""
     design = {field: deployment.values[field] for field in DESIGN if field in deployment.values}
     ordered = sorted(instances, key=lambda program: order_application(read_program(program), design))
-    best = rate_as_main(read_program(ordered[0]), design)
-    candidates = [program for program in ordered if rate_as_main(read_program(program), design) == best]
+    best_rating = rate_as_main(read_program(ordered[0]), design)
+    candidates = [program for program in ordered if rate_as_main(read_program(program), design) == best_rating]
 
-    rest = deployment.without(OWN_FIELDS)
-    tried = {program: derive(supposing(rest, read_program(program), source=program.source)) for program in candidates}
-    main = min(tried, key=lambda program: _rank(tried[program], context_for))
-    return main, tried[main]
+    without_instance = deployment.without(OWN_FIELDS)
+    deployment_by_program = {
+        program: derive(supposing(without_instance, read_program(program), source=program.source)) for program in candidates
+    }
+    main = min(deployment_by_program, key=lambda program: _rank_by_urgency(deployment_by_program[program], context_for))
+    return main, deployment_by_program[main]
 
 
-def _rank(deployment: Deployment, context_for: ContextFor) -> tuple[Level, bool, str]:
+def _rank_by_urgency(deployment: Deployment, context_for: ContextFor) -> tuple[Level, bool, str]:
     """Return the level that remains, whether a purchase may raise it, and the end of the application's support."""
-    tried = try_deployment(deployment, context_for)
-    failures = surely_failing(tried.context, tried.strict)
+    what_if = try_deployment(deployment, context_for)
+    failures = surely_failing(what_if.context, what_if.strict)
     unlifted = [failure for failure in failures if not failure.bought]
     level, may_be_lifted = min(((failure.level, not failure.is_certain) for failure in unlifted), default=(Level.FULL, True))
-    ends = end_dates_of(tried.context, life_cycles_alone(tried.context), failures)
+    ends = end_dates_of(what_if.context, life_cycles_alone(what_if.context), failures)
     has_ended = any(failure.judged.gives_end_date and failure.judged.reads_version for failure in unlifted)
     if has_ended:
         return level, may_be_lifted, ""  # This sorts before every date.

@@ -41,34 +41,42 @@ def with_named_programs(deployment: Deployment) -> Deployment:
 
 
 def _take_application(deployment: Deployment, phrase: Interpretation) -> Deployment:
+    """Turn an unread phrase into a program, if the table of programs knows it as an application that has no rules."""
     has_main = deployment.values.get(PRODUCT, OTHER) != OTHER
     # The version may have a key or a column of its own.
-    releases = [] if has_main else [other for other in deployment.words if other.field == RELEASE and other.is_unread]
+    release_phrases = [] if has_main else [other for other in deployment.words if other.field == RELEASE and other.is_unread]
     version = "" if has_main else str(deployment.values.get(VERSION, ""))
-    program = Program(phrase.words, phrase.source, version=version or " ".join(other.words for other in releases))
+    program = Program(phrase.words, phrase.source, version=version or " ".join(other.words for other in release_phrases))
     match = table_in_use().match(program.name, program.version)
     if match is None or not match.version or match.product.has_rules:
         return deployment
-    words = [other for other in deployment.words if other != phrase and other not in releases]
-    deployment = deployment.with_words(words).with_programs([*deployment.programs, program])
-    if has_main or any(other.field == PRODUCT and other.is_unread for other in words):
+    remaining_phrases = [other for other in deployment.words if other != phrase and other not in release_phrases]
+    deployment = deployment.with_words(remaining_phrases).with_programs([*deployment.programs, program])
+    if has_main or any(other.field == PRODUCT and other.is_unread for other in remaining_phrases):
         return deployment
     return supposing(deployment.without((RELEASE, VERSION)), {PRODUCT: OTHER}, source=phrase.source)
 
 
 def _take_listed_product(deployment: Deployment) -> Deployment:
-    """A user's list has the main application. It may be an appliance, or a release that only we date: Tomcat 7 beside a row for 9."""
+    """Turn a main application from a user's list into a program, if it is an appliance or only the shipped table dates it.
+
+    An example is Tomcat 7, where the user's list has a row only for Tomcat 9.
+    """
     field = RELEASE if RELEASE in deployment.values else PRODUCT
     source = next(iter(deployment.fact(field).sources), Source(deployment.name))
-    phrase = Interpretation(name_of(field, deployment.values[field]), "", (), source)
-    other_words = [other for other in deployment.words if {PRODUCT, RELEASE}.isdisjoint(dict(other.fields))]
-    unnamed = deployment.without((PRODUCT, RELEASE)).with_words(other_words)
-    taken = _take_appliance(unnamed, phrase) if field == RELEASE else _take_application(unnamed, phrase)
-    # Of a release that we do not date either, the answer says to add it to the list.
-    return taken if taken is not unnamed and (field == RELEASE or _has_our_date(taken.programs[-1])) else deployment
+    phrase = Interpretation(name_of(field, deployment.values[field]), text="", fields=(), source=source)
+    other_phrases = [other for other in deployment.words if {PRODUCT, RELEASE}.isdisjoint(dict(other.fields))]
+    without_product = deployment.without((PRODUCT, RELEASE)).with_words(other_phrases)
+    with_program = _take_appliance(without_product, phrase) if field == RELEASE else _take_application(without_product, phrase)
+    # If the shipped table has no date for the release either, the answer says to add it to the list.
+    return (
+        with_program
+        if with_program is not without_product and (field == RELEASE or _has_shipped_date(with_program.programs[-1]))
+        else deployment
+    )
 
 
-def _has_our_date(program: Program) -> bool:
+def _has_shipped_date(program: Program) -> bool:
     table = table_in_use()
     match = table.match(program.name, program.version)
     if match is None or match.product.is_own:
@@ -83,10 +91,11 @@ def is_appliance(name: str) -> bool:
 
 
 def _take_appliance(deployment: Deployment, phrase: Interpretation) -> Deployment:
+    """Turn an unread phrase into a program, if it names an appliance and no node has an operating system."""
     if not is_appliance(phrase.words) or any(isinstance(node.values.get(SYSTEM), str) for node in deployment.nodes):
         return deployment
-    words = [other for other in deployment.words if other != phrase]
-    deployment = deployment.with_words(words).with_programs([*deployment.programs, Program(phrase.words, phrase.source)])
+    remaining_phrases = [other for other in deployment.words if other != phrase]
+    deployment = deployment.with_words(remaining_phrases).with_programs([*deployment.programs, Program(phrase.words, phrase.source)])
     # An appliance has no operating system, application or cluster software beside its own.
     unstated = [field for field in (PRODUCT, SERVICE) if field not in deployment.facts]
     return supposing(deployment, dict.fromkeys((SYSTEM, *unstated), ABSENT), source=phrase.source)
@@ -107,14 +116,14 @@ def date_main_package(stated: Deployment, as_of: str) -> Dating | None:
     if RELEASE not in stated.values or stated.nodes_by_release():
         return None
     name = name_of(RELEASE, stated.values[RELEASE])
-    named = table.match(name)
-    if named is None:
+    name_match = table.match(name)
+    if name_match is None:
         return None
     is_distributions = stated.values.get(DISTRIBUTION_PACKAGE)
     if isinstance(is_distributions, bool):
-        named = named._replace(origin=Origin.DISTRIBUTION if is_distributions else Origin.VENDOR)
-    origins = {with_stated_origin(named, machine).origin for machine in machines}
-    match = Match(product, named.version, origins.pop() if len(origins) == 1 else Origin.UNSTATED)
+        name_match = name_match._replace(origin=Origin.DISTRIBUTION if is_distributions else Origin.VENDOR)
+    origins = {with_stated_origin(name_match, machine).origin for machine in machines}
+    match = Match(product, name_match.version, origins.pop() if len(origins) == 1 else Origin.UNSTATED)
     support = find_distributions_support(table, match, systems.pop(), as_of)
     if support is None or match.origin is Origin.VENDOR:
         return None
@@ -124,7 +133,7 @@ def date_main_package(stated: Deployment, as_of: str) -> Dating | None:
 def find_main_package(stated: Deployment, context_for: ContextFor) -> Dating | None:
     """Return the distribution's dates for the main application, if they take the place of the vendor's.
 
-    Where both have passed, the vendor's rule stays: it knows the way to a later release.
+    Where both have passed, the vendor's rule stays: it knows the upgrade path to a later release.
     """
     context = context_for(stated)
     dating = date_main_package(stated, context.as_of)
@@ -143,9 +152,9 @@ def without_vendors_end(context_for: ContextFor) -> ContextFor:
 
     def make_context(deployment: Deployment) -> Context:
         context = context_for(deployment)
-        ended = _list_vendors_ends(context)
+        ended_rules = _list_vendors_ends(context)
         # What other systems have cached rests on the real outcomes.
-        return context._replace(ignored=(*context.ignored, *ended), memory=None) if ended else context
+        return context._replace(ignored=(*context.ignored, *ended_rules), memory=None) if ended_rules else context
 
     return make_context
 

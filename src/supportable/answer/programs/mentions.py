@@ -1,4 +1,4 @@
-"""Decides whether a release that the input only mentions withholds the yes.
+"""Decides whether a release that the input only mentions rules out the status "supported".
 
 The note `MySQL 8.0 for the shop` gives no fact. If MySQL 8.0 has ended or ends soon, the system is in doubt; if it is current, the
 mention costs nothing. That depends on the day, so it is decided here and not while the input is read.
@@ -32,13 +32,13 @@ _LAYER_BY_FIELD = {RELEASE: Layer.APPLICATION, SYSTEM: Layer.OPERATING_SYSTEM}
 
 def judge_mentions(mentions: Iterable[Program], system: Assessment, *, as_of: str) -> Iterator[DoubtfulProgram]:
     """Yield each mention that matters. One that only repeats a release of the system does not."""
-    judged = [system, *(program.assessment for program in system.ruled_programs)]
-    stated = [fact for each in judged for view in each.stated.node_views() for fact in view.items()]
+    assessments = [system, *(program.assessment for program in system.ruled_programs)]
+    stated_facts = [fact for assessment in assessments for view in assessment.stated.node_views() for fact in view.items()]
     by_name: dict[str, Program] = {}
     for mention in mentions:
         by_name.setdefault(mention.full_name.casefold(), mention)
     for mention in by_name.values():
-        if not Found(mention.full_name, is_alone=False).is_among(stated):
+        if not Found(mention.full_name, is_alone=False).is_among(stated_facts):
             yield from _judge_mention(mention, system, as_of)
 
 
@@ -47,49 +47,51 @@ def find_mentions(texts: Iterable[tuple[str, Source]]) -> list[Program]:
     mentions = []
     for text, source in texts:
         # "The clients are Windows 8.1" is not about the servers.
-        found = [name for name in list_running(text) if not any(map(is_desktop, name.releases))]
-        mentions += [Program(release.name, source, Presence.MENTIONED) for release in found]
+        releases = [name for name in list_running(text) if not any(map(is_desktop, name.releases))]
+        mentions += [Program(release.name, source, Presence.MENTIONED) for release in releases]
     return mentions
 
 
 def _judge_mention(mention: Program, system: Assessment, as_of: str) -> Iterator[DoubtfulProgram]:
-    row = StackRow(Layer.APPLICATION, mention.full_name, None, status=RowStatus.OPEN, where=(location_of(mention.source),), program=mention)
+    row = StackRow(
+        Layer.APPLICATION, mention.full_name, vendor=None, status=RowStatus.OPEN, where=(location_of(mention.source),), program=mention
+    )
     releases = read_release_name(mention.full_name)
     if not releases:
         if mention.name[:1].isdigit():
             # `11.2.0.4` under `DB Version`, in a sheet that names no database.
-            yield DoubtfulProgram(_doubt(mention, "is the version of an unnamed product"), row)
+            yield DoubtfulProgram(_make_doubt(mention, "is the version of an unnamed product"), row)
         return
 
-    alone = [assess(place_release(release, system.stated, mention.source), system.normalised.context_for) for release in releases]
-    have_ended = [bool(each.evaluated.ended) for each in alone]
+    assessments = [assess(place_release(release, system.stated, mention.source), system.normalised.context_for) for release in releases]
+    have_ended = [bool(assessment.evaluated.ended) for assessment in assessments]
     if all(have_ended):
         # Of several releases, the last is the one that ended last.
-        yield DoubtfulProgram(_doubt(mention, "has ended"), _complete_row(row, releases[-1], alone[-1]))
+        yield DoubtfulProgram(_make_doubt(mention, "has ended"), _complete_row(row, releases[-1], assessments[-1]))
     elif any(have_ended):
-        yield DoubtfulProgram(_doubt(mention, "may have ended"), row._replace(layer=_find_layer(releases[0])))
+        yield DoubtfulProgram(_make_doubt(mention, "may have ended"), row._replace(layer=_find_layer(releases[0])))
     else:
-        ends = [end for each in alone for end in each.end_dates if end.ends_support]
+        ends = [end for assessment in assessments for end in assessment.end_dates if end.ends_support]
         if day := min((end.day for end in ends if is_soon(end.day, as_of, end.soon_days)), default=None):
-            row = _complete_row(row, releases[0], alone[0])._replace(until=day)
-            yield DoubtfulProgram(_doubt(mention, f"ends on {day_in_words(day)}"), row)
+            row = _complete_row(row, releases[0], assessments[0])._replace(until=day)
+            yield DoubtfulProgram(_make_doubt(mention, f"ends on {day_in_words(day)}"), row)
 
 
 def _find_layer(release: Facts) -> Layer:
     return next((layer for field, layer in _LAYER_BY_FIELD.items() if field in release), Layer.PLATFORM)
 
 
-def _complete_row(row: StackRow, release: Facts, alone: Assessment) -> StackRow:
+def _complete_row(row: StackRow, release: Facts, assessment: Assessment) -> StackRow:
     """Return the row of a mention with the layer, the vendor and the end that the release has alone."""
     layer = _find_layer(release)
-    problems = problems_in_order(alone.evaluated.ended, Evaluator(alone.stated))
-    for own in alone.statuses.stack:
-        if own.layer is layer:
-            return row._replace(layer=layer, vendor=own.vendor, ended=add_day_of_end(own, problems, alone).ended)
+    problems = problems_in_order(assessment.evaluated.ended, Evaluator(assessment.stated))
+    for product_row in assessment.statuses.stack:
+        if product_row.layer is layer:
+            return row._replace(layer=layer, vendor=product_row.vendor, ended=add_day_of_end(product_row, problems, assessment).ended)
     return row._replace(layer=layer)
 
 
-def _doubt(mention: Program, state: str) -> Unsettled:
+def _make_doubt(mention: Program, state: str) -> Unsettled:
     """Return the doubt about a mention whose `state` is such as "has ended", with the remedy that fits its kind of input."""
     name, source = mention.full_name, mention.source
     if mention.column:

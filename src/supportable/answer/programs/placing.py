@@ -34,12 +34,12 @@ from supportable.facts.item_names import item_key, placeholder_name
 from supportable.facts.programs import Presence, Program
 
 _SUREST_FIRST = tuple(Presence)
-_OF_PURCHASES = (APPLICATION_EXTENDED_SUPPORT, CLOUD, HYPERVISOR)
+_PURCHASE_FIELDS = (APPLICATION_EXTENDED_SUPPORT, CLOUD, HYPERVISOR)
 """Extended support may be stated, or come with the platform, as Extended Security Updates do in Azure."""
 
 
 class PlacedProgram(NamedTuple):
-    """A program, a deployment that has it `alone`, and the `field` of its release there."""
+    """A program, a deployment that has only this program, and the `field` of its release there."""
 
     program: Program
     alone: Deployment
@@ -52,27 +52,27 @@ class PlacedProgram(NamedTuple):
 
 def place_applications(programs: Iterable[Program], stated: Deployment) -> Iterator[PlacedProgram]:
     """Yield each release that a pack knows once, on its nodes. The order does not depend on the input's."""
-    alike: dict[frozenset[object], list[Program]] = {}
+    records_by_release: dict[frozenset[object], list[Program]] = {}
     for program in programs:
         facts = _read_release(program)
         is_the_main_one = facts.items() <= stated.values.items()
         if not is_the_main_one:
-            alike.setdefault(frozenset(facts.items()), []).append(program)
+            records_by_release.setdefault(frozenset(facts.items()), []).append(program)
 
-    for same in sorted(alike.values(), key=lambda same: order_application(_read_release(same[0]), design={})):
-        program, nodes = choose_surest(same), list_nodes(same, stated)
-        alone = supposing(_without_cluster(stated, nodes), _read_release(program), source=program.source)
-        yield PlacedProgram(program, derive(alone), nodes=nodes, names=frozenset(record.full_name for record in same))
-
-
-def choose_surest(same: Iterable[Program]) -> Program:
-    """Return the one of several records of a program that stands for all."""
-    return min(same, key=lambda program: _SUREST_FIRST.index(program.presence))
+    for records in sorted(records_by_release.values(), key=lambda records: order_application(_read_release(records[0]), design={})):
+        program, nodes = choose_surest(records), list_nodes(records, stated)
+        deployment = supposing(_without_cluster(stated, nodes), _read_release(program), source=program.source)
+        yield PlacedProgram(program, derive(deployment), nodes=nodes, names=frozenset(record.full_name for record in records))
 
 
-def list_nodes(same: Iterable[Program], stated: Deployment) -> tuple[str, ...] | None:
+def choose_surest(records: Iterable[Program]) -> Program:
+    """Return the record that stands for all records of a program: the one that shows most surely that it runs."""
+    return min(records, key=lambda program: _SUREST_FIRST.index(program.presence))
+
+
+def list_nodes(records: Iterable[Program], stated: Deployment) -> tuple[str, ...] | None:
     """Return the nodes that several records of one program name; `None` if that is all of them."""
-    names = tuple(dict.fromkeys(program.node for program in same))
+    names = tuple(dict.fromkeys(program.node for program in records))
     keys = {item_key(NODES, name) for name in names}
     is_everywhere = "" in names or all(item_key(NODES, node.name) in keys for node in stated.nodes)
     return None if is_everywhere else names
@@ -84,11 +84,11 @@ def _read_release(program: Program) -> Facts:
 
 def _without_cluster(stated: Deployment, names: Iterable[str] | None) -> Deployment:
     """Return one machine for each operating system of these nodes, with the purchases and without an application."""
-    bare = stated.keeping(lambda field, _: field.startswith(OF_THE_SYSTEM) or field in _OF_PURCHASES)
+    without_application = stated.keeping(lambda field, _: field.startswith(OF_THE_SYSTEM) or field in _PURCHASE_FIELDS)
     keys = {item_key(NODES, name) for name in names or ()}
-    nodes = [node for node in bare.nodes if item_key(NODES, node.name) in keys] or bare.nodes
+    nodes = [node for node in without_application.nodes if item_key(NODES, node.name) in keys] or without_application.nodes
     distinct = {frozenset(node.values.items()): node for node in reversed(nodes)}
-    machines = Deployment(stated.name, bare.facts, values=bare.values)
+    machines = Deployment(stated.name, without_application.facts, values=without_application.values)
     if not distinct:
         return machines
     return machines.with_all_nodes(reversed(distinct.values()))

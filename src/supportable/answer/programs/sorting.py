@@ -1,4 +1,4 @@
-"""Says which way each program of a system is judged. The first that fits counts:
+"""Says how each program of a system is judged. The first line that fits counts:
 
 1. A pack knows its release, as for `PostgreSQL 12`: by the rules (`judging.py`).
 2. The table of programs has a date for it, as for `Tomcat 8.5`: by that date (`dated.py`).
@@ -23,23 +23,23 @@ from supportable.program_dates.support import Standing, find_distributions_suppo
 
 
 def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -> SortedPrograms:
-    """Return the programs by the way in which they are judged on a day."""
-    ways = SortedPrograms([], [], [], [])
+    """Classify the programs by how they are judged on a day."""
+    classified = SortedPrograms(ruled=[], dated=[], doubtful=[], undated=[])
     for program in programs:
         is_mentioned = program.presence is Presence.MENTIONED
         if _has_rules(program):
             if _is_undated_package(program, stated, as_of):
-                ways.undated.append(program)
+                classified.undated.append(program)
             elif not is_mentioned:
-                ways.ruled.append(program)
+                classified.ruled.append(program)
             continue
         match = table_in_use().match(program.name, program.version) if as_of else None
         if match is not None and match.version and not match.product.has_rules:
             for dating in _look_up(program, match, stated, as_of):
-                _add_dating(dating, ways)
+                _add_dating(dating, classified)
         elif not is_mentioned:
-            ways.undated.append(program)
-    return ways
+            classified.undated.append(program)
+    return classified
 
 
 def _has_rules(program: Program) -> bool:
@@ -49,17 +49,17 @@ def _has_rules(program: Program) -> bool:
     return bool(facts) and not (match and match.product.is_appliance)
 
 
-def _add_dating(dating: Dating, ways: SortedPrograms) -> None:
+def _add_dating(dating: Dating, classified: SortedPrograms) -> None:
     presence, standing = dating.program.presence, dating.support.standing
     if presence is Presence.MENTIONED:
         if standing is Standing.ENDED:
-            ways.doubtful.append(dating)
+            classified.doubtful.append(dating)
     elif standing in (Standing.SUPPORTED, Standing.ENDED):
-        ways.dated.append(dating)
+        classified.dated.append(dating)
     elif standing is Standing.UNDATED or presence is Presence.INSTALLED:
-        ways.undated.append(dating.program)
+        classified.undated.append(dating.program)
     else:
-        ways.doubtful.append(dating)
+        classified.doubtful.append(dating)
 
 
 def _look_up(program: Program, match: Match, stated: Deployment, as_of: str) -> Iterator[Dating]:
@@ -78,8 +78,8 @@ def _look_up(program: Program, match: Match, stated: Deployment, as_of: str) -> 
 
 def _list_machines(program: Program, stated: Deployment) -> dict[str, Values]:
     """Return the facts of the nodes that have a program, by their names."""
-    own = [node for node in stated.nodes if item_key(NODES, node.name) == item_key(NODES, program.node)]
-    return {node.name: node.values for node in own or stated.nodes} or {"": {}}
+    its_nodes = [node for node in stated.nodes if item_key(NODES, node.name) == item_key(NODES, program.node)]
+    return {node.name: node.values for node in its_nodes or stated.nodes} or {"": {}}
 
 
 def _is_undated_package(program: Program, stated: Deployment, as_of: str) -> bool:
@@ -96,10 +96,10 @@ def _is_undated_package(program: Program, stated: Deployment, as_of: str) -> boo
 
 def with_stated_origin(match: Match, machine: Values) -> Match:
     """Return the match with what the user says about all packages of a machine, unless its name says whose it is."""
-    stated = machine.get(DISTRIBUTION_PACKAGES)
-    if match.origin is not Origin.UNSTATED or not isinstance(stated, bool):
+    are_distribution_packages = machine.get(DISTRIBUTION_PACKAGES)
+    if match.origin is not Origin.UNSTATED or not isinstance(are_distribution_packages, bool):
         return match
-    return match._replace(origin=Origin.DISTRIBUTION if stated else Origin.VENDOR)
+    return match._replace(origin=Origin.DISTRIBUTION if are_distribution_packages else Origin.VENDOR)
 
 
 def name_system(machine: Values) -> str:

@@ -41,46 +41,48 @@ class Review(NamedTuple):
 
 
 class Assumed(NamedTuple):
-    """What follows with the defaults."""
+    """The outcomes and end dates of a system once defaults stand in for its missing facts."""
 
     review: Review | None
     """`None` while the system is not identified; only life cycles are then evaluated."""
     rules: EvaluatedRules
-    """The outcomes that the end dates and the rows of the stack rest on."""
+    """The outcomes on which the end dates and the status of each product are based."""
     end_dates: tuple[EndDate, ...]
     """Every end that lies ahead, the earliest first. An end that has passed is a failure."""
     of_kinds: "Sequence[Assumed]" = ()
-    """The same for each of `Normalised.kinds`."""
+    """If the nodes differ: the same for each kind of node, as if all nodes were of that kind."""
 
 
 def assume(normalised: Normalised, evaluated: Evaluated) -> Assumed:
     """Return what the rules say if every missing fact has its usual value."""
     context = normalised.context
-    of_kinds = [assume(normalised.as_if_all(kind), alone) for kind, alone in zip(normalised.kinds, evaluated.of_kinds, strict=True)]
+    assumed_by_kind = [
+        assume(normalised.as_if_all(kind), of_kind) for kind, of_kind in zip(normalised.kinds, evaluated.of_kinds, strict=True)
+    ]
     if takes_defaults(normalised, evaluated):
-        review = _review(context, evaluated, [alone.review for alone in of_kinds if alone.review])
+        review = _evaluate_with_defaults(context, evaluated, [of_kind.review for of_kind in assumed_by_kind if of_kind.review])
         rules = _collect_outcomes(context, review.with_defaults)
     else:
         # What is usual depends on the products. Until they are named, only the known releases' end dates can be given.
         review = None
         rules = life_cycles_alone(context)
     end_dates = end_dates_of(context, rules, evaluated.failures)
-    if of_kinds:
-        by_nodes = {kind.names: alone.end_dates for kind, alone in zip(normalised.kinds, of_kinds, strict=True)}
-        end_dates = add_ends_of_kinds(end_dates, by_nodes)
-    return Assumed(review, rules, end_dates, of_kinds)
+    if assumed_by_kind:
+        ends_by_nodes = {kind.names: of_kind.end_dates for kind, of_kind in zip(normalised.kinds, assumed_by_kind, strict=True)}
+        end_dates = add_ends_of_kinds(end_dates, ends_by_nodes)
+    return Assumed(review, rules, end_dates, assumed_by_kind)
 
 
-def _review(context: Context, evaluated: Evaluated, of_kinds: Sequence[Review]) -> Review:
-    """Apply the defaults, and find what is still open: for the whole cluster, and for any kind of member."""
+def _evaluate_with_defaults(context: Context, evaluated: Evaluated, kind_reviews: Sequence[Review]) -> Review:
+    """Apply the defaults, and find what is still open: for the whole cluster, and for each kind of node."""
     with_defaults = apply_defaults(context, strict=evaluated.strict)
-    if of_kinds:
-        with_defaults = settle_by_kinds(with_defaults, [alone.with_defaults for alone in of_kinds])
+    if kind_reviews:
+        with_defaults = settle_by_kinds(with_defaults, [of_kind.with_defaults for of_kind in kind_reviews])
     completeness = check_completeness(context, with_defaults, strict=evaluated.strict)
     waiting = [(outcome, missing) for outcome, missing in with_defaults.undecided() if missing]
-    if of_kinds:
-        completeness = add_open_points(completeness, [alone.completeness for alone in of_kinds])
-        waiting += [(outcome, missing) for alone in of_kinds for outcome, missing in alone.waiting if not outcome.compares_nodes]
+    if kind_reviews:
+        completeness = add_open_points(completeness, [of_kind.completeness for of_kind in kind_reviews])
+        waiting += [(outcome, missing) for of_kind in kind_reviews for outcome, missing in of_kind.waiting if not outcome.compares_nodes]
     return Review(with_defaults, completeness, waiting)
 
 
@@ -114,14 +116,16 @@ def collect_assumptions(context: Context, evaluated: Evaluated, review: Review |
     failed_rules = [failure.judged for failure in evaluated.failures]
     defaults = assumptions(context, review.with_defaults, evaluated.strict, failed=failed_rules, answered=review.completeness.read)
 
-    # An assumption fills silence only: none is listed for a field that the input speaks of, even unclearly.
+    # No assumption is listed for a field that the input mentions, even unclearly.
     mentioned_fields = evaluated.unknown_product_fields | doubted_fields
     if doubted_fields:
         # One default may set several fields. If its main field, the `subject`, is in doubt, all are.
-        mentioned_fields |= {field for field, entry in review.with_defaults.defaulted.entries.items() if entry.subject in doubted_fields}
-    listed = [assumption for assumption in defaults if mentioned_fields.isdisjoint(assumption.fields)]
+        mentioned_fields |= {
+            field for field, default in review.with_defaults.defaulted.entries.items() if default.subject in doubted_fields
+        }
+    shown_assumptions = [assumption for assumption in defaults if mentioned_fields.isdisjoint(assumption.fields)]
 
     # A minor release that nobody stated may have lost its updates. Say so, unless a default already does.
     if not any(MINOR in assumption.fields for assumption in defaults):
-        listed += assume_updated(context)
-    return (*review.completeness.conditions, *listed)
+        shown_assumptions += assume_updated(context)
+    return (*review.completeness.conditions, *shown_assumptions)

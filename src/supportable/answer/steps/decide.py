@@ -76,7 +76,7 @@ def decide_status(assessment: Assessment) -> Status:
     if status := status_by_known_facts(assessment.evaluated_with_programs):
         return status
 
-    # No rule answers a required question, or affirms a main product. The documents' silence is not support.
+    # No rule answers a required question, or affirms a main product. The absence of a rule does not mean support.
     if assessment.statuses.gaps or assessment.statuses.unchecked:
         return Status.NOT_COVERED
 
@@ -86,7 +86,7 @@ def decide_status(assessment: Assessment) -> Status:
         return Status.OPEN
 
     # Some words gave no fact, and they may be the point of the question.
-    if any(not words.fields for words in assessment.stated.words):
+    if any(not phrase.fields for phrase in assessment.stated.words):
         return Status.OPEN
 
     # The name of a program does not show whether it is in support.
@@ -103,26 +103,26 @@ def decide_status(assessment: Assessment) -> Status:
 
 
 def _is_supported_apart_from(software: Collection[str], assessment: Assessment, *, as_of: str) -> bool:
-    """Return whether it would be supported, and certain to get fixes, without these applications, which no pack knows."""
+    """Return whether the system would be supported, and certain to get fixes, without this `software`, which no pack knows."""
     if not software or status_by_known_facts(assessment.evaluated_with_programs) or assessment.statuses.gaps:
         return False
     review = assessment.assumed.review
     if review is not None and review.needs_facts:
         return False
     names = [row.product for row in list_unchecked_products(assessment)]
-    names += [words.words for words in assessment.stated.words if not words.fields]
+    names += [phrase.words for phrase in assessment.stated.words if not phrase.fields]
     names += [doubt.record.words for doubt in assessment.doubts]
     names += list_vague_programs(assessment)
     if any(name not in software for name in names):
         return False
-    return not find_caveats(assessment, Status.SUPPORTED, (), None, as_of=as_of).may_lack_fixes
+    return not find_caveats(assessment, Status.SUPPORTED, problems=(), machine=None, as_of=as_of).may_lack_fixes
 
 
 def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> Decision:
-    """Return the decision with what a fleet shows. For a single system, `make.complete_decision` adds the rest.
+    """Return the decision with all that a fleet shows. For a single system, `make.complete_decision` adds the rest.
 
-    Without `needs_rows`, a system that is not supported and has an ended release gets only the rows of its programs. The others alone
-    would need step 3.
+    The decision has a row for each product. Without `needs_rows`, a system that is not supported and has an ended release gets only the
+    rows of its programs, because the other rows would be the only reason to run the rules with defaults.
     """
     context, evaluated = assessment.context, assessment.evaluated
     status = decide_status(assessment)
@@ -134,7 +134,7 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
     caveats = find_caveats(assessment, status, problems, lone_machine, as_of=as_of)
 
     # Evidence may only suggest the operating system, as the version of a package does.
-    guess = _guess_system(assessment, as_of=as_of)
+    guess = _guess_os(assessment, as_of=as_of)
     fails_on_every_os = bool(problems) and not assessment.evaluated_with_programs.counting
     if guess and fails_on_every_os:
         problems = _take_likely_fixes(problems, guess)
@@ -151,17 +151,17 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
     is_in_support = status is Status.SUPPORTED or lone_machine is not None
     assumed_updates = tuple(assume_included_stream(context, as_of=as_of)) if is_in_support else ()
 
-    words = review_typed_words(assessment, status)
+    typed_words = review_typed_words(assessment, status)
     if mentions:
-        words = words._replace(acceptable=())  # Accepting something would not lead to a verdict.
+        typed_words = typed_words._replace(acceptable=())  # Accepting something would not lead to a verdict.
     # The maker of a component, such as a backup agent, does not support the system.
-    supporting = {row.issuer for row in stack if row.layer is not Layer.COMPONENT}
+    supporting_issuers = {row.issuer for row in stack if row.layer is not Layer.COMPONENT}
     return Decision(
         status=status,
         as_of=as_of,
         # Who supports what.
         involved=assessment.involved,
-        supporting=tuple(issuer for issuer in assessment.involved if issuer in supporting) if status is Status.SUPPORTED else (),
+        supporting=tuple(issuer for issuer in assessment.involved if issuer in supporting_issuers) if status is Status.SUPPORTED else (),
         stack=stack,
         machine=lone_machine,
         no_cluster_found=no_cluster_found(context.known) and not evaluated.lacks_evidence,
@@ -184,8 +184,8 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
         newer=evaluated.newer,
         lost=evaluated.lost,
         doubts=(*(mention.doubt for mention in mentions), *(doubt.record for doubt in assessment.doubts)),
-        words=words,
-        is_otherwise_supported=not mentions and _is_supported_apart_from(words.undated_software, assessment, as_of=as_of),
+        words=typed_words,
+        is_otherwise_supported=not mentions and _is_supported_apart_from(typed_words.undated_software, assessment, as_of=as_of),
     )
 
 
@@ -203,16 +203,16 @@ def _list_doubtful_programs(assessment: Assessment) -> tuple[DoubtfulProgram, ..
 
 
 def _judge_mentions(assessment: Assessment, *, as_of: str) -> tuple[DoubtfulProgram, ...]:
-    """Return the mentioned releases that matter. Words that were not read mention those that they name, even if they were accepted."""
+    """Return the releases that the input only mentions, and that matter. Releases in unread text count, even if it was accepted."""
     normalised = assessment.normalised
     mentioned = [program for program in normalised.programs if program.presence is Presence.MENTIONED]
-    numbered = [(text, source) for text, source in list_unread_texts(normalised) if any(map(str.isdigit, text))]
-    if not mentioned and not numbered:
+    texts_with_digits = [(text, source) for text, source in list_unread_texts(normalised) if any(map(str.isdigit, text))]
+    if not mentioned and not texts_with_digits:
         return ()
     # Imported lazily for fast startup: most input mentions no release.
     from supportable.answer.programs.mentions import find_mentions, judge_mentions
 
-    return tuple(judge_mentions([*mentioned, *find_mentions(numbered)], assessment, as_of=as_of))
+    return tuple(judge_mentions([*mentioned, *find_mentions(texts_with_digits)], assessment, as_of=as_of))
 
 
 def _list_rows(
@@ -222,23 +222,23 @@ def _list_rows(
     own_problems = [problem for problem in problems if not problem.application]
     rows = [add_day_of_end(row, own_problems, assessment) for row in own_rows]
     rows = [row for row in rows if not any(program.replaces(row) for program in assessment.dated_programs)]
-    of_programs = [program.row for program in assessment.dated_programs]
+    program_rows = [program.row for program in assessment.dated_programs]
     if assessment.normalised.main_package:
-        main = of_programs.pop(0)._replace(program=None)
+        main = program_rows.pop(0)._replace(program=None)
         rows = [_choose_main_row(row, main) if row.layer is Layer.APPLICATION else row for row in rows]
     for program in assessment.ruled_programs:
         its_problems = [problem for problem in problems if problem.application == program.name]
-        of_programs.append(add_day_of_end(program.row, its_problems, program.assessment))
-    of_programs += [program.row for program in assessment.undated_programs]
-    return with_program_rows(rows, [*of_programs, *(mention.row for mention in mentions)])
+        program_rows.append(add_day_of_end(program.row, its_problems, program.assessment))
+    program_rows += [program.row for program in assessment.undated_programs]
+    return with_program_rows(rows, [*program_rows, *(mention.row for mention in mentions)])
 
 
 def _choose_main_row(by_rules: StackRow, by_package: StackRow) -> StackRow:
-    """Return the row of a main application that is a distribution's package. A rule that fails or waits still shows."""
+    """Merge the two rows of a main application that is a distribution's package. A rule that fails or waits still shows."""
     if by_rules.status is RowStatus.SUPPORTED or by_package.status is RowStatus.NOT_SUPPORTED:
         return by_package._replace(clauses=(*by_package.clauses, *by_rules.clauses))
-    dated = by_rules._replace(next_end=by_package.next_end, dates_page=by_package.dates_page)
-    return dated._replace(vendor=by_package.vendor, until=by_rules.until and by_package.until)
+    row = by_rules._replace(next_end=by_package.next_end, dates_page=by_package.dates_page)
+    return row._replace(vendor=by_package.vendor, until=by_rules.until and by_package.until)
 
 
 def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
@@ -251,9 +251,9 @@ def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
 
 def _find_knowledge(assessment: Assessment) -> PolicyDataAge:
     knowledge = find_knowledge(assessment.context, assessment.evaluated.strict)
-    for application in assessment.ruled_programs:
-        alone = application.assessment
-        knowledge = join_knowledge(knowledge, find_knowledge(alone.context, alone.evaluated.strict))
+    for ruled_program in assessment.ruled_programs:
+        program_assessment = ruled_program.assessment
+        knowledge = join_knowledge(knowledge, find_knowledge(program_assessment.context, program_assessment.evaluated.strict))
     for program in assessment.dated_programs:
         knowledge = join_knowledge(knowledge, date_knowledge(program.product, program.end))
     return knowledge
@@ -268,40 +268,42 @@ def _list_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]
         problems += program.claim_problems(_list_own_problems(program.assessment, as_of=as_of))
     for dated in assessment.dated_programs:
         problems += dated.list_problems()
-    counting = {failure.judged.clause.id for failure in assessment.evaluated_with_programs.counting}
+    decisive_clauses = {failure.judged.clause.id for failure in assessment.evaluated_with_programs.counting}
     # Keep the order of `problems_in_order`: certain problems by status, those that a purchase may lift, and those that decide nothing.
-    problems.sort(key=lambda problem: (problem.clause not in counting, bool(problem.unless), problem.status != Status.NOT_SUPPORTED))
+    problems.sort(
+        key=lambda problem: (problem.clause not in decisive_clauses, bool(problem.unless), problem.status != Status.NOT_SUPPORTED)
+    )
     return tuple(problems)
 
 
 def _list_own_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, ...]:
-    """Return the failures in words and with their fixes, the worst first."""
+    """Return the failures, without those of programs, in words and with their fixes. The worst comes first."""
     if as_of in assessment.own_problems:
         return assessment.own_problems[as_of]
     context, failures = assessment.context, assessment.failures
     problems = problems_in_order(failures, Evaluator(assessment.stated, context.memory))
     problems = mark_ends_of_hosts(problems, failures, context.known)
-    mixed = assessment.stated if assessment.normalised.kinds else None
-    problems = with_general_fixes(problems, failures, context, strict=assessment.evaluated.strict, mixed=mixed, as_of=as_of)
-    if mixed is not None and problems:
+    mixed_cluster = assessment.stated if assessment.normalised.kinds else None
+    problems = with_general_fixes(problems, failures, context, strict=assessment.evaluated.strict, mixed=mixed_cluster, as_of=as_of)
+    if mixed_cluster is not None and problems:
         # Imported lazily for fast startup: most clusters have nodes that are alike.
         from supportable.answer.mixed.fixes import with_other_ways_out
 
-        problems = with_other_ways_out(problems, failures, mixed)
+        problems = with_other_ways_out(problems, failures, mixed_cluster)
     assessment.own_problems[as_of] = name_updates(_add_other_packages(problems, assessment), context, as_of=as_of)
     return assessment.own_problems[as_of]
 
 
 def _add_other_packages(problems: tuple[Problem, ...], assessment: Assessment) -> tuple[Problem, ...]:
-    """Return the problems; the end of the main application says what holds for the distribution's package."""
-    ended = {failure.judged.clause.id for failure in assessment.evaluated.ended if release_field(failure.judged) == RELEASE}
-    if not ended:
+    """Add to each problem about the end of the main application what holds for the distribution's package of it."""
+    ended_clauses = {failure.judged.clause.id for failure in assessment.evaluated.ended if release_field(failure.judged) == RELEASE}
+    if not ended_clauses:
         return problems
     # Imported lazily for fast startup: most applications are in support.
     from supportable.answer.programs.main_program import add_other_package
 
     stated, as_of = assessment.stated, assessment.context.as_of
-    return tuple(add_other_package(problem, stated, as_of) if problem.clause in ended else problem for problem in problems)
+    return tuple(add_other_package(problem, stated, as_of) if problem.clause in ended_clauses else problem for problem in problems)
 
 
 def _find_half_upgraded(assessment: Assessment, problems: Sequence[Problem], questions: Sequence[OpenQuestion]) -> HalfUpgraded | None:
@@ -316,26 +318,26 @@ def _find_half_upgraded(assessment: Assessment, problems: Sequence[Problem], que
 
     if not is_awaited:
         return find_half_upgraded(assessment) or find_stopped_upgrade(assessment.stated)
-    meanwhile = suppose_upgrade(assessment)
-    upgrade = find_half_upgraded(meanwhile)
+    during_upgrade = suppose_upgrade(assessment)
+    upgrade = find_half_upgraded(during_upgrade)
     if upgrade is None or not upgrade.lags:
         return upgrade
-    if not problems and decide_status(meanwhile) is Status.SUPPORTED:
-        return upgrade._replace(rows_meanwhile=meanwhile.statuses.stack)
+    if not problems and decide_status(during_upgrade) is Status.SUPPORTED:
+        return upgrade._replace(rows_meanwhile=during_upgrade.statuses.stack)
     return upgrade
 
 
 def _take_likely_fixes(problems: tuple[Problem, ...], guess: Guess) -> tuple[Problem, ...]:
-    """Return the problems as the likely operating system's vendor puts them, because its fixes fit."""
-    of_settings = []
+    """Return the problems in the wording of the likely operating system's vendor, because that vendor's fixes fit."""
+    setting_problems = []
     for problem in guess.then.findings:
         # An end of support would rest on the guess alone, and is left out.
         if not problem.last_day and not problem.unless:
-            of_settings.append(problem)
-    return tuple(of_settings) or problems
+            setting_problems.append(problem)
+    return tuple(setting_problems) or problems
 
 
-def _guess_system(assessment: Assessment, *, as_of: str) -> Guess | None:
+def _guess_os(assessment: Assessment, *, as_of: str) -> Guess | None:
     """Return the operating system that the evidence suggests, as a question, with the decision that a yes would bring."""
     if not assessment.evaluated.asks_for_os:
         return None
@@ -352,6 +354,6 @@ def _guess_system(assessment: Assessment, *, as_of: str) -> Guess | None:
     other_values = tuple((field, value) for field, value in likely_values.items() if field != SYSTEM)
     question = question._replace(suggested=str(likely_values[SYSTEM]), suggested_with=other_values)
 
-    supposed = supposing(assessment.stated, likely_values)
-    decision = decide(assess(supposed, assessment.normalised.context_for), as_of=as_of)
+    with_likely_os = supposing(assessment.stated, likely_values)
+    decision = decide(assess(with_likely_os, assessment.normalised.context_for), as_of=as_of)
     return Guess(question, decision, name)

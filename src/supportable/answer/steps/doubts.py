@@ -1,7 +1,7 @@
-"""Part of step 4: finds the unsettled input that could make the status worse. It never makes or removes a finding.
+"""Part of step 4: finds the doubts, that is, the unclear input that could make the status worse. It never adds or removes a problem.
 
-Input is unsettled if it speaks of a point without giving a fact. Words that might mean that fencing is off are a doubt for a
-Pacemaker cluster, because a rule would then fail, and the status is "open". For an Exchange DAG they are none.
+Input is unclear if it mentions a point without giving a fact. Words that might mean that fencing is off are a doubt for a Pacemaker
+cluster, because a rule would then fail, and the status is "open". For an Exchange DAG they are no doubt.
 """
 
 from collections.abc import Iterator, Sequence
@@ -24,7 +24,7 @@ from supportable.facts.updating import DEPENDENT_FIELDS, derive_again
 
 
 class Doubt(NamedTuple):
-    """Unsettled input that rules out a yes, with the rules that fail if it means what it might."""
+    """Unclear input that rules out the status "supported", with the rules that fail if it has its possible meaning."""
 
     record: Unsettled
     rules: Sequence[ClauseOutcome] = ()
@@ -33,24 +33,24 @@ class Doubt(NamedTuple):
 def find_doubts(normalised: Normalised, evaluated: Evaluated, review: Review | None) -> tuple[Doubt, ...]:
     """Return the doubts: lost configuration, other evidence, then words."""
     known, records = normalised.context.known, evaluated.unsettled
-    lost = [record for record in records if record.obstacle is Obstacle.LOST]
+    lost_records = [record for record in records if record.obstacle is Obstacle.LOST]
     if evaluated.ends_all_support:
-        return tuple(map(Doubt, lost))
+        return tuple(map(Doubt, lost_records))
 
-    explained = {record.field for record in lost}
+    lost_fields = {record.field for record in lost_records}
     without_meaning = [record for record in records if not record.might]
-    unread = [record for record in without_meaning if record.field not in explained]
+    unread_records = [record for record in without_meaning if record.field not in lost_fields]
     if review is None:
         # No rule says yet what is needed, and a file may show what the system is.
         files: list[Unsettled] = []
         if evaluated.first_questions and not no_cluster_found(known):
-            files = [record for record in unread if record.obstacle is Obstacle.UNOPENED]
-        return tuple(map(Doubt, (*lost, *files)))
+            files = [record for record in unread_records if record.obstacle is Obstacle.UNOPENED]
+        return tuple(map(Doubt, (*lost_records, *files)))
     # The fields that a rule, a required question or a warning waits for.
-    awaited = {read.field for _, missing in review.waiting for read in missing}
-    needed = {*awaited, *review.completeness.lacking, *list_safeguards(known)}
-    missed = [record for record in unread if not needed.isdisjoint(record.fields)]
-    return (*map(Doubt, (*lost, *missed)), *_try_meanings(normalised, evaluated))
+    awaited_fields = {read.field for _, missing in review.waiting for read in missing}
+    needed_fields = {*awaited_fields, *review.completeness.lacking, *list_safeguards(known)}
+    needed_records = [record for record in unread_records if not needed_fields.isdisjoint(record.fields)]
+    return (*map(Doubt, (*lost_records, *needed_records)), *_try_meanings(normalised, evaluated))
 
 
 def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doubt]:
@@ -61,33 +61,33 @@ def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doub
             by_meaning.setdefault((record.might, record.item is None), record)
     if not by_meaning:
         return
-    broken = _find_broken(normalised, evaluated)
-    dangerous = find_dangerous_settings(normalised.context.known).keys()
+    already_failing = _find_failing_rules(normalised, evaluated)
+    dangerous_settings = find_dangerous_settings(normalised.context.known).keys()
     for record in by_meaning.values():
         supposed = normalise(_suppose(record, normalised.stated), normalised.context_for)
-        rules = [rule for name, rule in _find_broken(supposed, evaluate(supposed)).items() if name not in broken]
-        warns = find_dangerous_settings(supposed.context.known).keys() - dangerous
+        rules = [rule for name, rule in _find_failing_rules(supposed, evaluate(supposed)).items() if name not in already_failing]
+        new_warnings = find_dangerous_settings(supposed.context.known).keys() - dangerous_settings
         # With other cluster software, the rules that gave the yes would not apply.
         service = normalised.context.known.values.get(SERVICE, ABSENT)
         replaces_service = record.field == SERVICE and service not in (ABSENT, dict(record.might).get(SERVICE))
-        if rules or warns or replaces_service:
+        if rules or new_warnings or replaces_service:
             yield Doubt(record, rules)
 
 
-def _find_broken(normalised: Normalised, evaluated: Evaluated) -> dict[str, ClauseOutcome]:
+def _find_failing_rules(normalised: Normalised, evaluated: Evaluated) -> dict[str, ClauseOutcome]:
     """Return the rules that fail, also those that only a default makes apply, unless a purchase lifts them."""
     with_defaults = apply_defaults(normalised.context, fixing=True, strict=evaluated.strict)
     rules = [*failing(with_defaults.judged), *(failure.judged for failure in evaluated.counting)]
-    lifted = {failure.judged.clause.id for failure in evaluated.failures if failure.bought}
-    return {rule.clause.id: rule for rule in rules if rule.clause.id not in lifted}
+    lifted_clauses = {failure.judged.clause.id for failure in evaluated.failures if failure.bought}
+    return {rule.clause.id: rule for rule in rules if rule.clause.id not in lifted_clauses}
 
 
 def _suppose(record: Unsettled, stated: Deployment) -> Deployment:
-    """Return the deployment as it is if the input means what it might."""
+    """Return the deployment with the values that the unclear input might mean."""
     known = stated.node_views()[0] if record.item is None else {}
     values = {}
     for field, value in record.might:
-        # What the words only imply gives way to what is known.
+        # A value that the words only imply does not replace a known one.
         if field in record.fields or field not in known:
             values[field] = value
     if record.item is None or not stated.nodes:
@@ -99,7 +99,7 @@ def _suppose(record: Unsettled, stated: Deployment) -> Deployment:
         supposed = stated.with_nodes([*stated.nodes, stated.nodes[0]._replace(name=placeholder_name(2))])
     names = [node.name for node in supposed.nodes]
     name = record.item if record.item in names else names[-1]
-    outdated = [dependent for field in values for dependent in DEPENDENT_FIELDS.get(field, ())]
+    outdated_fields = [dependent for field in values for dependent in DEPENDENT_FIELDS.get(field, ())]
     facts = {field: fact_for(value, record.source) for field, value in values.items()}
-    supposed = supposed.without(outdated, on={name}).with_facts(facts, on={name})
+    supposed = supposed.without(outdated_fields, on={name}).with_facts(facts, on={name})
     return derive_again(supposed, newer=values, before=stated)

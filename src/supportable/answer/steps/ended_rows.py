@@ -1,4 +1,4 @@
-"""Part of step 4: gives a row of the stack the day on which its support ended, such as 30 June 2024 for CentOS 7."""
+"""Part of step 4: adds to the row of a product the day on which its support ended, such as 30 June 2024 for CentOS 7."""
 
 from __future__ import annotations
 
@@ -15,28 +15,28 @@ from supportable.policy.engine.compile import CODE_FALSE
 
 
 def add_day_of_end(row: StackRow, problems: Sequence[Problem], assessment: Assessment) -> StackRow:
-    """Return a row with the day on which support ended on its own nodes, also if a waiver lifts that. `problems` are the assessment's."""
+    """Return the row with the day on which support ended on the row's nodes, even if a waiver lifts that end."""
     # Other dated rules are about another product, or about a minor release, which the row outlasts.
     life_cycles = {failure.judged.clause.id for failure in assessment.failures if failure.judged.gives_end_date}
-    of_release = life_cycles.intersection(row.clauses)
-    of_row = [problem for problem in problems if problem.clause in of_release]
-    dated = [problem for problem in of_row if problem.last_day]
-    if dated and row.nodes is not None and row.program is None:
+    release_clauses = life_cycles.intersection(row.clauses)
+    row_problems = [problem for problem in problems if problem.clause in release_clauses]
+    dated_problems = [problem for problem in row_problems if problem.last_day]
+    if dated_problems and row.nodes is not None and row.program is None:
         # One rule gives the dates of all releases, also of one whose support is extended.
-        clauses = {problem.clause for problem in dated}
-        on_its_nodes = Evaluator(only_nodes(assessment.stated, row.nodes))
-        dated = []
+        clauses = {problem.clause for problem in dated_problems}
+        evaluator = Evaluator(only_nodes(assessment.stated, row.nodes))
+        dated_problems = []
         for failure in assessment.failures:
             if failure.judged.clause.id in clauses and not failure.bought and failure.may_concern(row.nodes):
-                dated += problems_of(failure, on_its_nodes)
-    dated += _list_waived_ends(row, assessment)
+                dated_problems += problems_of(failure, evaluator)
+    dated_problems += _list_waived_ends(row, assessment)
     # Once all support has ended, the headline gives that day.
-    final = [problem for problem in dated if not any(map(problem.is_earlier_phase_of, dated))]
-    if first := min((problem for problem in final if problem.last_day), key=lambda problem: problem.last_day, default=None):
-        return row._replace(has_ended=True, ended=first.last_day, dates_page=first.address)
+    final_ends = [problem for problem in dated_problems if not any(map(problem.is_earlier_phase_of, dated_problems))]
+    if first_end := min((problem for problem in final_ends if problem.last_day), key=lambda problem: problem.last_day, default=None):
+        return row._replace(has_ended=True, ended=first_end.last_day, dates_page=first_end.address)
     # A release may be older than all that its life cycle dates.
-    undated = [problem for problem in of_row if not problem.last_day and row.status is not RowStatus.SUPPORTED]
-    return row._replace(has_ended=True, dates_page=undated[0].address) if undated else row
+    undated_problems = [problem for problem in row_problems if not problem.last_day and row.status is not RowStatus.SUPPORTED]
+    return row._replace(has_ended=True, dates_page=undated_problems[0].address) if undated_problems else row
 
 
 def _list_waived_ends(row: StackRow, assessment: Assessment) -> list[Problem]:

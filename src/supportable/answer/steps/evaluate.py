@@ -27,7 +27,7 @@ class Evaluated(NamedTuple):
 
     Four properties select from the `failures`. For example:
 
-        failure                                        counting  certain  unless_bought  ended
+        failure                                        decisive  certain  unless bought  ended
         fencing is off                                 yes       yes
         support has ended, and no extension is sold    yes       yes                     yes
         support has ended, and an extension is sold    yes                yes            yes
@@ -36,7 +36,7 @@ class Evaluated(NamedTuple):
     """
 
     strict: Sequence[ClauseOutcome]
-    """The outcome of each clause that may apply."""
+    """The outcome of each clause that may apply, by the known facts alone."""
     failures: tuple[Failure, ...]
     """Every requirement that fails, however that was found; the worst first."""
     unknown_products: Sequence[Product]
@@ -48,9 +48,9 @@ class Evaluated(NamedTuple):
     lost: tuple[Loss, ...] = ()
     """The archives whose lost part could show any failure."""
     unsettled: Sequence[Unsettled] = ()
-    """The input that left a point open."""
+    """The input that mentions a point without giving a fact."""
     of_kinds: "Sequence[Evaluated]" = ()
-    """The same for each of `Normalised.kinds`."""
+    """If the nodes differ: the same for each kind of node, as if all nodes were of that kind."""
 
     @property
     def lacks_evidence(self) -> bool:
@@ -104,16 +104,16 @@ def evaluate(normalised: Normalised) -> Evaluated:
     outcomes = context.run(context.known)
     # A minor release gets its updates in streams, such as standard and extended ones, and each stream has its own end.
     ended_streams = find_ended_streams(context, outcomes)
-    of_kinds = [evaluate(normalised.as_if_all(kind)) for kind in normalised.kinds]
+    evaluated_by_kind = [evaluate(normalised.as_if_all(kind)) for kind in normalised.kinds]
 
     evaluated = Evaluated(
         strict=outcomes + [failure.judged for failure in ended_streams],
-        failures=_list_failures(normalised, outcomes, ended_streams, of_kinds),
+        failures=_list_failures(normalised, outcomes, ended_streams, evaluated_by_kind),
         unknown_products=unknown_products(context.known, stated),
         newer=newer_releases(context.known),
         lost=find_losses(stated) if stated.collected else (),
         unsettled=list_unsettled(stated),
-        of_kinds=of_kinds,
+        of_kinds=evaluated_by_kind,
     )
     if evaluated.certain or evaluated.runs_unknown_system:
         # There is a status already, so no question has to come first.
@@ -131,7 +131,7 @@ def evaluate(normalised: Normalised) -> Evaluated:
 
 
 def _list_failures(
-    normalised: Normalised, outcomes: Sequence[ClauseOutcome], ended_streams: Sequence[Failure], of_kinds: Sequence[Evaluated]
+    normalised: Normalised, outcomes: Sequence[ClauseOutcome], ended_streams: Sequence[Failure], evaluated_by_kind: Sequence[Evaluated]
 ) -> tuple[Failure, ...]:
     """Return the requirements that fail, the worst first."""
     context = normalised.context
@@ -141,20 +141,22 @@ def _list_failures(
     failures = without_outlasted(failures, context)
     # A vendor may forbid the same thing twice: as a topic, and as the value of a field.
     failures = without_repeats(failures, context.known)
-    if of_kinds:
-        # A mix is never better than its worst part.
-        found = [(kind, failure) for kind, alone in zip(normalised.kinds, of_kinds, strict=True) for failure in alone.counting]
-        failures = list(combine_failures(failures, found, normalised.stated))
+    if evaluated_by_kind:
+        # A cluster of different nodes is never better than its worst kind of node.
+        kind_failures = [
+            (kind, failure) for kind, of_kind in zip(normalised.kinds, evaluated_by_kind, strict=True) for failure in of_kind.counting
+        ]
+        failures = list(combine_failures(failures, kind_failures, normalised.stated))
     return tuple(sorted(failures, key=lambda failure: failure.level))
 
 
 def _list_first_questions(normalised: Normalised, unknown_product_fields: Collection[str]) -> list[Identity]:
     """Return the questions that identify the system, in the order in which they are asked."""
     context = normalised.context
-    unnamed = [identity for identity in lacking_identity(context.known) if identity.field not in unknown_product_fields]
-    release = release_first(context.known, unnamed, unknown_product_fields)
-    application = application_in_doubt(context, is_named=PRODUCT in unknown_product_fields)
-    questions = [*release, *unnamed, *application]
+    identity_questions = [identity for identity in lacking_identity(context.known) if identity.field not in unknown_product_fields]
+    release_questions = release_first(context.known, identity_questions, unknown_product_fields)
+    application_questions = application_in_doubt(context, is_named=PRODUCT in unknown_product_fields)
+    questions = [*release_questions, *identity_questions, *application_questions]
 
     # "2016 or later" is precise enough, unless one of those releases has ended.
     for release_set in normalised.release_sets:

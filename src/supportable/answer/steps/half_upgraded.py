@@ -33,24 +33,24 @@ def suppose_upgrade(assessment: Assessment) -> Assessment:
     return assess(supposing(stated, {ROLLING: choose_value(layers)}), assessment.normalised.context_for)
 
 
-def find_half_upgraded(meanwhile: Assessment) -> HalfUpgraded | None:
+def find_half_upgraded(during_upgrade: Assessment) -> HalfUpgraded | None:
     """Return what is left of the upgrade that an assessment takes to be in progress; `None` if the nodes do not differ in it."""
-    if not find_unfinished_upgrade(meanwhile.stated):
-        return HalfUpgraded(lags=(), allowed_by=(), limits=(), is_level=True) if _are_nodes_level(meanwhile.stated) else None
-    passed = [rule for rule in meanwhile.assumed.rules.judged if rule.code == CODE_TRUE]
-    differing: set[str] = set()
+    if not find_unfinished_upgrade(during_upgrade.stated):
+        return HalfUpgraded(lags=(), allowed_by=(), limits=(), is_level=True) if _have_nodes_same_releases(during_upgrade.stated) else None
+    passed_rules = [rule for rule in during_upgrade.assumed.rules.judged if rule.code == CODE_TRUE]
+    differing_fields: set[str] = set()
     for fields in FIELDS_OF_LAYER.values():
-        differing.update(field for field in fields if differ_in(meanwhile.stated, field))
+        differing_fields.update(field for field in fields if differ_in(during_upgrade.stated, field))
     allowed_by = []
     limits = []
-    for rule in passed:
+    for rule in passed_rules:
         if ROLLING not in rule.fields or rule.clause.part_of:
             continue
-        if rule.can_lower_status and differing & rule.required:
+        if rule.can_lower_status and differing_fields & rule.required:
             allowed_by.append(rule.clause.id)
         if rule.clause.kind == "statement":
             limits.append(passage_of(rule))
-    return HalfUpgraded(lags=tuple(_find_lags(meanwhile.stated)), allowed_by=tuple(allowed_by), limits=tuple(limits))
+    return HalfUpgraded(lags=tuple(_find_lags(during_upgrade.stated)), allowed_by=tuple(allowed_by), limits=tuple(limits))
 
 
 def find_stopped_upgrade(stated: Deployment) -> HalfUpgraded | None:
@@ -59,8 +59,8 @@ def find_stopped_upgrade(stated: Deployment) -> HalfUpgraded | None:
     return HalfUpgraded(lags, allowed_by=(), limits=()) if lags else None
 
 
-def _are_nodes_level(stated: Deployment) -> bool:
-    """Return whether a file states an upgrade of whatever differs, and shows for each node that it has the same releases."""
+def _have_nodes_same_releases(stated: Deployment) -> bool:
+    """Return whether a file says that an upgrade is in progress, yet shows for each node that it has the same releases as the others."""
     if stated.values.get(ROLLING) != IN_PROGRESS or not stated.node_list.complete or stated.from_question:
         return False
     if not all(node.is_named for node in stated.nodes):
@@ -69,11 +69,11 @@ def _are_nodes_level(stated: Deployment) -> bool:
 
 
 def _is_given_for_each_node(field: str, stated: Deployment) -> bool:
-    """Return whether each node has the fact from a place of its own. One line for all nodes does not say how far each has come."""
-    places = {node.fact(field).sources for node in stated.nodes if field in node.values}
+    """Return whether each node has the fact from a source of its own. One line for all nodes does not say how far each has come."""
+    node_sources = {node.fact(field).sources for node in stated.nodes if field in node.values}
     # Where the nodes agree on the application's version, it has become the cluster's, with the source of each.
-    agreed = set(stated.fact(OF_CLUSTER[field]).sources) if field in OF_CLUSTER else set()
-    return max(len(places), len(agreed)) >= len(stated.nodes)
+    cluster_sources = set(stated.fact(OF_CLUSTER[field]).sources) if field in OF_CLUSTER else set()
+    return max(len(node_sources), len(cluster_sources)) >= len(stated.nodes)
 
 
 def _find_lags(stated: Deployment) -> Iterator[Lag]:
@@ -81,30 +81,32 @@ def _find_lags(stated: Deployment) -> Iterator[Lag]:
     deployment = with_derived(stated)
     members = list_members(deployment)
     for field in (RELEASE, SYSTEM):
-        begun = find_catch_up(field, deployment)
-        if begun is None or not begun.is_in_place:
+        catch_up = find_catch_up(field, deployment)
+        if catch_up is None or not catch_up.is_in_place:
             continue
         # The nodes differ in the release itself, or only in one of its updates.
-        level = next(iter(begun.change))
-        way = Way(begun.hops)
+        changed_field = next(iter(catch_up.change))
+        upgrade_path = Way(catch_up.hops)
         nodes_by_release: dict[str, list[str]] = {}
-        for name in (*begun.behind, *begun.done):
-            if level in members[name]:
-                nodes_by_release.setdefault(_name_release(level, members[name]), []).append(name)
+        for name in (*catch_up.behind, *catch_up.done):
+            if changed_field in members[name]:
+                nodes_by_release.setdefault(_name_release(changed_field, members[name]), []).append(name)
         # The nodes of a question have no names of their own.
-        named = {release: () if stated.from_question else tuple(names) for release, names in nodes_by_release.items()}
-        behind = () if stated.from_question else begun.behind
+        shown_nodes = {release: () if stated.from_question else tuple(names) for release, names in nodes_by_release.items()}
+        behind = () if stated.from_question else catch_up.behind
         yield Lag(
             field=field,
-            releases=tuple(named.items()),
+            releases=tuple(shown_nodes.items()),
             behind=behind,
-            target=_name_release(level, {**members[begun.done[0]], **begun.change}),
-            checklist=make_checklist(way.procedure, way.prerequisites, list_needed_parts(way.procedure, is_cluster=True)),
-            guide=way.procedure.source.address if way.procedure else "",
-            stops_cluster=any(hop.stops_cluster for hop in way.hops),
-            is_major=level == field,
+            target=_name_release(changed_field, {**members[catch_up.done[0]], **catch_up.change}),
+            checklist=make_checklist(
+                upgrade_path.procedure, upgrade_path.prerequisites, list_needed_parts(upgrade_path.procedure, is_cluster=True)
+            ),
+            guide=upgrade_path.procedure.source.address if upgrade_path.procedure else "",
+            stops_cluster=any(hop.stops_cluster for hop in upgrade_path.hops),
+            is_major=changed_field == field,
         )
 
 
-def _name_release(level: str, node: Known) -> str:
-    return release_name(level, node) or name_of(level, node[level])
+def _name_release(changed_field: str, node: Known) -> str:
+    return release_name(changed_field, node) or name_of(changed_field, node[changed_field])

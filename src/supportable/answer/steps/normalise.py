@@ -24,17 +24,17 @@ class Normalised(NamedTuple):
     """The facts that the later steps work on."""
 
     filled: FilledNodes
-    """The deployment in which a node without evidence is like the others, and the assumptions that say so."""
+    """The deployment in which each node without evidence is assumed to be like the others, and those assumptions."""
     context: Context
     """The vendors involved and their packs. Its deployment, `known`, also has the derived facts, and one node of each kind."""
     context_for: ContextFor
     """Gives the context for other facts, which may involve other vendors."""
     release_sets: tuple[ReleaseSet, ...] = ()
-    """The written values that name several releases, of which some are in support."""
+    """The typed values that stand for several releases, of which some are in support."""
     accepted: tuple[str, ...] = ()
     """The unread statements that the user accepted. The deployment no longer has them."""
     kinds: tuple[Kind, ...] = ()
-    """The kinds of member, if the nodes differ."""
+    """The kinds of node, if the nodes differ."""
     programs: tuple[Program, ...] = ()
     """The software beside the main application. The deployment no longer has it."""
     accepted_words: tuple[Interpretation, ...] = ()
@@ -48,7 +48,7 @@ class Normalised(NamedTuple):
         return self.filled.deployment
 
     def as_if_all(self, kind: Kind) -> "Normalised":
-        """Return the same cluster with all nodes of one kind."""
+        """Return the same cluster as if all its nodes were of this kind."""
         return Normalised(FilledNodes(kind.stated), kind.context, self.context_for)
 
 
@@ -66,21 +66,21 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
 
         deployment = with_named_programs(deployment)
 
-    # `words` has each written value, with the `fields` that it gave facts for.
-    has_unread_values = any(written.is_unread for written in deployment.words)
+    # A typed phrase is unread if it gave no fact.
+    has_unread_values = any(phrase.is_unread for phrase in deployment.words)
     accepted: tuple[str, ...] = ()
-    accepted_values: list[Interpretation] = []
+    accepted_phrases: list[Interpretation] = []
     if has_unread_values:
         # Imported lazily for fast startup: most input is read completely.
         from supportable.answer.coverage.unread_storage import doubt_storage
         from supportable.evidence.names.acceptance import list_accepted_words, name_statement
 
-        # A file can accept unread values by name, as in `accept_unchecked: [monitoring]`. They no longer withhold a yes.
-        accepted_values = list_accepted_words(deployment)
-        accepted = tuple(name_statement(written, deployment) for written in accepted_values)
+        # A file can accept unread values by name, as in `accept_unchecked: [monitoring]`. They no longer rule out "supported".
+        accepted_phrases = list_accepted_words(deployment)
+        accepted = tuple(name_statement(phrase, deployment) for phrase in accepted_phrases)
         # Accepted or not, an unknown storage might be of a kind that a rule forbids.
         deployment = doubt_storage(deployment)
-        deployment = deployment.with_words([written for written in deployment.words if written not in accepted_values])
+        deployment = deployment.with_words([phrase for phrase in deployment.words if phrase not in accepted_phrases])
 
     filled = fill_missing_nodes(with_product_of_nodes(deployment))
     stated = filled.deployment
@@ -103,15 +103,18 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     context = own_context_for(stated)
     kinds = list_kinds(stated, context.known, own_context_for)
     filled = filled._replace(deployment=stated)
-    return Normalised(filled, context, context_for, release_sets, accepted, kinds, programs, tuple(accepted_values), main_package)
+    return Normalised(filled, context, context_for, release_sets, accepted, kinds, programs, tuple(accepted_phrases), main_package)
 
 
-def _may_name_program(written: Interpretation) -> bool:
-    return written.fields == ((PRODUCT, "other"),) or (written.is_unread and written.field in (PRODUCT, SYSTEM))
+def _may_name_program(phrase: Interpretation) -> bool:
+    return phrase.fields == ((PRODUCT, "other"),) or (phrase.is_unread and phrase.field in (PRODUCT, SYSTEM))
 
 
 def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context_for: ContextFor) -> "tuple[ContextFor, Dating | None]":
-    """Return the contexts without the life cycles that the table of programs gives instead, and those dates of the main application."""
+    """Return the contexts to use, and the distribution's dates for the main application if it is a package.
+
+    The table of programs dates packages and appliances. Their contexts therefore lack the life cycles that would otherwise apply.
+    """
     views = stated.node_views()
     is_packaged = any(view.get(DISTRIBUTION_PACKAGE, view.get(DISTRIBUTION_PACKAGES)) is True for view in views)
     may_be_appliance = bool(programs) and views[0].get(SYSTEM) is ABSENT

@@ -43,21 +43,21 @@ def list_assumptions(
     """Return the assumptions, first those about evidence that is old or missing. `updates` are those about update streams."""
     if status == NOT_SUPPORTED:
         return ()
-    assumed = [
+    assumptions = [
         *assume_lines_are_right(assessment.stated),
         *assume_later_validation(assessment.context.known),
         *assessment.normalised.filled.assumed,
         *updates,
     ]
     if assessment.takes_defaults:
-        assumed += assessment.assumptions
+        assumptions += assessment.assumptions
     if any(edition.lifts for edition in editions):
         # The edition is asked for instead.
-        assumed = [entry for entry in assumed if entry.fields != (SYSTEM_EDITION,)]
+        assumptions = [assumption for assumption in assumptions if assumption.fields != (SYSTEM_EDITION,)]
     if no_cluster_found(assessment.context.known):
-        of_the_machine = [entry for entry in assumed if not _is_about_a_cluster(entry)]
+        of_the_machine = [assumption for assumption in assumptions if not _is_about_a_cluster(assumption)]
         return (_NO_CLUSTER, *of_the_machine)
-    return tuple(assumed)
+    return tuple(assumptions)
 
 
 def _is_about_a_cluster(assumption: Assumption) -> bool:
@@ -84,7 +84,7 @@ def list_questions(
 
 
 def _list_most_useful(assessment: Assessment, guess: Guess | None) -> list[OpenQuestion]:
-    """Return as many questions as leave room for those about nodes without evidence, and then these."""
+    """Return the most useful questions, followed by those about nodes without evidence, within the limit of `QUESTIONS_MAX`."""
     if assessment.takes_defaults:
         questions = _put_doubts_first(_ask_for_facts(assessment), assessment)
     else:
@@ -108,32 +108,32 @@ def _put_doubts_first(questions: Sequence[OpenQuestion], assessment: Assessment)
 
     A doubt comes from words that were only half read, such as "fencing is planned".
     """
-    first = []
-    asked: set[str] = set()
+    doubt_questions = []
+    asked_fields: set[str] = set()
     for record, _ in assessment.doubts:
         # No statement about all nodes settles words about one of them.
         is_about_one_node = bool(record.might) and record.item is not None
-        if record.field not in asked and not is_about_one_node:
-            first.append(_ask_about(record, assessment))
-            asked.update(record.fields)
-    return [*first, *(question for question in questions if asked.isdisjoint(question.fields))]
+        if record.field not in asked_fields and not is_about_one_node:
+            doubt_questions.append(_ask_about(record, assessment))
+            asked_fields.update(record.fields)
+    return [*doubt_questions, *(question for question in questions if asked_fields.isdisjoint(question.fields))]
 
 
 def _ask_about(record: Unsettled, assessment: Assessment) -> OpenQuestion:
-    """Return the question for a doubt. Its reply affirms the question, or the value that was read."""
+    """Return the question for a doubt. The suggested reply is "yes", or else the value that was read."""
     field, context = record.field, assessment.context
     question = open_question(question_of(field), (field,), context.known, read_by=context.read_by)
     if field != NODES and FIELDS[field].kind == "boolean":
         return question._replace(suggested="yes")
-    read = context.known.node_views()[0].get(field)
-    return question._replace(suggested=read) if isinstance(read, str) else question
+    value = context.known.node_views()[0].get(field)
+    return question._replace(suggested=value) if isinstance(value, str) else question
 
 
 def _ask_for_identity(assessment: Assessment, guess: Guess | None) -> list[OpenQuestion]:
     context = assessment.context
     questions = []
-    for fact in assessment.evaluated.first_questions:
-        questions.append(open_question(fact.question, (fact.field,), context.known, read_by=context.read_by))
+    for identity in assessment.evaluated.first_questions:
+        questions.append(open_question(identity.question, (identity.field,), context.known, read_by=context.read_by))
     if guess is not None:
         questions[0] = guess.question
     return questions
@@ -189,10 +189,10 @@ def assume_later_validation(known: Deployment) -> list[Assumption]:
     day = known.values.get(_VALIDATED_ON)
     if not isinstance(day, str):
         return []
-    for system in dict.fromkeys(node.values[SYSTEM] for node in known.nodes if SYSTEM in node.values):
-        first_days = [release.out for release in dated_releases() if (release.field, release.value) == (SYSTEM, system) and release.out]
+    for os_release in dict.fromkeys(node.values[SYSTEM] for node in known.nodes if SYSTEM in node.values):
+        first_days = [release.out for release in dated_releases() if (release.field, release.value) == (SYSTEM, os_release) and release.out]
         if first_days and day < min(first_days):
-            name = names_of(SYSTEM, [system])[0]
+            name = names_of(SYSTEM, [os_release])[0]
             text = f"the cluster has passed a validation on {name} (the last known one is of {day_in_words(day)})"
             return [Assumption(text, (_VALIDATED_ON,), None, ask=True, why=f"{name} was released later.", if_so=text)]
     return []

@@ -37,14 +37,14 @@ from supportable.policy.tables.release_dates import dated_releases
 
 def find_lone_machine(assessment: Assessment, status: Status, problems: Sequence[Problem]) -> Machine | None:
     """Return the life cycles of a machine in support that is not known to be in a cluster. Its headline gives them first."""
-    # That is good news, so it needs all evidence to have been read.
+    # Such a headline reassures the user, so all evidence must have been read.
     if problems or assessment.evaluated.lost or assessment.doubts:
         return None
     if not leads_with_life_cycle(status, assessment.context.known) or _is_too_new(assessment, status):
         return None
     machine = find_machine(assessment.context, (*assessment.end_dates, *assessment.main_package_ends))
-    for application in assessment.programs:
-        machine = machine and application.add_to(machine)
+    for program in assessment.programs:
+        machine = machine and program.add_to(machine)
     return machine
 
 
@@ -78,7 +78,7 @@ def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Prob
     offers = [failure.offered for failure in assessment.evaluated_with_programs.failures if failure.bought]
     bought = tuple(dict.fromkeys(offers)) if is_identified else ()
     coming_ends = () if needs_action(status, problems) else assessment.end_dates_with_programs
-    ahead = [end.bought_ahead for end in coming_ends if end.bought_ahead]
+    bought_ahead = [end.bought_ahead for end in coming_ends if end.bought_ahead]
     scope = offer_scope(strict) if len(bought) == 1 else ""
 
     # A system that is in support may still get no more fixes.
@@ -89,7 +89,7 @@ def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Prob
     has_failed_items = status == SUPPORTED and any(bundle.remedies for bundle in assessment.stated.collected)
     return Caveats(
         bought=bought,
-        bought_ahead=tuple(dict.fromkeys(ahead)),
+        bought_ahead=tuple(dict.fromkeys(bought_ahead)),
         offer_scope=scope,
         has_failed_items=has_failed_items,
         lacks_fence_device=_lacks_fence_device(context.known),
@@ -107,10 +107,10 @@ def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Prob
 def _list_open_releases(assessment: Assessment, as_of: str) -> tuple[OpenRelease, ...]:
     """Return the words that could stand for several releases, each with those that have ended and the next end."""
     open_releases = []
-    for releases in assessment.normalised.release_sets:
-        next_end = releases.next_end.as_end() if releases.next_end else None
-        release = OpenRelease(releases.words, releases.ended, next_end)
-        if releases.field == SYSTEM:
+    for release_set in assessment.normalised.release_sets:
+        next_end = release_set.next_end.as_end() if release_set.next_end else None
+        release = OpenRelease(release_set.words, release_set.ended, next_end)
+        if release_set.field == SYSTEM:
             release = _add_levels_in_support(release, assessment.stated, as_of)
         open_releases.append(release)
     return tuple(open_releases)
@@ -126,18 +126,18 @@ def _find_superseded_update(assessment: Assessment, as_of: str) -> SupersededUpd
 
 def _add_levels_in_support(release: OpenRelease, stated: Deployment, as_of: str) -> OpenRelease:
     """Say which levels of a system such as `AIX 7.2` have not ended, if its pack has a command that shows the level."""
-    system = find_system_without_release(stated)
-    if not release.ended or system is None or not system.collect:
+    os_entry = find_system_without_release(stated)
+    if not release.ended or os_entry is None or not os_entry.collect:
         return release
-    available = set()
-    for entry in dated_releases():
-        if entry.field == SYSTEM and entry.out and entry.out <= as_of:
-            available.add(entry.value)
+    released_levels = set()
+    for dated_release in dated_releases():
+        if dated_release.field == SYSTEM and dated_release.out and dated_release.out <= as_of:
+            released_levels.add(dated_release.value)
     in_support = []
     for level, name in reversed(list_possible_releases(SYSTEM, stated).items()):
-        if level in available and name not in release.ended:
+        if level in released_levels and name not in release.ended:
             in_support.append(name)
-    return release._replace(in_support=tuple(in_support), collect=system.collect)
+    return release._replace(in_support=tuple(in_support), collect=os_entry.collect)
 
 
 def _lacks_fence_device(known: Deployment) -> bool:
@@ -155,7 +155,7 @@ def find_forbidden_elsewhere(assessment: Assessment) -> tuple[tuple[Problem, ...
         by_other_vendors = forbidden_elsewhere(assessment.stated, context, evaluated.strict)
         by_last_guide = [(problem,) for problem in warn_by_last_guide(assessment.stated, context, evaluated.strict)]
         return (*by_other_vendors, *by_last_guide)
-    # While the answer asks for the system, such a setting is among its findings.
+    # While the answer asks for the operating system, such a setting is listed among its problems.
     return ()
 
 

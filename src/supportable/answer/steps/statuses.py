@@ -53,14 +53,14 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     products += component_products(context.known)
     rows = _make_rows(products, normalised, evaluated, assumed, doubts)
 
-    # A main product that no rule speaks of rules out a yes.
+    # A main product that no rule covers rules out the status "supported".
     unchecked = []
     for product, row in zip(products, rows, strict=True):
         if row.status is RowStatus.NOT_CHECKED and _needs_a_rule(product, context):
             unchecked.append(product)
 
-    # A release that the packs do not date loses its yes too. It is not listed as unchecked, because `decide_status` already
-    # stops at it: a newer release is in `evaluated.newer`, and an undated one leaves a question without a rule, which is a gap.
+    # The row of a release that the packs do not date cannot be "supported" either. It is not listed as unchecked, because `decide_status`
+    # handles both cases: a newer release is "not covered", and an undated one leaves a question without a rule.
     newer_fields = {release.field for release in evaluated.newer}  # Such as that of RHEL 99.
     undated_fields = find_early_fields(evaluated.strict)  # The release is not out yet.
     if assumed.review is not None:
@@ -68,11 +68,11 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     stack = []
     for product, row in zip(products, rows, strict=True):
         # What ships with the operating system follows its release.
-        fields, stated = ([SYSTEM], [SYSTEM]) if product.with_system else (product.fields, product.values)
-        is_dated = newer_fields.isdisjoint(fields) and undated_fields.isdisjoint(stated)
-        stack.append(row if is_dated else _withdraw_yes(row))
+        fields, stated_fields = ([SYSTEM], [SYSTEM]) if product.with_system else (product.fields, product.values)
+        is_dated = newer_fields.isdisjoint(fields) and undated_fields.isdisjoint(stated_fields)
+        stack.append(row if is_dated else _withdraw_support(row))
 
-    # If no product is judged and none is missed, nothing would stand in the way of a yes.
+    # If no product is judged and none is listed as unchecked, the system would wrongly be "supported".
     says_nothing = not unchecked and all(row.status is RowStatus.NOT_CHECKED for row in stack)
     gaps = _find_gaps(context, assumed, says_nothing=says_nothing)
     if normalised.main_package:
@@ -93,8 +93,8 @@ def _make_rows(
         assumed.rules,
         failed=evaluated.counting,
         end_dates=assumed.end_dates,
-        is_identified=not _awaits_a_name(context, evaluated),
-        of_kinds={kind.names: alone.rules for kind, alone in zip(normalised.kinds, assumed.of_kinds, strict=True)},
+        is_identified=not _lacks_product_name(context, evaluated),
+        of_kinds={kind.names: of_kind.rules for kind, of_kind in zip(normalised.kinds, assumed.of_kinds, strict=True)},
     )
     waiting_rules = [outcome for outcome, _ in assumed.review.waiting] if assumed.review else []
     rows = make_stack(waiting=waiting_rules).rows()
@@ -103,7 +103,7 @@ def _make_rows(
     if not doubted_rules:
         return rows
 
-    # A rule in doubt counts as waiting, so its row loses the yes. The end date is not in doubt, and comes from the rows above.
+    # A rule in doubt counts as waiting, so its row becomes open. The end date is not in doubt, and comes from the rows above.
     doubted_rows = make_stack(waiting=waiting_rules + doubted_rules).rows()
     return tuple(doubted._replace(until=row.until) for doubted, row in zip(doubted_rows, rows, strict=True))
 
@@ -111,10 +111,10 @@ def _make_rows(
 def _list_doubted_rules(doubts: "Sequence[Doubt]", normalised: Normalised) -> list[ClauseOutcome]:
     """Return the rules that would fail if half-read words, such as "fencing is planned", mean what they might.
 
-    An unknown name under a key, such as `storage: Acme`, is left out. It gives no reason to suspect one product, and so withholds only
-    the yes of the whole system.
+    An unknown name under a key, such as `storage: Acme`, is left out. It gives no reason to suspect one product, and so affects only
+    the status of the whole system.
     """
-    values_of_keys = {written.words for written in normalised.stated.words if written.field}
+    values_of_keys = {phrase.words for phrase in normalised.stated.words if phrase.field}
     values_of_keys.update(normalised.accepted)  # Step 1 has moved these out of `words`.
     rules: list[ClauseOutcome] = []
     for doubt in doubts:
@@ -123,7 +123,7 @@ def _list_doubted_rules(doubts: "Sequence[Doubt]", normalised: Normalised) -> li
     return rules
 
 
-def _awaits_a_name(context: Context, evaluated: Evaluated) -> bool:
+def _lacks_product_name(context: Context, evaluated: Evaluated) -> bool:
     """Return whether the user has yet to name a main product. A row without a rule is then open instead of not checked."""
     if evaluated.runs_unknown_system:
         return False  # No further name would bring a rule.
@@ -168,7 +168,7 @@ def _needs_a_rule(product: Product, context: Context) -> bool:
     return not (is_part_of_os and context.os_elsewhere)
 
 
-def _withdraw_yes(row: StackRow) -> StackRow:
+def _withdraw_support(row: StackRow) -> StackRow:
     """Return the row as not checked, because the rules that passed were written for other releases. A failure stays."""
     if row.status not in (RowStatus.SUPPORTED, RowStatus.OPEN):
         return row

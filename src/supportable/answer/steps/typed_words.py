@@ -1,6 +1,6 @@
 """Part of step 4: lists which typed words were understood, not recognised, or accepted without a check.
 
-Each of `Deployment.words` is a phrase that the user typed, with the fields that it gave. `application: Tomcat 9` gives none,
+A deployment keeps each phrase that the user typed, with the fields that it gave. `application: Tomcat 9` gives none,
 so it is not understood. It also counts as undated software: an application that no pack knows.
 """
 
@@ -22,18 +22,20 @@ _USUALLY_INFERRED = frozenset({SERVICE, "workload.replicas"})
 def review_typed_words(assessment: Assessment, status: Status) -> TypedWords:
     """Return how the typed words were read, with what the status leaves out and what else the user could accept."""
     stated = assessment.stated
-    words = sort_typed_words(stated)
-    undated = [program.name for program in assessment.undated_programs if not program.lacks_release and not program.is_accepted]
-    vague = list_vague_programs(assessment)
-    words = words._replace(not_understood=(*words.not_understood, *vague, *undated), ambiguous=(*words.ambiguous, *vague))
-    has_unchecked_input = stated.accepted or stated.unchecked or words.not_understood
+    typed_words = sort_typed_words(stated)
+    undated_names = [program.name for program in assessment.undated_programs if not program.lacks_release and not program.is_accepted]
+    vague_names = list_vague_programs(assessment)
+    typed_words = typed_words._replace(
+        not_understood=(*typed_words.not_understood, *vague_names, *undated_names), ambiguous=(*typed_words.ambiguous, *vague_names)
+    )
+    has_unchecked_input = stated.accepted or stated.unchecked or typed_words.not_understood
     if not has_unchecked_input and status is not NOT_COVERED:
-        return words
+        return typed_words
     # Imported lazily for fast startup: most input is read and covered.
     from supportable.answer.steps.unchecked import add_clauses, list_acceptable, list_not_checked
 
-    words = words._replace(not_checked=list_not_checked(assessment), acceptable=list_acceptable(assessment, status))
-    return add_clauses(words, stated)._replace(undated_software=(*_list_undated_software(stated), *undated))
+    typed_words = typed_words._replace(not_checked=list_not_checked(assessment), acceptable=list_acceptable(assessment, status))
+    return add_clauses(typed_words, stated)._replace(undated_software=(*_list_undated_software(stated), *undated_names))
 
 
 def list_unread_texts(normalised: Normalised) -> list[tuple[str, Source]]:
@@ -47,7 +49,7 @@ def list_unread_texts(normalised: Normalised) -> list[tuple[str, Source]]:
     texts = [(clause, Source(USER_INPUT)) for clause in clauses if not any(words in clause for words in open_releases)]
     for phrase in (*stated.words, *normalised.accepted_words):
         is_in_clause = any(phrase.words in clause for clause in stated.unchecked)
-        # Words with a `text` have several possible meanings.
+        # An unread phrase that has a `meaning` is ambiguous.
         if phrase.is_unread and not (phrase.text or phrase.disputed or is_in_clause or phrase.words in open_releases):
             texts.append((phrase.words, phrase.source))
     return texts

@@ -20,26 +20,26 @@ def list_not_checked(assessment: Assessment) -> tuple[NotChecked, ...]:
 
 
 def list_acceptable(assessment: Assessment, status: Status) -> tuple[str, ...]:
-    """Return the names of what withholds a yes and can be accepted."""
-    # Acceptance lifts no doubt, so it would not lead to a verdict.
+    """Return the names of the things that rule out the status "supported", and that the user can accept without a check."""
+    # Accepting something removes no doubt, so it would not lead to a verdict.
     if status not in (OPEN, NOT_COVERED) or assessment.doubts:
         return ()
     stated = assessment.stated
-    unread = [words for words in stated.words if can_accept(words, stated)]
-    names = [spell_name(name_statement(words, stated)) for words in unread]
+    unread_phrases = [phrase for phrase in stated.words if can_accept(phrase, stated)]
+    names = [spell_name(name_statement(phrase, stated)) for phrase in unread_phrases]
     names += [spell_name(program.name) for program in assessment.undated_programs if not program.lacks_release and not program.is_accepted]
     if review := assessment.assumed.review:
         names += review.completeness.acceptable
     return tuple(dict.fromkeys(names))
 
 
-def add_clauses(words: TypedWords, deployment: Deployment) -> TypedWords:
-    """Add the unread clauses of a description. Once it is a system of its own, those that withhold no yes can be accepted."""
+def add_clauses(typed_words: TypedWords, deployment: Deployment) -> TypedWords:
+    """Add the parts of a typed description that were not read. Outside a question, mere remarks among them can be accepted."""
     clauses = [NotChecked(clause, accepted=is_among(clause, deployment.accepted)) for clause in deployment.unchecked]
-    words = words._replace(not_checked=tuple(dict.fromkeys((*words.not_checked, *clauses))))
-    read = [phrase.words for phrase in deployment.words if phrase.fields and not phrase.implied]
+    typed_words = typed_words._replace(not_checked=tuple(dict.fromkeys((*typed_words.not_checked, *clauses))))
+    understood_texts = [phrase.words for phrase in deployment.words if phrase.fields and not phrase.implied]
     remarks = [] if deployment.from_question else deployment.list_remarks()
-    return words._replace(
-        acceptable=(*words.acceptable, *(spell_name(clause) for clause in remarks if clause in words.quoted)),
-        is_partly_read=any(phrase in clause and phrase != clause for phrase in read for clause in words.quoted),
+    return typed_words._replace(
+        acceptable=(*typed_words.acceptable, *(spell_name(clause) for clause in remarks if clause in typed_words.quoted)),
+        is_partly_read=any(phrase in clause and phrase != clause for phrase in understood_texts for clause in typed_words.quoted),
     )
