@@ -1,4 +1,4 @@
-"""Says how old the knowledge is. Its age is that of the sources, not that of the day on which a copy was read."""
+"""Says how old the end dates are. Their age is that of their sources, not of the day on which a copy was read."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def life_cycles_note(dates_as_of: str, minor_dates_as_of: str = "") -> str:
 
 
 def old_life_cycles(dates_as_of: str) -> str:
-    """Return the words of the warning."""
+    """Return the words of the warning that the end dates are stale."""
     return f"end dates over six months old, last updated {day_in_words(dates_as_of)}"
 
 

@@ -24,24 +24,24 @@ def decide_apart_from_end(assessment: Assessment) -> PartialResult | None:
     """Return what the other rules say, or `None` if no life cycle has ended."""
     if not assessment.evaluated_with_programs.ended:
         return None
-    apart = assess_apart_from_end(assessment)
-    failures = apart.evaluated.certain
-    problems = problems_in_order(failures, Evaluator(apart.stated))
-    status = decide_status(apart)
-    assumed = list_assumptions(apart, status, ())
-    review = apart.assumed.review
-    rules = review.with_defaults.judged if review else apart.evaluated.strict
+    ignoring_ends = assess_apart_from_end(assessment)
+    failures = ignoring_ends.evaluated.certain
+    problems = problems_in_order(failures, Evaluator(ignoring_ends.stated))
+    status = decide_status(ignoring_ends)
+    assumed = list_assumptions(ignoring_ends, status, editions=())
+    review = ignoring_ends.assumed.review
+    rules = review.with_defaults.judged if review else ignoring_ends.evaluated.strict
     # A table of releases is about an application, which this system may not have.
-    has_application = PRODUCT in apart.context.known.values
+    has_application = PRODUCT in ignoring_ends.context.known.values
     ended_programs = [program for program in assessment.programs if any(failure.judged.gives_end_date for failure in program.failures)]
     ends = list_ends(assessment)
     final_ends = {end.text for end in ends if not any(map(end.is_earlier_phase_of, ends))}
     return PartialResult(
         status=status,
         objection=find_objection(problems, failures),
-        table=find_table(rules, assumed, apart.context.known) if has_application else None,
+        table=find_table(rules, assumed, ignoring_ends.context.known) if has_application else None,
         assumed=assumed,
-        questions=list_questions(apart, status, (), None) if status == OPEN else (),
+        questions=list_questions(ignoring_ends, status, editions=(), guess=None) if status == OPEN else (),
         ended_releases=len(final_ends) + len(ended_programs),
     )
 

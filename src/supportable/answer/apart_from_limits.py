@@ -17,22 +17,22 @@ from supportable.policy.engine.clauses import Level
 def assess_apart_from_limits(assessment: Assessment, deployment: Deployment) -> Assessment:
     """Return the assessment of a deployment with the rules that limit its support counted as passed, unless a purchase may lift them."""
     ignored: dict[str, ClauseOutcome] = {}
-    apart = assessment
+    ignoring_limits = assessment
     # A failure that repeats another is listed only once that one has passed, so this can take several rounds.
     while True:
-        certain = apart.evaluated_with_programs.certain
-        limiting = {failure.judged.clause.id: failure.judged for failure in certain if failure.level is Level.LIMITED}
-        if limiting.keys() <= ignored.keys():
-            return apart
-        ignored |= limiting
-        apart = _assess_ignoring(tuple(ignored.values()), assessment, deployment)
+        certain_failures = ignoring_limits.evaluated_with_programs.certain
+        limiting_rules = {failure.judged.clause.id: failure.judged for failure in certain_failures if failure.level is Level.LIMITED}
+        if limiting_rules.keys() <= ignored.keys():
+            return ignoring_limits
+        ignored |= limiting_rules
+        ignoring_limits = _assess_ignoring(tuple(ignored.values()), assessment, deployment)
 
 
 def _assess_ignoring(rules: tuple[ClauseOutcome, ...], assessment: Assessment, deployment: Deployment) -> Assessment:
     # What the first assessment has cached rests on the real outcomes.
-    memory = SharedCache()
+    cache = SharedCache()
 
-    def context_for(tried: Deployment) -> Context:
-        return assessment.normalised.context_for(tried)._replace(ignored=rules, memory=memory)
+    def context_for(deployment_to_try: Deployment) -> Context:
+        return assessment.normalised.context_for(deployment_to_try)._replace(ignored=rules, memory=cache)
 
     return assess(deployment, context_for)

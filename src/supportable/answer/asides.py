@@ -1,7 +1,7 @@
-"""Adds to a decision what the evidence has beside its facts (its asides): mentions and outsiders.
+"""Adds to a decision what the evidence holds besides its facts: mentions and outsiders.
 
 A mention is a release that a line in words names, such as "We run Ubuntu 18.04." above the output of a command. It becomes a
-question, never a fact. Only a mention that would be a problem changes the status: it withholds the yes.
+question, never a fact. Only a mention that would be a problem changes the status, from "supported" to "open".
 
 An outsider is a server outside the cluster, such as an Exchange 2013 server that is no member of the DAG. It is named if its
 support has ended.
@@ -33,25 +33,25 @@ from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.facts.single_server import implies_cluster, is_machine
 from supportable.pages.words import joined
 
-_OF_RELEASE = ("workload.edition", "workload.service_pack", "workload.cumulative_update")
-_CONFIRM = "Ask whoever wrote it, or look on a node"
+_RELEASE_DETAILS = ("workload.edition", "workload.service_pack", "workload.cumulative_update")
+_HOW_TO_CONFIRM = "Ask whoever wrote it, or look on a node"
 
 
 def add_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Return the decision with a question for what is only mentioned, and with the other servers whose support has ended."""
-    offered = _choose_mentions(asides.mentioned, deployment)
-    if offered and decision.status != NOT_SUPPORTED:
-        decision = _ask_to_confirm(decision, offered, deployment, context_for)
+    mentions = _choose_mentions(asides.mentioned, deployment)
+    if mentions and decision.status != NOT_SUPPORTED:
+        decision = _ask_to_confirm(decision, mentions, deployment, context_for)
 
     keys = drop_quoted_keys(asides.keys, decision.doubts)
-    other_groups = [str(entry.value) for entry in asides.outsiders if entry.field == OTHER_GROUP]
+    other_groups = [str(observation.value) for observation in asides.outsiders if observation.field == OTHER_GROUP]
     caveats = decision.caveats._replace(
         outsiders=tuple(_find_ended_outsiders(asides.outsiders, deployment, context_for, decision.as_of)),
         other_groups=tuple(dict.fromkeys(other_groups)),
         keys=keys,
         disputed_systems=name_disputed_systems(deployment),
     )
-    non_members = tuple(str(entry.item) for entry in asides.outsiders if entry.field == NO_MEMBER)
+    non_members = tuple(str(observation.item) for observation in asides.outsiders if observation.field == NO_MEMBER)
     return decision._replace(caveats=caveats, evidence=decision.evidence._replace(non_members=non_members))
 
 
@@ -63,44 +63,46 @@ def drop_quoted_keys(keys: KeyNotes, doubts: Sequence[Unsettled]) -> KeyNotes:
 
 def _choose_mentions(mentioned: Sequence[Observation], deployment: Deployment) -> list[Observation]:
     """Return the mentions of fields about which the evidence has nothing, from lines that it does not contradict."""
-    owners: tuple[Deployment | Item, ...] = (deployment, *deployment.nodes)
-    known = {observation.field for observation in deployment.unattributed}
+    fact_holders: tuple[Deployment | Item, ...] = (deployment, *deployment.nodes)
+    known_fields = {observation.field for observation in deployment.unattributed}
     contradicted_lines = set()
     for mention in mentioned:
-        for owner in owners:
-            if mention.field in owner.facts:
-                known.add(mention.field)
-                if owner.values.get(mention.field) != mention.value:
+        for holder in fact_holders:
+            if mention.field in holder.facts:
+                known_fields.add(mention.field)
+                if holder.values.get(mention.field) != mention.value:
                     contradicted_lines.add(mention.source)
 
-    offered = []
+    mentions = []
     for mention in mentioned:
-        if mention.field in known or mention.source in contradicted_lines:
+        if mention.field in known_fields or mention.source in contradicted_lines:
             continue
         # A minor release, an edition or an update is offered only with its release.
-        is_of_known_system = SYSTEM in known and mention.field.startswith("nodes.")
-        is_of_known_application = RELEASE in known and mention.field in _OF_RELEASE
+        is_of_known_system = SYSTEM in known_fields and mention.field.startswith("nodes.")
+        is_of_known_application = RELEASE in known_fields and mention.field in _RELEASE_DETAILS
         if not is_of_known_system and not is_of_known_application:
-            offered.append(mention)
-    names_a_release = any(mention.field in (SYSTEM, RELEASE) for mention in offered)
-    return offered if names_a_release else []
+            mentions.append(mention)
+    names_a_release = any(mention.field in (SYSTEM, RELEASE) for mention in mentions)
+    return mentions if names_a_release else []
 
 
-def _ask_to_confirm(decision: Decision, offered: Sequence[Observation], deployment: Deployment, context_for: ContextFor) -> Decision:
-    """Put the question whether the mentions are right first, with the decision that a yes would bring."""
-    fields = tuple(mention.field for mention in offered)
+def _ask_to_confirm(decision: Decision, mentions: Sequence[Observation], deployment: Deployment, context_for: ContextFor) -> Decision:
+    """Ask first whether the mentions are right, and record the decision that would follow if they are."""
+    fields = tuple(mention.field for mention in mentions)
     if not deployment.nodes and is_machine(deployment) and not any(map(implies_cluster, fields)):
         # Two placeholders would suggest a cluster, and the reply would not give the life cycle.
         deployment = deployment.with_nodes([Item(UNNAMED, {}, {})])
-    supposed = supposing(deployment, {mention.field: mention.value for mention in offered})
+    supposed = supposing(deployment, {mention.field: mention.value for mention in mentions})
     if_confirmed = decide(assess(derive(supposed), context_for), as_of=decision.as_of)
-    further = tuple((mention.field, mention.value) for mention in offered[1:] if mention.field != PRODUCT)
-    question = OpenQuestion(_word_question(offered), fields[:1], _CONFIRM, suggested=str(offered[0].value), suggested_with=further)
+    further_values = tuple((mention.field, mention.value) for mention in mentions[1:] if mention.field != PRODUCT)
+    question = OpenQuestion(
+        _word_question(mentions), fields[:1], _HOW_TO_CONFIRM, suggested=str(mentions[0].value), suggested_with=further_values
+    )
     if decision.status == SUPPORTED and if_confirmed.needs_action:
         assumed = decision.assumed
         if RELEASE in fields:
             # No default stands in for what the text speaks of.
-            assumed = tuple(entry for entry in assumed if PRODUCT not in entry.fields)
+            assumed = tuple(assumption for assumption in assumed if PRODUCT not in assumption.fields)
         decision = decision._replace(status=OPEN, supporting=(), assumed=assumed)
     others = [other for other in decision.questions if other.fields[0] not in fields]
     return decision._replace(
@@ -111,27 +113,27 @@ def _ask_to_confirm(decision: Decision, offered: Sequence[Observation], deployme
     )
 
 
-def _word_question(offered: Sequence[Observation]) -> str:
+def _word_question(mentions: Sequence[Observation]) -> str:
     """Return the question whether the lines are right, with what each names."""
-    files = {mention.source.file for mention in offered}
+    files = {mention.source.file for mention in mentions}
     by_line: dict[Source, dict[str, Value | Absence]] = {}
-    for mention in offered:
+    for mention in mentions:
         by_line.setdefault(mention.source, {})[mention.field] = mention.value
     if len(files) > 1:
         subject = "the text"
-        named = [f"{_name_products(values)} ({source})" for source, values in by_line.items()]
+        descriptions = [f"{_name_products(values)} ({source})" for source, values in by_line.items()]
     else:
         subject = files.pop()
-        named = [f"{_name_products(values)} (line {source.line})" for source, values in by_line.items()]
-    return f"Is {subject} right that this is {joined(named)}?"
+        descriptions = [f"{_name_products(values)} (line {source.line})" for source, values in by_line.items()]
+    return f"Is {subject} right that this is {joined(descriptions)}?"
 
 
 def _name_products(values: Mapping[str, Value | Absence]) -> str:
     """Return the products among these values, the application with its edition and updates."""
     software = []
     if RELEASE in values:
-        of_release = [name_of(field, value) for field, value in values.items() if field in _OF_RELEASE]
-        software.append(" ".join([name_of(RELEASE, values[RELEASE]), *of_release]))
+        details = [name_of(field, value) for field, value in values.items() if field in _RELEASE_DETAILS]
+        software.append(" ".join([name_of(RELEASE, values[RELEASE]), *details]))
     software += [name_of(field, values[field]) for field in ("workload.topology", "cluster.service") if field in values]
     system = system_name(values) if SYSTEM in values else ""
     return " on ".join(filter(None, (" with ".join(software), system)))
@@ -142,16 +144,16 @@ def _find_ended_outsiders(
 ) -> Iterator[Outsiders]:
     """Yield each release outside the cluster whose life cycle has ended."""
     machines: dict[tuple[str, str], list[str]] = {}
-    for entry in outsiders:
-        if entry.field in (RELEASE, SYSTEM):
-            names = machines.setdefault((entry.field, str(entry.value)), [])
-            if entry.item and entry.item not in names:
-                names.append(entry.item)
+    for observation in outsiders:
+        if observation.field in (RELEASE, SYSTEM):
+            names = machines.setdefault((observation.field, str(observation.value)), [])
+            if observation.item and observation.item not in names:
+                names.append(observation.item)
     for (field, release), names in machines.items():
-        alone = _assemble_alone(field, release)
-        clauses = [clause for compiled in context_for(alone).packs for clause in compiled.pack.clauses]
+        machine = _assemble_alone(field, release)
+        clauses = [clause for compiled in context_for(machine).packs for clause in compiled.pack.clauses]
         life_cycles = {clause.id for clause in clauses if clause.life_cycle}
-        problems = decide(assess(alone, context_for), as_of=as_of).findings
+        problems = decide(assess(machine, context_for), as_of=as_of).findings
         ends = [problem for problem in problems if problem.clause in life_cycles]
         if ends:
             yield Outsiders(tuple(names), name_of(field, release), ends[0], are_outside=deployment.node_list.complete)

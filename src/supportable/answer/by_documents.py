@@ -33,24 +33,26 @@ from supportable.policy.engine.compile import CODE_TRUE
 from supportable.verdict.waivers import waive
 
 
-def answer_by_documents(judgement: Judgement, documents: Sequence[str], whole: Assessment, keys: KeyNotes) -> Answer:
-    """Return the answer for a judgement by some documents. `whole` is the assessment by all, for the life cycles.
+def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_assessment: Assessment, keys: KeyNotes) -> Answer:
+    """Return the answer for a judgement by some documents. `full_assessment` is the assessment by all, for the life cycles.
 
     `keys` has the lines of a deployment file that were not read.
     """
     packs = judgement.packs
-    context = whole.context._replace(packs=tuple(waive(compiled, judgement.waivers) for compiled in packs))
-    strict = context.run(context.known)
-    failed = failures(context.known, failing(strict), strict)
-    problems = problems_in_order(failed, Evaluator(whole.stated))
+    context = full_assessment.context._replace(packs=tuple(waive(compiled, judgement.waivers) for compiled in packs))
+    strict_outcomes = context.run(context.known)
+    failed = failures(context.known, failing(strict_outcomes), strict_outcomes)
+    problems = problems_in_order(failed, Evaluator(full_assessment.stated))
 
-    with_defaults = apply_defaults(context, strict=strict)
-    assumed = tuple(assumptions(context, with_defaults, strict, failed=failing(strict), answered=set()))
+    with_defaults = apply_defaults(context, strict_outcomes=strict_outcomes)
+    assumed = tuple(assumptions(context, with_defaults, strict_outcomes, failed=failing(strict_outcomes), answered=set()))
     questions = _list_questions(with_defaults, context)
-    words = sort_typed_words(whole.stated)
+    typed_words = sort_typed_words(full_assessment.stated)
     result = PartialResult(
         status=_choose_status(
-            problems, with_defaults, lacks_facts=bool(questions or words.not_understood or whole.evaluated.lost or whole.doubts)
+            problems,
+            with_defaults,
+            lacks_facts=bool(questions or typed_words.not_understood or full_assessment.evaluated.lost or full_assessment.doubts),
         ),
         objection=find_objection(problems, failed),
         table=find_table(with_defaults.judged, assumed, context.known),
@@ -58,27 +60,27 @@ def answer_by_documents(judgement: Judgement, documents: Sequence[str], whole: A
         questions=questions,
     )
 
-    cited = {}
+    cited_documents = {}
     for compiled in packs:
         for document in compiled.pack.documents:
             if document.id in documents:
-                cited[document.id] = Cited(compiled.pack.issuer, document.id, document.title)
-    shown = {problem.text for problem in problems}
-    ends = [end for end in list_ends(whole) if end.text not in shown]
-    doubts = tuple(doubt.record for doubt in whole.doubts)
+                cited_documents[document.id] = Cited(compiled.pack.issuer, document.id, document.title)
+    shown_texts = {problem.text for problem in problems}
+    ends = [end for end in list_ends(full_assessment) if end.text not in shown_texts]
+    doubts = tuple(doubt.record for doubt in full_assessment.doubts)
     decision = Decision(
         # The status gives only the colour, which must not be green for an ended system.
         status=ends[0].status if ends else result.status,
         as_of=judgement.as_of,
         findings=problems,
         questions=questions,
-        lost=whole.evaluated.lost,
+        lost=full_assessment.evaluated.lost,
         doubts=doubts,
-        words=words,
+        words=typed_words,
         caveats=Caveats(keys=drop_quoted_keys(keys, doubts)),
         about=POINT,
     )
-    headline = describe_documents_result(result, list(cited.values()))
+    headline = describe_documents_result(result, list(cited_documents.values()))
     return put_into_words(decision, Frame(headline, notes=(*describe_losses(decision), *describe_doubts(decision), describe_ends(ends))))
 
 
@@ -92,6 +94,6 @@ def _choose_status(problems: Sequence[Problem], with_defaults: WithDefaults, *, 
         return problems[0].status
     if lacks_facts:
         return OPEN
-    is_silent = bool(list(with_defaults.undecided()))
+    has_undecided_rule = bool(list(with_defaults.undecided()))
     has_passed = any(rule.clause.kind == "requirement" and rule.code == CODE_TRUE for rule in with_defaults.judged)
-    return SUPPORTED if has_passed and not is_silent else NOT_COVERED
+    return SUPPORTED if has_passed and not has_undecided_rule else NOT_COVERED

@@ -1,9 +1,9 @@
 """Combines the decisions on several systems, given by name, in one of two ways.
 
-With `one_of`, the user has one of them, and only the rows and dates that all share are true of it.
-With `all_of`, the user has all of them: each keeps its rows and dates, and the worst decides.
+With `combine_candidates`, the user has one of them, and only the rows and dates that all share are true of it.
+With `combine_systems`, the user has all of them: each keeps its rows and dates, and the worst decides.
 
-If one system is supported and another has limited support, `one_of` is "open" and compares them, and `all_of` is "limited".
+If one system is supported and another has limited support, the first gives "open" and compares them, and the second gives "limited".
 """
 
 from __future__ import annotations
@@ -33,17 +33,17 @@ Item = TypeVar("Item", bound=Hashable)
 def one_of(by_name: Mapping[str, Decision]) -> Decision:
     """Return what can be said without knowing which system is meant. Where they differ, the decision compares them."""
     decisions = list(by_name.values())
-    whole = keep_shared(_join(decisions), decisions)
+    combined = keep_shared(_join(decisions), decisions)
     if _agree(decisions):
-        return whole._replace(leading_problems=_list_shared_problems(decisions))
+        return combined._replace(leading_problems=_list_shared_problems(decisions))
     statuses = {decision.status for decision in decisions}
     if statuses == REFUSED:
         # A problem that ends all support for only some of them must not lead.
         limited = next(decision for decision in decisions if decision.status == LIMITED)
-        whole = whole._replace(status=LIMITED, leading_problems=_list_shared_problems([limited]))
+        combined = combined._replace(status=LIMITED, leading_problems=_list_shared_problems([limited]))
     elif len(statuses) > 1 or statuses == {NOT_COVERED}:
-        whole = whole._replace(status=OPEN, expiry=None)
-    return _compare(whole, by_name)
+        combined = combined._replace(status=OPEN, expiry=None)
+    return _compare(combined, by_name)
 
 
 def keep_shared(decision: Decision, candidates: Sequence[Decision]) -> Decision:
@@ -60,12 +60,12 @@ def keep_shared(decision: Decision, candidates: Sequence[Decision]) -> Decision:
 
 def _keep_release_choice(decision: Decision, candidates: Sequence[Decision]) -> tuple[Assumption, ...]:
     """Return the decision's assumptions. If an ended release of the application fits any candidate, its condition is among them."""
-    if decision.status != SUPPORTED or any(entry.is_release_choice for entry in decision.assumed):
+    if decision.status != SUPPORTED or any(assumption.is_release_choice for assumption in decision.assumed):
         return decision.assumed
     for candidate in candidates:
-        for entry in candidate.assumed:
-            if entry.is_release_choice:
-                return (entry, *decision.assumed)
+        for assumption in candidate.assumed:
+            if assumption.is_release_choice:
+                return (assumption, *decision.assumed)
     return decision.assumed
 
 
@@ -73,27 +73,27 @@ def all_of(by_name: Mapping[str, Decision]) -> Decision:
     """Return the decision of the worst system, with the rows, problems and ends of all. It names the worst unless all agree."""
     decisions = sorted(by_name.values(), key=rank)
     worst = decisions[0]
-    ends = sorted(_unite(decision.ends for decision in decisions), key=lambda end: end.day)
+    ends = sorted(_union(decision.ends for decision in decisions), key=lambda end: end.day)
     expiries = [decision.expiry for decision in decisions if decision.expiry]
-    whole = _join(decisions)._replace(
+    combined = _join(decisions)._replace(
         stack=_unite_rows(decisions),
         ends=tuple(ends),
         expiry=min(expiries, key=lambda end: end.day, default=None),
-        next_steps=_unite(decision.next_steps for decision in decisions),
+        next_steps=_union(decision.next_steps for decision in decisions),
     )
     if worst.status == NOT_SUPPORTED:
         # Nothing can change the status any more.
-        whole = whole._replace(assumed=(), expiry=None)
+        combined = combined._replace(assumed=(), expiry=None)
     elif worst.apart_from_limits:
-        apart = {name: decision.apart_from_limits or decision for name, decision in by_name.items()}
-        whole = whole._replace(apart_from_limits=all_of(apart))
+        without_limits = {name: decision.apart_from_limits or decision for name, decision in by_name.items()}
+        combined = combined._replace(apart_from_limits=all_of(without_limits))
     elif worst.depends_on_purchase:
-        whole = whole._replace(expiry=None)
+        combined = combined._replace(expiry=None)
 
-    deciding = tuple(name for name, decision in by_name.items() if rank(decision) == rank(worst))
-    if len(deciding) < len(by_name):
-        return whole._replace(point=Worst(deciding), supporting=(), leading_problems=_list_shared_problems([worst]))
-    return whole if _agree(decisions) else _compare(whole, by_name)
+    worst_names = tuple(name for name, decision in by_name.items() if rank(decision) == rank(worst))
+    if len(worst_names) < len(by_name):
+        return combined._replace(point=Worst(worst_names), supporting=(), leading_problems=_list_shared_problems([worst]))
+    return combined if _agree(decisions) else _compare(combined, by_name)
 
 
 def rank(decision: Decision) -> tuple[bool, int]:
@@ -129,10 +129,10 @@ def _identify_reason(decision: Decision) -> tuple[object, ...]:
     return decision.status, [question.fields for question in decision.questions[:1]], decision.waiting_rule
 
 
-def _compare(whole: Decision, by_name: Mapping[str, Decision]) -> Decision:
+def _compare(combined: Decision, by_name: Mapping[str, Decision]) -> Decision:
     """Return the decision as a comparison, without the remarks that are true only of the first system."""
     comparison = Comparison(tuple(by_name.items()))
-    return whole._replace(point=comparison, caveats=Caveats(), waiting_rule="")
+    return combined._replace(point=comparison, caveats=Caveats(), waiting_rule="")
 
 
 def _identify_result(row: StackRow) -> Hashable:
@@ -145,16 +145,16 @@ def _unite_rows(decisions: Sequence[Decision]) -> tuple[StackRow, ...]:
     for decision in decisions:
         for row in decision.stack:
             by_product.setdefault((row.layer, row.product, row.nodes), []).append(row)
-    rows = [min(alike, key=_rank_row) for alike in by_product.values()]
+    rows = [min(product_rows, key=_rank_row) for product_rows in by_product.values()]
     return tuple(sorted(rows, key=lambda row: list(Layer).index(row.layer)))
 
 
 def _unite_assumptions(decisions: Sequence[Decision]) -> tuple[Assumption, ...]:
     """Return each assumption once, with the first of its examples."""
-    united: dict[Assumption, Assumption] = {}
+    assumptions: dict[Assumption, Assumption] = {}
     for assumption in chain.from_iterable(decision.assumed for decision in decisions):
-        united.setdefault(assumption._replace(example=None), assumption)
-    return tuple(united.values())
+        assumptions.setdefault(assumption._replace(example=None), assumption)
+    return tuple(assumptions.values())
 
 
 def _rank_row(row: StackRow) -> tuple[int, str]:
@@ -165,20 +165,20 @@ def _join(decisions: Sequence[Decision]) -> Decision:
     """Return the first decision with the problems, passed checks, assumptions and gaps of all."""
     return decisions[0]._replace(
         about=SEVERAL,
-        involved=_unite(decision.involved for decision in decisions),
-        supporting=_unite(decision.supporting for decision in decisions),
-        findings=_unite(decision.findings for decision in decisions),
-        forbidden_elsewhere=_unite(decision.forbidden_elsewhere for decision in decisions),
-        fine=_unite(decision.fine for decision in decisions),
+        involved=_union(decision.involved for decision in decisions),
+        supporting=_union(decision.supporting for decision in decisions),
+        findings=_union(decision.findings for decision in decisions),
+        forbidden_elsewhere=_union(decision.forbidden_elsewhere for decision in decisions),
+        fine=_union(decision.fine for decision in decisions),
         assumed=_unite_assumptions(decisions),
-        gaps=_unite(decision.gaps for decision in decisions),
-        unchecked=_unite(decision.unchecked for decision in decisions),
-        lost=_unite(decision.lost for decision in decisions),
-        doubts=_unite(decision.doubts for decision in decisions),
+        gaps=_union(decision.gaps for decision in decisions),
+        unchecked=_union(decision.unchecked for decision in decisions),
+        lost=_union(decision.lost for decision in decisions),
+        doubts=_union(decision.doubts for decision in decisions),
         caveats=decisions[0].caveats._replace(
-            bought=_unite(decision.caveats.bought for decision in decisions),
-            bought_ahead=_unite(decision.caveats.bought_ahead for decision in decisions),
-            ended_fixes=_unite(decision.caveats.ended_fixes for decision in decisions),
+            bought=_union(decision.caveats.bought for decision in decisions),
+            bought_ahead=_union(decision.caveats.bought_ahead for decision in decisions),
+            ended_fixes=_union(decision.caveats.ended_fixes for decision in decisions),
         ),
         words=_join_words([decision.words for decision in decisions]),
         details=_join_details([decision.details for decision in decisions]),
@@ -186,14 +186,14 @@ def _join(decisions: Sequence[Decision]) -> Decision:
 
 
 def _join_words(parts: Sequence[TypedWords]) -> TypedWords:
-    understood = {entry.words: entry for part in parts for entry in part.understood}
+    understood = {phrase.words: phrase for part in parts for phrase in part.understood}
     return TypedWords(
         understood=tuple(understood.values()),
-        not_understood=_unite(part.not_understood for part in parts),
-        ambiguous=_unite(part.ambiguous for part in parts),
-        warnings=_unite(part.warnings for part in parts),
-        not_checked=_unite(part.not_checked for part in parts),
-        acceptable=_unite(part.acceptable for part in parts),
+        not_understood=_union(part.not_understood for part in parts),
+        ambiguous=_union(part.ambiguous for part in parts),
+        warnings=_union(part.warnings for part in parts),
+        not_checked=_union(part.not_checked for part in parts),
+        acceptable=_union(part.acceptable for part in parts),
     )
 
 
@@ -202,15 +202,15 @@ def _join_details(parts: Sequence[Details]) -> Details:
     traps = {says: fault for part in parts for says, fault in part.traps.items()}
     return parts[0]._replace(
         third_party=tuple(third_party.values()),
-        advice=_unite(part.advice for part in parts),
-        not_judged=_unite(part.not_judged for part in parts),
+        advice=_union(part.advice for part in parts),
+        not_judged=_union(part.not_judged for part in parts),
         traps=dict(list(traps.items())[:TRAPS_MAX]),
-        contradictions=_unite(part.contradictions for part in parts),
-        silent=_unite(part.silent for part in parts),
-        looked_for=_unite(part.looked_for for part in parts),
+        contradictions=_union(part.contradictions for part in parts),
+        silent=_union(part.silent for part in parts),
+        looked_for=_union(part.looked_for for part in parts),
     )
 
 
-def _unite(lists: Iterable[Iterable[Item]]) -> tuple[Item, ...]:
+def _union(lists: Iterable[Iterable[Item]]) -> tuple[Item, ...]:
     """Return the items of all lists in order, each once."""
     return tuple(dict.fromkeys(chain.from_iterable(lists)))

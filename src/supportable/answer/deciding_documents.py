@@ -42,25 +42,25 @@ def find_table(rules: Sequence[ClauseOutcome], assumed: Sequence[Assumption], kn
         return None
     table = max(tables, key=lambda rule: (SERVICE in rule.fields, len(rule.required), -rule.code))
 
-    of_document: set[str] = set()
+    document_fields: set[str] = set()
     for rule in rules:
         if rule.can_lower_status and rule.clause.citation.document == table.clause.citation.document:
-            of_document |= rule.required
-    for_table = [entry for entry in assumed if table.required.intersection(entry.fields)]
-    for_document = [entry for entry in assumed if entry.if_so and of_document.intersection(entry.fields)]
-    conditions = list(dict.fromkeys((*for_table, *for_document)))
+            document_fields |= rule.required
+    table_assumptions = [assumption for assumption in assumed if table.required.intersection(assumption.fields)]
+    document_assumptions = [assumption for assumption in assumed if assumption.if_so and document_fields.intersection(assumption.fields)]
+    conditions = list(dict.fromkeys((*table_assumptions, *document_assumptions)))
     # A table for one cluster service says nothing while the cluster's is unknown.
     pairs = pairs_of(table.clause, table.pack) if SERVICE in known.values else []
     if pairs:
         # The rows say more exactly what was assumed for the table.
-        conditions = [entry for entry in for_document if entry not in for_table]
+        conditions = [assumption for assumption in document_assumptions if assumption not in table_assumptions]
     nearest = _find_nearest(pairs, known)
     # If no row can fit, that is so even while it is open whether a later document applies.
-    lists = FALSE if nearest else {CODE_TRUE: TRUE, CODE_FALSE: FALSE}.get(table.code, UNKNOWN)
+    is_listed = FALSE if nearest else {CODE_TRUE: TRUE, CODE_FALSE: FALSE}.get(table.code, UNKNOWN)
     return TableResult(
         document=cite(table),
         clause=table.clause.id,
-        lists=lists,
+        lists=is_listed,
         is_for_clusters=SERVICE in table.fields,
         assumed=tuple(conditions),
         needs=nearest or _find_unstated(pairs, known),

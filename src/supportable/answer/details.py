@@ -36,10 +36,10 @@ _VERSION = "nodes.cluster_stack_version"
 def add_details(decision: Decision, assessment: Assessment, judgement: Judgement) -> Decision:
     """Return the decision with its details."""
     review = assessment.assumed.review
-    fine = decision.fine
+    passed_checks = decision.fine
     if review is not None:
-        fine += tuple(passed_checks_of(review.completeness, review.with_defaults, assessment.end_dates))
-    details = _find_details(assessment, judgement, decision, fine)
+        passed_checks += tuple(passed_checks_of(review.completeness, review.with_defaults, assessment.end_dates))
+    details = _find_details(assessment, judgement, decision, passed_checks)
     if decision.words.not_understood:
         # Imported lazily for fast startup: most input is understood.
         from supportable.answer.notes.unknown_cluster import try_as_cluster_software
@@ -53,7 +53,7 @@ def add_details(decision: Decision, assessment: Assessment, judgement: Judgement
         stack = _show_expiry(stack, deadlines[0])
     return decision._replace(
         stack=stack,
-        fine=fine,
+        fine=passed_checks,
         ends=tuple(end.as_end() for end in deadlines),
         caveats=decision.caveats._replace(invalid_waivers=_list_invalid_waivers(judgement), states=states),
         evidence=evidence_notes(decision, judgement.deployment, judgement.unread, judgement.silent),
@@ -62,18 +62,18 @@ def add_details(decision: Decision, assessment: Assessment, judgement: Judgement
 
 
 def _show_expiry(stack: tuple[StackRow, ...], expiry: EndDate) -> tuple[StackRow, ...]:
-    """Give the last day of a yes to the rows that it is about, unless a life cycle ends on that day."""
+    """Add the last day of support to the rows that it is about, unless a life cycle ends on that day."""
     if expiry.kind is EndKind.STREAM:
-        ending = [row for row in stack if row.needs_updates]
+        ending_rows = [row for row in stack if row.needs_updates]
     elif any(row.until == expiry.day for row in stack):
         return stack
     else:
         # A rule counts for its vendor's highest product, and for those that have their status from the same rules.
-        of_vendor = [row for row in stack if row.issuer == expiry.rule.pack.issuer]
-        ending = [row for row in of_vendor if row.clauses == of_vendor[0].clauses]
+        vendor_rows = [row for row in stack if row.issuer == expiry.rule.pack.issuer]
+        ending_rows = [row for row in vendor_rows if row.clauses == vendor_rows[0].clauses]
     rows = []
     for row in stack:
-        ends_earlier = row in ending and row.until != expiry.day
+        ends_earlier = row in ending_rows and row.until != expiry.day
         rows.append(row._replace(earlier_end=expiry.day) if ends_earlier else row)
     return tuple(rows)
 
@@ -85,17 +85,17 @@ def _list_invalid_waivers(judgement: Judgement) -> tuple[InvalidWaiver, ...]:
 
 def _count_installed(assessment: Assessment) -> InstalledPrograms:
     undated = [program for program in assessment.sorted_programs.undated if program.presence is Presence.INSTALLED]
-    dated = sum(judged.program.presence is Presence.INSTALLED for judged in assessment.programs)
+    dated = sum(judged_program.program.presence is Presence.INSTALLED for judged_program in assessment.programs)
     if not undated:
         return InstalledPrograms(dated)
     # Imported lazily for fast startup: most input has no such list.
     from supportable.program_dates.names import find_package
 
     names = sorted({program.full_name for program in undated}, key=lambda name: (name.casefold(), name))
-    return InstalledPrograms(dated, tuple(names), is_whole_list=not all(find_package(entry.name, entry.version) for entry in undated))
+    return InstalledPrograms(dated, tuple(names), is_whole_list=not all(find_package(program.name, program.version) for program in undated))
 
 
-def _find_details(assessment: Assessment, judgement: Judgement, decision: Decision, fine: Sequence[PassedCheck]) -> Details:
+def _find_details(assessment: Assessment, judgement: Judgement, decision: Decision, passed_checks: Sequence[PassedCheck]) -> Details:
     status = decision.status
     context, known = assessment.context, assessment.context.known
     evaluated, review = assessment.evaluated, assessment.assumed.review
@@ -115,32 +115,32 @@ def _find_details(assessment: Assessment, judgement: Judgement, decision: Decisi
 
         missing = find_missing_documents(context.looked_for, known, fields=completeness.about, silent=completeness.silent)
         details = details._replace(silent=cite_silent_documents(completeness.silent), looked_for=missing)
-    fatal = [failure.judged for failure in evaluated.certain if failure.level is Level.UNSUPPORTED]
+    fatal_rules = [failure.judged for failure in evaluated.certain if failure.level is Level.UNSUPPORTED]
     unjudged = _list_unjudged_fields(assessment, decision, with_defaults.judged)
     if status in (SUPPORTED, OPEN, NOT_COVERED):
         # These statuses may hide a fault. A trap is an assumption about one of the things that most often end support.
         in_doubt = [doubt.record.field for doubt in assessment.doubts]
         details = details._replace(traps=find_traps(known, with_defaults.deployment, assessment.assumptions, in_doubt))
     return details._replace(
-        third_party=component_notes(known, with_defaults.judged, fatal),
+        third_party=component_notes(known, with_defaults.judged, fatal_rules),
         unjudged_values={field: _name_values(field, assessment.stated) for field in unjudged},
         not_judged=written_by_the_user(unjudged, judgement.deployment, collected),
-        advice=() if fatal else advice_of(with_defaults.judged, known),
-        contradictions=find_contradictions(decision.findings, fine, context, with_defaults),
+        advice=() if fatal_rules else advice_of(with_defaults.judged, known),
+        contradictions=find_contradictions(decision.findings, passed_checks, context, with_defaults),
     )
 
 
 def _list_unjudged_fields(assessment: Assessment, decision: Decision, outcomes: Sequence[ClauseOutcome]) -> tuple[str, ...]:
     """Return the stated fields that made no difference, because no rule for this system reads them."""
-    unread = not_judged(assessment.stated, reads_of(assessment.context, outcomes))
+    unjudged_fields = not_judged(assessment.stated, reads_of(assessment.context, outcomes))
     # No rule applies to extended support before it begins, but it has moved an end date.
-    extended = {end.field for end in assessment.end_dates if end.bought_ahead}
-    if any(application.uses_extension for application in assessment.programs):
-        extended.add(RELEASE)
-    confirming = find_confirmations(assessment.context.known) if unread else set()
+    extended_fields = {end.field for end in assessment.end_dates if end.bought_ahead}
+    if any(program.uses_extension for program in assessment.programs):
+        extended_fields.add(RELEASE)
+    confirming_fields = find_confirmations(assessment.context.known) if unjudged_fields else set()
     unjudged = []
-    for field in unread:
-        if EXTENDED_RELEASES.get(field) not in extended and field not in confirming:
+    for field in unjudged_fields:
+        if EXTENDED_RELEASES.get(field) not in extended_fields and field not in confirming_fields:
             unjudged.append(field)
     if decision.caveats.is_missing_witness_unchecked:
         unjudged.append(WITNESS)
@@ -158,10 +158,13 @@ def find_cluster_states(stated: Deployment) -> Iterator[ClusterState]:
     values = stated.values
     if values.get("cluster.maintenance_mode") is True:
         yield ClusterState.IN_MAINTENANCE
-    has_other_way = values.get("cluster.no_quorum_policy") == "ignore" or values.get("cluster.quorum_devices", 0) not in (0, ABSENT)
+    keeps_quorum_otherwise = values.get("cluster.no_quorum_policy") == "ignore" or values.get("cluster.quorum_devices", 0) not in (
+        0,
+        ABSENT,
+    )
     # Cluster software without a messaging stack has no such option.
     lacks_option = values.get("cluster.stack", ABSENT) is not ABSENT and values.get("cluster.two_node") is ABSENT
-    if lacks_option and len(stated.nodes) == 2 and not has_other_way:
+    if lacks_option and len(stated.nodes) == 2 and not keeps_quorum_otherwise:
         yield ClusterState.PAIR_NEEDS_BOTH
     # Some sources give the package's release after the version, and others do not.
     versions = {str(node.values[_VERSION]).partition("-")[0] for node in stated.nodes if _VERSION in node.values}

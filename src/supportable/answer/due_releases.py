@@ -193,10 +193,10 @@ def _add_targets(
     for product in dict.fromkeys((*ended_hosts, *products)):
         due = due_releases[product]
         deadline = max(due.day or "", as_of)
-        found = target_chooser.choose(due.field, due.nodes, deadline)
-        steps[product] = steps[product]._replace(targets=found)
-        if product in ended_hosts and found:
-            target_chooser.start_after_first_stop(found[0], due.nodes)
+        chosen_targets = target_chooser.choose(due.field, due.nodes, deadline)
+        steps[product] = steps[product]._replace(targets=chosen_targets)
+        if product in ended_hosts and chosen_targets:
+            target_chooser.start_after_first_stop(chosen_targets[0], due.nodes)
 
 
 def _choose_first(due_releases: Iterable[_DueRelease]) -> dict[_Product, _DueRelease]:

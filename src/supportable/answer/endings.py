@@ -23,17 +23,17 @@ class Ending(NamedTuple):
 
 
 def name_deadline(text: str) -> str:
-    """Return what happens on the day of an ending, for a subject line. Our margin after a planned end is no end of support."""
+    """Return what happens on the day of an ending, for a subject line. The margin after a planned end is no end of support."""
     # The console stores only the day and the text of an ending.
     return "an update is due" if text.startswith(TIME_TO_UPDATE) else "support ends"
 
 
 def coming_ends(assessment: Assessment) -> tuple[Ending, ...]:
     """Return the next end of each release that is in full or limited support, and the end of extended support that was bought."""
-    limited = _fields_with_limited_support(assessment) if any(end.is_later_phase for end in assessment.end_dates) else set()
+    limited_fields = _fields_with_limited_support(assessment) if any(end.is_later_phase for end in assessment.end_dates) else set()
     first_days: dict[str, str] = {}
     for end in assessment.end_dates_with_programs:
-        if end.ends_support or (end.kind is EndKind.LIFE_CYCLE and end.field in limited):
+        if end.ends_support or (end.kind is EndKind.LIFE_CYCLE and end.field in limited_fields):
             first_days.setdefault(end.text, end.day)
     return tuple(sorted(Ending(day, text) for text, day in first_days.items()))
 
@@ -41,22 +41,22 @@ def coming_ends(assessment: Assessment) -> tuple[Ending, ...]:
 def list_system_ends(answer: Answer) -> list[End]:
     """Return the ends that no release shows by itself: of update streams, and of other dated tables on any other day."""
     ends = answer.outlook.deadlines
-    explained = {end.day for end in ends if end.ends_support}
-    return [end for end in ends if end.kind is EndKind.STREAM or (end.kind is EndKind.RULE and end.day not in explained)]
+    explained_days = {end.day for end in ends if end.ends_support}
+    return [end for end in ends if end.kind is EndKind.STREAM or (end.kind is EndKind.RULE and end.day not in explained_days)]
 
 
 def _fields_with_limited_support(assessment: Assessment) -> set[str | None]:
     """Return the fields of the releases that have limited support for certain, and no extended support."""
     evaluator = Evaluator(assessment.stated, assessment.context.memory)
-    limited, others = set(), set()
+    limited_fields, other_fields = set(), set()
     for failure in assessment.failures:
         if not failure.judged.clause.life_cycle:
             continue
         if not failure.bought and all(problem.status == LIMITED and not problem.unless for problem in problems_of(failure, evaluator)):
-            limited.add(release_field(failure.judged))
+            limited_fields.add(release_field(failure.judged))
         else:
-            others.add(release_field(failure.judged))
-    return limited - others
+            other_fields.add(release_field(failure.judged))
+    return limited_fields - other_fields
 
 
 def past_ends(assessment: Assessment) -> tuple[Problem, ...]:

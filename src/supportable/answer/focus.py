@@ -82,7 +82,7 @@ class Focus(NamedTuple):
 
 
 class Inspection:
-    """The rules behind one answer, evaluated with its assumptions."""
+    """Looks into the rules behind one answer, evaluated with the answer's assumptions."""
 
     def __init__(self, judgement: Judgement, answer: Answer, assessment: Assessment | None = None) -> None:
         self._answer, self._judgement = answer, judgement
@@ -93,42 +93,42 @@ class Inspection:
     def _with_defaults(self) -> WithDefaults:
         if review := self._assessment.assumed.review:
             return review.with_defaults
-        return apply_defaults(self._context, strict=self._assessment.evaluated.strict)
+        return apply_defaults(self._context, strict_outcomes=self._assessment.evaluated.strict)
 
     @cached_property
     def _reads(self) -> Reads:
         # The answer also reports a rule that fails whatever an unstated fact is, or that applies to only one kind of node.
         reported = {problem.clause for problem in self._answer.findings}
         outcomes = (*self._assessment.evaluated.strict, *(failure.judged for failure in self._assessment.failures))
-        by_clause = {judged.clause.id: judged for judged in outcomes if judged.clause.id in reported}
-        failed = [judged._replace(code=CODE_FALSE) for judged in by_clause.values()]
-        others = [judged for judged in self._with_defaults.judged if judged.clause.id not in reported]
+        by_clause = {outcome.clause.id: outcome for outcome in outcomes if outcome.clause.id in reported}
+        failed = [outcome._replace(code=CODE_FALSE) for outcome in by_clause.values()]
+        others = [outcome for outcome in self._with_defaults.judged if outcome.clause.id not in reported]
         return reads_of(self._context, [*failed, *others])
 
     def later_sources(self) -> tuple[str, ...]:
         """Return the documents that the answer rests on and that were published after its date."""
-        return later_sources(self._answer, [judged for judged, _ in self._reads], self._judgement.as_of)
+        return later_sources(self._answer, [outcome for outcome, _ in self._reads], self._judgement.as_of)
 
     def focus(self, names: Sequence[str]) -> Focus:
         """Return the verdict on fields, groups of fields, topics and rules; raise `UsageError` for any other name."""
-        found: list[FocusedRule] = []
+        focused_rules: list[FocusedRule] = []
         missing: list[str] = []
         uncovered: list[str] = []
         for name in names:
             fields = self._find_fields(name)
             relevant = self._find_rules_about(name, fields)
-            results = [rule for judged in relevant for rule in self._describe(judged, fields)]
-            found += results
+            results = [rule for outcome in relevant for rule in self._describe(outcome, fields)]
+            focused_rules += results
             missing += [field for rule in results for field in rule.missing]
-            missing += self._list_unsettled(fields.union(*(judged.fields for judged in relevant)))
+            missing += self._list_unclear_fields(fields.union(*(outcome.fields for outcome in relevant)))
             is_covered = any(rule.outcome in (FAILED, PASSED, WAIVED) or rule.missing for rule in results)
             if not is_covered:
                 uncovered.append(name)
-        rules = tuple(sorted(dict.fromkeys(found), key=lambda rule: list(Result).index(rule.outcome)))
+        rules = tuple(sorted(dict.fromkeys(focused_rules), key=lambda rule: list(Result).index(rule.outcome)))
 
         if uncovered:
             # Which rules count depends on what the system is.
-            missing += [entry.field for entry in IDENTITY if not is_known(entry.field, self._context.known)]
+            missing += [identity.field for identity in IDENTITY if not is_known(identity.field, self._context.known)]
         if any(rule.unless for rule in rules):
             # A purchase would lift a failure, so ask whether it was made.
             for question in self._answer.questions:
@@ -145,16 +145,16 @@ class Inspection:
     def _find_rules_about(self, name: str, fields: Collection[str]) -> list[ClauseOutcome]:
         """Return the rules that have this name, or read one of its fields."""
         relevant = []
-        for judged, read in self._reads:
-            is_named = name in (judged.clause.id, judged.clause.part_of)
-            if is_named or not read.isdisjoint(fields):
-                relevant.append(judged)
+        for outcome, read_fields in self._reads:
+            is_named = name in (outcome.clause.id, outcome.clause.part_of)
+            if is_named or not read_fields.isdisjoint(fields):
+                relevant.append(outcome)
         if name in LISTINGS:
             # Every rule about a node reads the list, but few are about its length.
-            return [judged for judged in relevant if name in _find_counted_lists(judged)]
+            return [outcome for outcome in relevant if name in _find_counted_lists(outcome)]
         return relevant
 
-    def _list_unsettled(self, fields: Collection[str]) -> list[str]:
+    def _list_unclear_fields(self, fields: Collection[str]) -> list[str]:
         """Return those of the fields that the input speaks of without settling them."""
         records = [*list_unread_values(self._judgement.deployment), *(doubt.record for doubt in self._assessment.doubts)]
         return [record.field for record in records if record.field in fields]
@@ -189,46 +189,46 @@ class Inspection:
         packs = [compiled.pack for verdict in self._judgement.verdicts for compiled in verdict.packs]
         if any(clause.id == name for pack in packs for clause in pack.clauses):
             return
-        near = nearest(name, (*FIELDS, *TOPICS, *(judged.clause.id for judged in self._with_defaults.judged)))
-        hint = f"did you mean `{near}`? " if near else ""
+        suggestion = nearest(name, (*FIELDS, *TOPICS, *(outcome.clause.id for outcome in self._with_defaults.judged)))
+        hint = f"did you mean `{suggestion}`? " if suggestion else ""
         raise UsageError(f"`{name}` is not a field, topic or current rule", hint=f"{hint}All fields: `supportable facts --fields`")
 
-    def _describe(self, judged: ClauseOutcome, fields: Collection[str]) -> list[FocusedRule]:
+    def _describe(self, outcome: ClauseOutcome, fields: Collection[str]) -> list[FocusedRule]:
         """Return how a rule turned out: once for each problem if it fails, and not at all if it says nothing about the fields."""
-        clause, pack, code = judged
-        provided = open_condition(judged, self._context.known)
+        clause, pack, code = outcome
+        provided = open_condition(outcome, self._context.known)
         rule = FocusedRule(pack.issuer, clause.part_of or clause.id, APPLIES, clause.says, provided=provided)
-        applies, requires = self._with_defaults.evaluator.at(judged)
+        applies, requires = self._with_defaults.evaluator.at(outcome)
         # A complete node list is always assumed, but matters only to a rule on the number of nodes.
-        uncounted_lists = LISTINGS.keys() - _find_counted_lists(judged)
+        uncounted_lists = LISTINGS.keys() - _find_counted_lists(outcome)
         assumed = tuple(sorted(assumed_fields(requires.reads) - uncounted_lists))
-        is_decisive = judged.can_lower_status or bool(clause.part_of)
+        is_decisive = outcome.can_lower_status or bool(clause.part_of)
 
         if code == CODE_FALSE and clause.kind == "requirement":
-            return self._describe_failure(judged, rule)
+            return self._describe_failure(outcome, rule)
         if code == CODE_FALSE:
             return [] if assumed else [rule._replace(outcome=NOT_FOLLOWED)]
         if code == CODE_UNKNOWN and is_decisive:
-            unknown = [read.field for read in (*applies.reads, *requires.reads) if isinstance(read.fact, Unknown)]
+            unknown = [read_fields.field for read_fields in (*applies.reads, *requires.reads) if isinstance(read_fields.fact, Unknown)]
             return [rule._replace(outcome=UNDECIDED, missing=tuple(dict.fromkeys(unknown)))]
         if code != CODE_TRUE:
             return []
 
         # A rule that passes only because the fact in question was assumed does not answer the question.
-        guessed = assumed
+        assumed_in_focus = assumed
         if fields:
-            guessed = tuple(field for field in assumed if field in fields)
-        if guessed:
-            return [rule._replace(outcome=UNDECIDED, missing=guessed)] if judged.can_lower_status else []
+            assumed_in_focus = tuple(field for field in assumed if field in fields)
+        if assumed_in_focus:
+            return [rule._replace(outcome=UNDECIDED, missing=assumed_in_focus)] if outcome.can_lower_status else []
         is_permission = clause.kind == "statement" and clause.stance == "allowed"
-        outcome = PASSED if is_decisive or is_permission else APPLIES
-        return [rule._replace(outcome=outcome, assumes=assumed)]
+        result = PASSED if is_decisive or is_permission else APPLIES
+        return [rule._replace(outcome=result, assumes=assumed)]
 
-    def _describe_failure(self, judged: ClauseOutcome, rule: FocusedRule) -> list[FocusedRule]:
+    def _describe_failure(self, outcome: ClauseOutcome, rule: FocusedRule) -> list[FocusedRule]:
         """Return the problems that the answer has for a failed rule, or else why it has none."""
-        problems = [problem for problem in self._answer.findings if problem.clause == judged.clause.id]
+        problems = [problem for problem in self._answer.findings if problem.clause == outcome.clause.id]
         if not problems:
-            failure = self._find_failure(judged)
+            failure = self._find_failure(outcome)
             if failure is None:
                 return [rule._replace(outcome=WAIVED)]
             if failure.bought:
@@ -236,15 +236,16 @@ class Inspection:
             # The answer shows only one of the rules that have the same text.
             problems = [problem_of(failure, self._with_defaults.evaluator)]
         return [
-            rule._replace(outcome=FAILED, text=shown.text, status=shown.status, fix=shown.fix, unless=shown.unless) for shown in problems
+            rule._replace(outcome=FAILED, text=problem.text, status=problem.status, fix=problem.fix, unless=problem.unless)
+            for problem in problems
         ]
 
-    def _find_failure(self, judged: ClauseOutcome) -> Failure | None:
+    def _find_failure(self, outcome: ClauseOutcome) -> Failure | None:
         outcomes = self._with_defaults.judged
         failed = [other for other in outcomes if other.code == CODE_FALSE]
-        lowering = [other for other in failed if other.can_lower_status]
-        for failure in failures(self._context.known, lowering, outcomes):
-            if failure.judged is judged:
+        failed_requirements = [other for other in failed if other.can_lower_status]
+        for failure in failures(self._context.known, failed_requirements, outcomes):
+            if failure.judged is outcome:
                 return failure
         return None
 
@@ -253,9 +254,9 @@ class Inspection:
         return question or open_question(question_of(field), (field,), self._context.known, read_by=self._context.read_by)
 
 
-def _find_counted_lists(judged: ClauseOutcome) -> set[str]:
+def _find_counted_lists(outcome: ClauseOutcome) -> set[str]:
     """Return the lists, such as `nodes`, whose length a rule tests."""
-    return {part.listing for part in conditions_read(judged.clause, judged.pack.matrices) if isinstance(part, Count)}
+    return {part.listing for part in conditions_read(outcome.clause, outcome.pack.matrices) if isinstance(part, Count)}
 
 
 def _decide_status(rules: Sequence[FocusedRule], *, is_open: bool, is_covered: bool) -> str:
@@ -279,16 +280,16 @@ def later_sources(answer: Answer, outcomes: Sequence[ClauseOutcome], as_of: str)
     """
     if answer.findings:
         failed = {problem.clause for problem in answer.findings}
-        deciding = [judged for judged in outcomes if judged.clause.id in failed]
+        deciding = [outcome for outcome in outcomes if outcome.clause.id in failed]
     elif answer.status == SUPPORTED:
-        deciding = [judged for judged in outcomes if judged.code == CODE_TRUE and judged.clause.kind == "requirement"]
+        deciding = [outcome for outcome in outcomes if outcome.code == CODE_TRUE and outcome.clause.kind == "requirement"]
     else:
         return ()
-    later = set()
-    for judged in deciding:
-        document = judged.document
+    later_documents = set()
+    for outcome in deciding:
+        document = outcome.document
         published = document.published or document.not_before or ""
         # A life cycle states its own dates, so a later text tells what held before.
-        if published > as_of and not judged.clause.life_cycle:
-            later.add((published, document.title))
-    return tuple(f"{title} ({published})" for published, title in sorted(later, reverse=True))
+        if published > as_of and not outcome.clause.life_cycle:
+            later_documents.add((published, document.title))
+    return tuple(f"{title} ({published})" for published, title in sorted(later_documents, reverse=True))

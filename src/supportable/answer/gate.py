@@ -32,19 +32,19 @@ def answer_meets(judgement: Judgement, require: str, *, accept_assumptions: bool
     return _reaches(answer, Level[require.upper()], accept_assumptions=accept_assumptions)
 
 
-def _reaches(answer: Answer, wanted: Level, *, accept_assumptions: bool) -> GateResult:
-    if answer.status == LIMITED and wanted is Level.LIMITED:
+def _reaches(answer: Answer, required_level: Level, *, accept_assumptions: bool) -> GateResult:
+    if answer.status == LIMITED and required_level is Level.LIMITED:
         # Limited support is accepted, but must not hide an ended release or an open point.
-        apart = answer.apart_from_limits
-        return _reaches(apart, wanted, accept_assumptions=accept_assumptions) if apart else GateResult.UNDECIDED
+        without_limits = answer.apart_from_limits
+        return _reaches(without_limits, required_level, accept_assumptions=accept_assumptions) if without_limits else GateResult.UNDECIDED
     if answer.status in (LIMITED, NOT_SUPPORTED):
         level = Level.LIMITED if answer.status == LIMITED else Level.UNSUPPORTED
-        return GateResult.MET if level >= wanted else GateResult.NOT_MET
+        return GateResult.MET if level >= required_level else GateResult.NOT_MET
     # The target of a pending move may be supported, while what runs today is not.
     if answer.status != SUPPORTED or answer.group is Group.ACT_NOW:
         return GateResult.UNDECIDED
     # Assumptions count only against `full`. Otherwise a worse system could pass where this one fails.
-    if answer.assumed and wanted is Level.FULL and not accept_assumptions:
+    if answer.assumed and required_level is Level.FULL and not accept_assumptions:
         return GateResult.UNDECIDED
     return GateResult.MET
 
@@ -52,8 +52,8 @@ def _reaches(answer: Answer, wanted: Level, *, accept_assumptions: bool) -> Gate
 def groups_meet(counts: Mapping[Group, int], fail_on: Group) -> GateResult:
     """Return whether no system is in the group `fail_on` or a more urgent one."""
     groups = list(Group)
-    failing = groups[: groups.index(fail_on) + 1]
-    return GateResult.NOT_MET if any(counts.get(group) for group in failing) else GateResult.MET
+    failing_groups = groups[: groups.index(fail_on) + 1]
+    return GateResult.NOT_MET if any(counts.get(group) for group in failing_groups) else GateResult.MET
 
 
 def verdicts_meet(judgement: Judgement, require: str) -> GateResult:
@@ -61,9 +61,9 @@ def verdicts_meet(judgement: Judgement, require: str) -> GateResult:
     verdicts = [verdict for verdict in judgement.verdicts if verdict.applies]
     if judgement.empty or not verdicts:
         return GateResult.NOTHING
-    wanted = Level[require.upper()]
-    if any(verdict.best is not None and verdict.best < wanted for verdict in verdicts):
+    required_level = Level[require.upper()]
+    if any(verdict.best is not None and verdict.best < required_level for verdict in verdicts):
         return GateResult.NOT_MET
-    if all(verdict.surely_applies and verdict.worst is not None and verdict.worst >= wanted for verdict in verdicts):
+    if all(verdict.surely_applies and verdict.worst is not None and verdict.worst >= required_level for verdict in verdicts):
         return GateResult.MET
     return GateResult.UNDECIDED

@@ -8,7 +8,7 @@ from supportable.facts.dates import days_between
 
 SOON_DAYS = 90
 GRACE_SOON_DAYS = 30
-"""For the weeks after the standard updates of a minor release, so that a routine update comes before any alarm."""
+"""The shorter notice that applies after the standard updates of a minor release end, so that a routine update comes first."""
 
 
 class Group(StrEnum):

@@ -16,23 +16,23 @@ from supportable.facts.field_names import TOPOLOGY
 from supportable.policy.engine.clauses import fields_read
 
 
-def find_foreign_features(own: Judgement, instances: Iterable[Judgement]) -> set[str]:
+def find_foreign_features(instance: Judgement, instances: Iterable[Judgement]) -> set[str]:
     """Return the features in use that only the rules for another instance's topology read. They were stated about that one."""
-    topology = own.deployment.values.get(TOPOLOGY)
-    foreign: set[str] = set()
+    topology = instance.deployment.values.get(TOPOLOGY)
+    foreign_features: set[str] = set()
     for other in instances:
         if other.deployment.values.get(TOPOLOGY) != topology:
-            foreign |= _list_judged_features(other)
-    return foreign - _list_judged_features(own)
+            foreign_features |= _list_judged_features(other)
+    return foreign_features - _list_judged_features(instance)
 
 
 def _list_judged_features(judgement: Judgement) -> set[str]:
-    read: set[str] = set()
+    read_fields: set[str] = set()
     for verdict in judgement.verdicts:
         for finding in verdict.opened_findings:
             if finding.outcome != "not-applicable":
-                read.update(fields_read(finding.clause, finding.pack.matrices))
-    return read & {field for field, value in judgement.deployment.values.items() if value is True or field.startswith("uses.")}
+                read_fields.update(fields_read(finding.clause, finding.pack.matrices))
+    return read_fields & {field for field, value in judgement.deployment.values.items() if value is True or field.startswith("uses.")}
 
 
 def order_instances(by_name: Mapping[str, Decision]) -> list[str]:
@@ -49,12 +49,12 @@ def combine_instances(by_name: Mapping[str, Decision]) -> Decision:
     """Return the decision for instances that come oldest first. Each has a row, and the worst is named unless all agree."""
     names = order_instances(by_name)
     worst = by_name[names[0]]
-    whole = all_of({name: _name_rows(by_name[name], name) for name in names})
-    whole = whole._replace(about=ONE_SYSTEM, next_steps=_choose_next_steps(by_name.values()))
-    if whole.point is None:
-        return whole
+    combined = all_of({name: _name_rows(by_name[name], name) for name in names})
+    combined = combined._replace(about=ONE_SYSTEM, next_steps=_choose_next_steps(by_name.values()))
+    if combined.point is None:
+        return combined
     # The headline gives the reason of one instance, even if others have the same status.
-    return whole._replace(
+    return combined._replace(
         point=Worst((f"{names[0][0].upper()}{names[0][1:]}",)),
         caveats=worst.caveats,
         waiting_rule=worst.waiting_rule,

@@ -77,14 +77,14 @@ def make_judgement(
 def not_judged(judgement: Judgement) -> list[tuple[str, str]]:
     """Return what was not checked, with reasons: skipped documents, referenced documents, and facts of an unidentified machine."""
     rows = [(document, reason) for verdict in judgement.verdicts for document, reason in verdict.set_aside]
-    judged = {document for verdict in judgement.verdicts for document in verdict.cited}
+    judged_documents = {document for verdict in judgement.verdicts for document in verdict.cited}
     for verdict in judgement.verdicts:
         for finding in verdict.opened_findings:
             if finding.clause.kind == "include" and finding.outcome in ("true", "unknown"):
                 rows += [
                     (document, f"mentioned by {finding.clause.citation.document}, not included here")
                     for document in finding.clause.documents
-                    if document not in judged
+                    if document not in judged_documents
                 ]
     rows += [
         (observation.source.file, f"`{observation.field}` was read, but the file does not say which of the machines it describes")

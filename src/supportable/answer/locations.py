@@ -14,10 +14,10 @@ NAMES_MAX = 4
 
 def nodes_named(names: Iterable[str]) -> str | None:
     """Return nodes by name, or their number where they are many."""
-    known = [name for name in dict.fromkeys(names) if name and name != UNNAMED and not is_placeholder_name(name)]
-    if not known:
+    real_names = [name for name in dict.fromkeys(names) if name and name != UNNAMED and not is_placeholder_name(name)]
+    if not real_names:
         return None
-    return joined(shortened(known, NAMES_MAX - 1, spare=1))
+    return joined(shortened(real_names, NAMES_MAX - 1, spare=1))
 
 
 class Location(NamedTuple):

@@ -24,19 +24,19 @@ _PROPOSED = Source("the proposed release")
 
 def moved(deployment: Deployment, facts: Known) -> Deployment:
     """Return the deployment with other releases, and without what belonged to the old ones. Editions stay if they still exist."""
-    outdated = set(facts)
+    outdated_fields = set(facts)
     for node in deployment.node_views():
-        outdated.update(outdated_by_upgrade(node, facts))
+        outdated_fields.update(outdated_by_upgrade(node, facts))
     for field in facts:
         # A target is not ruled out by an architecture or a mode that its setup chooses.
-        outdated.update(chosen for chosen in chosen_with(field) if not chosen.endswith(".edition"))
+        outdated_fields.update(setup_field for setup_field in chosen_with(field) if not setup_field.endswith(".edition"))
     # The application may have been derived from a build that is now gone.
-    kept = {field: deployment.values[field] for field in (PRODUCT, RELEASE) if field in deployment.values}
-    if RELEASE not in kept:
-        on_nodes = deployment.nodes_by_release()
-        if len(on_nodes) == 1:
-            kept[RELEASE] = next(iter(on_nodes))
-    changed = supposing(deployment.without(outdated), {**kept, **facts}, source=_PROPOSED)
+    kept_values = {field: deployment.values[field] for field in (PRODUCT, RELEASE) if field in deployment.values}
+    if RELEASE not in kept_values:
+        nodes_by_release = deployment.nodes_by_release()
+        if len(nodes_by_release) == 1:
+            kept_values[RELEASE] = next(iter(nodes_by_release))
+    changed = supposing(deployment.without(outdated_fields), {**kept_values, **facts}, source=_PROPOSED)
     changed = changed.without(list(discontinued_editions(changed)))
     return derive_again(changed, newer=list(facts), before=deployment)
 

@@ -22,9 +22,10 @@ class TableResult(NamedTuple):
     document: Cited
     clause: str
     lists: Truth
+    """Whether the table lists the pair."""
     is_for_clusters: bool
     assumed: tuple[Assumption, ...]
-    """What the table and the document's conditions of support pass by."""
+    """The assumptions under which the table and the document's conditions of support pass."""
     needs: str = ""
     """For a table with editions and service packs: the nearest rows, or what is still unknown of those that fit."""
     has_editions: bool = False
@@ -51,7 +52,7 @@ class PartialResult(NamedTuple):
     """How many releases were counted as in support."""
 
     def is_news(self, *, is_asked: bool, has_advice: bool) -> bool:
-        """Return whether it adds to the problems that are printed below it, and denies none of them."""
+        """Return whether the result is worth showing: it adds to the problems that are printed below it, and contradicts none."""
         table = self.table
         if table is not None and table.has_editions:
             return True

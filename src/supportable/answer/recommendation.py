@@ -35,12 +35,12 @@ def choose_targets(steps: Sequence[NextStep], until: str) -> list[Target]:
 
 def recommend(steps: Sequence[NextStep], as_of: str) -> tuple[NextStep, ...]:
     """Return the steps with the route that `plan` takes without options."""
-    moving = [step for step in steps if step.targets and not step.fix]
-    chosen = dict(zip(moving, choose_targets(moving, years_after(as_of, YEARS)), strict=True))
-    guests = [step for step in moving if not step.on_hosts and step.behind is None]
-    if any(_needs_new_cluster(step, chosen[step]) for step in guests):
+    upgrade_steps = [step for step in steps if step.targets and not step.fix]
+    chosen = dict(zip(upgrade_steps, choose_targets(upgrade_steps, years_after(as_of, YEARS)), strict=True))
+    steps_without_hosts = [step for step in upgrade_steps if not step.on_hosts and step.behind is None]
+    if any(_needs_new_cluster(step, chosen[step]) for step in steps_without_hosts):
         # One new cluster takes all products except the hosts to their new releases at once.
-        chosen |= dict.fromkeys(guests, _join([chosen[step] for step in guests]))
+        chosen |= dict.fromkeys(steps_without_hosts, _join_targets([chosen[step] for step in steps_without_hosts]))
 
     recommended = []
     for step in steps:
@@ -50,11 +50,11 @@ def recommend(steps: Sequence[NextStep], as_of: str) -> tuple[NextStep, ...]:
 
 
 def _needs_new_cluster(step: NextStep, target: Target) -> bool:
-    """New hosts take the guests as they are."""
+    """Return whether the target is on a new cluster. New hosts do not count, because they take the guests as they are."""
     return target.method is Method.NEW_CLUSTER and not step.on_hosts
 
 
-def _join(targets: Sequence[Target]) -> Target:
+def _join_targets(targets: Sequence[Target]) -> Target:
     """Return one move to a new cluster with all releases that are due. It is built once, with its final releases."""
     # Releases that were tried together outrank those that were tried alone.
     ranked = sorted(targets, key=lambda target: (len(target.together_with), target.method is Method.NEW_CLUSTER))[::-1]
@@ -76,5 +76,5 @@ def _join(targets: Sequence[Target]) -> Target:
 def _is_time_short(step: NextStep, target: Target | None, as_of: str) -> bool:
     if step.ended or step.fix or step.day is None:
         return False
-    builds = target is not None and target.method is Method.NEW_CLUSTER
-    return step.day < add_days(as_of, BUILD_LEAD_DAYS if builds else UPGRADE_LEAD_DAYS)
+    builds_cluster = target is not None and target.method is Method.NEW_CLUSTER
+    return step.day < add_days(as_of, BUILD_LEAD_DAYS if builds_cluster else UPGRADE_LEAD_DAYS)

@@ -78,7 +78,7 @@ class Targets:
         self._trials.due |= {field}
 
     def start_after_first_stop(self, target: Target, nodes: Sequence[Known]) -> None:
-        """Let later targets start from the first release on the way to the hosts' target, if that takes several upgrades.
+        """Let later targets start from the first release on the path to the hosts' target, if that takes several upgrades.
 
         The reason is that tables say little about guests on hosts that have ended.
         """

@@ -53,7 +53,12 @@ class Weight(IntEnum):
 
 
 def assumptions(
-    context: Context, with_defaults: WithDefaults, strict: Sequence[ClauseOutcome], *, failed: Sequence[ClauseOutcome], answered: set[str]
+    context: Context,
+    with_defaults: WithDefaults,
+    strict_outcomes: Sequence[ClauseOutcome],
+    *,
+    failed: Sequence[ClauseOutcome],
+    answered: set[str],
 ) -> tuple[Assumption, ...]:
     """Return one assumption for each wording and value.
 
@@ -62,8 +67,8 @@ def assumptions(
     derived_fields = derived_defaults(context.known)
     defaults_by_field = {**with_defaults.defaulted.entries, **derived_fields}
     if EDITION in with_defaults.defaulted.entries:
-        defaults_by_field[EDITION] = name_needed_edition(context, with_defaults, strict)
-    weights = _weigh_fields(with_defaults, strict) | dict.fromkeys(derived_fields, Weight.DERIVED)
+        defaults_by_field[EDITION] = name_needed_edition(context, with_defaults, strict_outcomes)
+    weights = _weigh_fields(with_defaults, strict_outcomes) | dict.fromkeys(derived_fields, Weight.DERIVED)
     for field in ALWAYS_NAMED:
         if field in defaults_by_field:
             weights.setdefault(field, Weight.DECIDES_WHICH_RULES_APPLY)
@@ -78,10 +83,10 @@ def assumptions(
     # Assumptions that quote a `{field}` of the evidence come first, because the user expects it to have been read.
     weighed_fields = [field for field in defaults_by_field if field in weights]
     ordered_fields = sorted(weighed_fields, key=lambda field: ("{" not in defaults_by_field[field].says, weights[field]))
-    failed_fields = {field for judged in failed for field in judged.fields}
+    failed_fields = {field for outcome in failed for field in outcome.fields}
     from_defaults = _make_assumptions(ordered_fields, defaults_by_field, context.known, failed_fields)
     about_nodes = [_ALL_NODES] if with_defaults.defaulted.nodes and "nodes" in weights else []
-    return (*from_defaults, *about_nodes, *assume_released(strict, unlisted_fields))
+    return (*from_defaults, *about_nodes, *assume_released(strict_outcomes, unlisted_fields))
 
 
 def _make_assumptions(
@@ -150,7 +155,7 @@ def _differs(value: Value | Absence, usual: Sequence[Value | Absence]) -> bool:
     return not is_example and value not in (ABSENT, *usual)
 
 
-def _weigh_fields(with_defaults: WithDefaults, strict: Sequence[ClauseOutcome]) -> dict[str, Weight]:
+def _weigh_fields(with_defaults: WithDefaults, strict_outcomes: Sequence[ClauseOutcome]) -> dict[str, Weight]:
     """Return the weight of each assumed field that an otherwise undecided requirement depends on.
 
     If several assumed fields each stop a clause from applying, only one is listed, because none can change the result alone. A field that
@@ -159,10 +164,10 @@ def _weigh_fields(with_defaults: WithDefaults, strict: Sequence[ClauseOutcome]) 
     defaults_by_field = with_defaults.defaulted.entries
     weights: dict[str, Weight] = {}
     exclusions: list[frozenset[str]] = []
-    for judged in strict:
-        if judged.code in (CODE_TRUE, CODE_FALSE) or not judged.can_lower_status:
+    for outcome in strict_outcomes:
+        if outcome.code in (CODE_TRUE, CODE_FALSE) or not outcome.can_lower_status:
             continue
-        weight, fields = with_defaults.evaluator.of(judged, _weigh_clause)
+        weight, fields = with_defaults.evaluator.of(outcome, _weigh_clause)
         if weight is None:
             exclusions.append(fields)
         else:
@@ -174,9 +179,9 @@ def _weigh_fields(with_defaults: WithDefaults, strict: Sequence[ClauseOutcome]) 
     return weights
 
 
-def _weigh_clause(judged: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight | None, frozenset[str]]:
+def _weigh_clause(outcome: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight | None, frozenset[str]]:
     """Return the weight and the assumed fields behind a clause's outcome; the weight is `None` if they stop it from applying."""
-    applies, requires = evaluator.at(judged)
+    applies, requires = evaluator.at(outcome)
     scope_fields = assumed_fields(applies.reads)
     fields = frozenset(scope_fields | assumed_fields(requires.reads))
     if applies.truth is FALSE:
@@ -184,17 +189,17 @@ def _weigh_clause(judged: ClauseOutcome, evaluator: Evaluator) -> tuple[Weight |
         return None, fields.difference(LISTINGS) or fields
     if scope_fields.difference(LISTINGS):
         return Weight.DECIDES_WHICH_RULES_APPLY, fields
-    if judged.clause.life_cycle:
+    if outcome.clause.life_cycle:
         return Weight.LIFE_CYCLE, fields
-    if judged.pack.tier(judged.clause.caps or "").level is Level.UNSUPPORTED:
+    if outcome.pack.tier(outcome.clause.caps or "").level is Level.UNSUPPORTED:
         return Weight.ENDS_SUPPORT, fields
     return Weight.LIMITS_SUPPORT, fields
 
 
-def name_needed_edition(context: Context, with_defaults: WithDefaults, strict: Sequence[ClauseOutcome]) -> Default:
+def name_needed_edition(context: Context, with_defaults: WithDefaults, strict_outcomes: Sequence[ClauseOutcome]) -> Default:
     """Return the default for the edition, as a visible condition if the stated design does not fit the Standard edition."""
     default = with_defaults.defaulted.entries[EDITION]
-    rules = [rule for rule in strict if rule.code == CODE_UNKNOWN and EDITION in rule.fields and rule.can_lower_status]
+    rules = [rule for rule in strict_outcomes if rule.code == CODE_UNKNOWN and EDITION in rule.fields and rule.can_lower_status]
     if default.if_so or not rules:
         return default
     run_codes, usual_deployment = context.runner(rules), with_defaults.defaulted.deployment

@@ -49,30 +49,30 @@ def list_undecided(outcomes: Iterable[ClauseOutcome], evaluator: Evaluator) -> I
             yield outcome, evaluator.of(outcome, _list_missing_facts)
 
 
-def apply_defaults(context: Context, *, fixing: bool = False, strict: Sequence[ClauseOutcome] = ()) -> WithDefaults:
-    """Apply the defaults that break no clause. `strict` are the outcomes by known facts, if they are already computed.
+def apply_defaults(context: Context, *, fixing: bool = False, strict_outcomes: Sequence[ClauseOutcome] = ()) -> WithDefaults:
+    """Apply the defaults that break no clause. `strict_outcomes` are the outcomes by known facts, if they are already computed.
 
     Plans pass `fixing`. Defaults that only make a clause apply are then kept, because the plan will fix the known facts that break it.
     """
-    strict = strict or context.run(context.known)
-    already_failing = {outcome.clause.id for outcome in strict if outcome.code == CODE_FALSE}
+    strict_outcomes = strict_outcomes or context.run(context.known)
+    already_failing = {outcome.clause.id for outcome in strict_outcomes if outcome.code == CODE_FALSE}
     unsolved = {*doubted(context.known), *list_withheld(context.known)}
     would_break: dict[str, ClauseOutcome] = {}
     # Each round withdraws the defaults that break a clause, until a round finds no new one.
     for _ in range(ROUNDS_MAX):
-        defaulted = with_updates_of_the_day(fill_defaults(context.known, unsolved), context, strict=strict)
+        defaulted = with_updates_of_the_day(fill_defaults(context.known, unsolved), context, strict_outcomes=strict_outcomes)
         evaluator = Evaluator(defaulted.deployment, context.memory)
-        judged = _run_with_defaults(context, defaulted.deployment, already_failing)
-        by_usual_values = _find_breaking_fields(judged, already_failing, evaluator, fixing=fixing)
+        rule = _run_with_defaults(context, defaulted.deployment, already_failing)
+        by_usual_values = _find_breaking_fields(rule, already_failing, evaluator, fixing=fixing)
         would_break = by_usual_values | would_break
         breaking_fields = set(by_usual_values)
         if not breaking_fields:
             # The usual values hold. The fields that are only "as required" still need values that fit together.
-            values, breaking_fields = solve(evaluator, list(_list_waiting(judged, evaluator)), context)
+            values, breaking_fields = solve(evaluator, list(_list_waiting(rule, evaluator)), context)
             if not breaking_fields and values:
                 evaluator = Evaluator(with_values(evaluator.deployment, values), context.memory)
-                judged = _run_with_defaults(context, evaluator.deployment, already_failing)
-                breaking_fields = set(_find_breaking_fields(judged, already_failing, evaluator, fixing=fixing))
+                rule = _run_with_defaults(context, evaluator.deployment, already_failing)
+                breaking_fields = set(_find_breaking_fields(rule, already_failing, evaluator, fixing=fixing))
         if not breaking_fields - unsolved:
             break
         unsolved |= breaking_fields
@@ -80,7 +80,7 @@ def apply_defaults(context: Context, *, fixing: bool = False, strict: Sequence[C
         defaulted=defaulted,
         deployment=evaluator.deployment,
         evaluator=evaluator,
-        judged=tuple(judged),
+        judged=tuple(rule),
         unsolved=frozenset(unsolved),
         would_break=would_break,
     )
@@ -93,11 +93,11 @@ def _run_with_defaults(context: Context, deployment: Deployment, already_failing
 
 
 def _find_breaking_fields(
-    judged: Iterable[ClauseOutcome], already_failing: set[str], evaluator: Evaluator, *, fixing: bool
+    outcomes: Iterable[ClauseOutcome], already_failing: set[str], evaluator: Evaluator, *, fixing: bool
 ) -> dict[str, ClauseOutcome]:
     """Return the assumed fields that make an otherwise undecided requirement fail, each with the first such requirement."""
     by_field: dict[str, ClauseOutcome] = {}
-    for outcome in judged:
+    for outcome in outcomes:
         if outcome.code == CODE_FALSE and outcome.can_lower_status and outcome.clause.id not in already_failing:
             applies, requires = evaluator.at(outcome)
             fields = assumed_fields(requires.reads)
@@ -107,9 +107,9 @@ def _find_breaking_fields(
     return by_field
 
 
-def _list_waiting(judged: Iterable[ClauseOutcome], evaluator: Evaluator) -> Iterator[Waiting]:
+def _list_waiting(outcomes: Iterable[ClauseOutcome], evaluator: Evaluator) -> Iterator[Waiting]:
     """Yield the requirements that depend only on "as required" fields."""
-    for outcome in judged:
+    for outcome in outcomes:
         if outcome.code != CODE_UNKNOWN or not outcome.can_lower_status:
             continue
         missing = evaluator.of(outcome, _list_missing_facts)
@@ -117,9 +117,9 @@ def _list_waiting(judged: Iterable[ClauseOutcome], evaluator: Evaluator) -> Iter
             yield Waiting(outcome, frozenset(read.field for read in missing))
 
 
-def _list_missing_facts(judged: ClauseOutcome, evaluator: Evaluator) -> tuple[Read, ...]:
+def _list_missing_facts(outcome: ClauseOutcome, evaluator: Evaluator) -> tuple[Read, ...]:
     """Return the facts that a clause waits for."""
-    applies, requires = evaluator.at(judged)
+    applies, requires = evaluator.at(outcome)
     return tuple(dict.fromkeys(read for read in (*applies.reads, *requires.reads) if isinstance(read.fact, Unknown)))
 
 

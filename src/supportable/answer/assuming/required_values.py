@@ -123,7 +123,7 @@ def _waits_for_others(waiting: Waiting, evaluator: Evaluator) -> bool:
 def _list_candidates(field: str, group: Sequence[Waiting], deployment: Deployment) -> Iterator[Value | Absence]:
     """Yield the values of a field that these clauses distinguish: those they name first, in descending order."""
     outcomes = [rule.judged for rule in group if field in rule.fields]
-    atoms = [atom for judged in outcomes for atom in judged.tests.get(field, ())]
+    atoms = [atom for outcome in outcomes for atom in outcome.tests.get(field, ())]
     equalities = [atom for atom in atoms if isinstance(atom, Is)]
     named_values = {value for atom in equalities for value in atom.values}
     candidates = list(dict.fromkeys(candidate_values(field, list(dict.fromkeys(atoms)))))

@@ -31,10 +31,10 @@ _NOT_UPDATES = {"workload.edition": "an edition", "nodes.hypervisor_version": "a
 _UPDATE_PREFIXES = {"workload.service_pack": "SP", "workload.cumulative_update": "CU"}
 
 
-def unreleased(judged: Iterable[ClauseOutcome]) -> list[str]:
+def unreleased(outcomes: Iterable[ClauseOutcome]) -> list[str]:
     """Return a question for each statement of a pack that says that the named update does not exist."""
     questions = []
-    for outcome in _select_statements(judged, CODE_TRUE):
+    for outcome in _select_statements(outcomes, CODE_TRUE):
         if _is_dated(outcome):
             questions.append(outcome.clause.says)
         else:
@@ -43,9 +43,9 @@ def unreleased(judged: Iterable[ClauseOutcome]) -> list[str]:
     return questions
 
 
-def _select_statements(judged: Iterable[ClauseOutcome], code: int) -> Iterator[ClauseOutcome]:
+def _select_statements(outcomes: Iterable[ClauseOutcome], code: int) -> Iterator[ClauseOutcome]:
     """Yield the statements on unreleased updates that apply (`CODE_TRUE`), or that wait for a fact (`CODE_UNKNOWN`)."""
-    for outcome in judged:
+    for outcome in outcomes:
         if outcome.code == code and UNRELEASED in outcome.clause.answers:
             yield outcome
 
@@ -57,15 +57,15 @@ def unknown_versions(known: Deployment) -> Iterator[str]:
             yield f"Is there such a release as {product.name} {version}? The newest known release is {product.newest}."
 
 
-def find_early_fields(judged: Iterable[ClauseOutcome]) -> set[str]:
+def find_early_fields(outcomes: Iterable[ClauseOutcome]) -> set[str]:
     """Return the fields whose release, by a dated table, had not been released yet."""
-    announced = filter(_is_dated, _select_statements(judged, CODE_TRUE))
+    announced = filter(_is_dated, _select_statements(outcomes, CODE_TRUE))
     return {field for outcome in announced for field in outcome.fields}
 
 
-def assume_released(judged: Iterable[ClauseOutcome], unlisted_fields: Collection[str]) -> Iterator[Assumption]:
+def assume_released(outcomes: Iterable[ClauseOutcome], unlisted_fields: Collection[str]) -> Iterator[Assumption]:
     """Yield the assumption that only released updates are installed, for assumed fields that no other assumption lists."""
-    read_fields = {name for outcome in _select_statements(judged, CODE_UNKNOWN) for name in outcome.fields}
+    read_fields = {name for outcome in _select_statements(outcomes, CODE_UNKNOWN) for name in outcome.fields}
     update_fields = {name for name in read_fields if name.endswith(_UPDATE_FIELDS)}
     fields = update_fields.intersection(unlisted_fields)
     if fields:
@@ -78,14 +78,14 @@ def assume_released(judged: Iterable[ClauseOutcome], unlisted_fields: Collection
         )
 
 
-def is_only_announced(judged: Iterable[ClauseOutcome]) -> bool:
+def is_only_announced(outcomes: Iterable[ClauseOutcome]) -> bool:
     """Return whether the documents only announce the stated update."""
-    return any(outcome.code == CODE_TRUE and "announced-update" in outcome.clause.answers for outcome in judged)
+    return any(outcome.code == CODE_TRUE and "announced-update" in outcome.clause.answers for outcome in outcomes)
 
 
-def with_updates_of_the_day(defaulted: Defaulted, context: Context, *, strict: Iterable[ClauseOutcome]) -> Defaulted:
+def with_updates_of_the_day(defaulted: Defaulted, context: Context, *, strict_outcomes: Iterable[ClauseOutcome]) -> Defaulted:
     """For a past date, assume the latest update that was available then."""
-    waiting = [outcome for outcome in _select_statements(strict, CODE_UNKNOWN) if _is_dated(outcome)]
+    waiting = [outcome for outcome in _select_statements(strict_outcomes, CODE_UNKNOWN) if _is_dated(outcome)]
     if not waiting:
         return defaulted
     deployment, defaults_by_field = defaulted.deployment, dict(defaulted.entries)
@@ -115,6 +115,6 @@ def _find_latest_released(field: str, context: Context, waiting: Sequence[Clause
     return None
 
 
-def _is_dated(judged: ClauseOutcome) -> bool:
+def _is_dated(outcome: ClauseOutcome) -> bool:
     """Return whether a statement reads a dated table."""
-    return any(isinstance(condition, InMatrix) for condition in walk(judged.clause.applies))
+    return any(isinstance(condition, InMatrix) for condition in walk(outcome.clause.applies))

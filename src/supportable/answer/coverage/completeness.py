@@ -171,10 +171,10 @@ class _QuestionClassifier:
         self.fields_accounted_for |= fields_of(question)
 
 
-def check_completeness(context: Context, with_defaults: WithDefaults, *, strict: Sequence[ClauseOutcome]) -> Completeness:
+def check_completeness(context: Context, with_defaults: WithDefaults, *, strict_outcomes: Sequence[ClauseOutcome]) -> Completeness:
     """Check which required questions are answered, and whether a rule reads each topic and each unusual fact."""
     known = context.known
-    failed, waived_fields = _decided_by_failure(context, strict)
+    failed, waived_fields = _decided_by_failure(context, strict_outcomes)
     questions = _QuestionClassifier(with_defaults, context)
     for question in questions_for(with_defaults.deployment):
         is_left_out = question.system and context.os_elsewhere
@@ -195,7 +195,7 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict:
         accounted_for.add(ROLLING)
 
     uncovered = [*topics.not_covered, *questions.uncovered]
-    uncovered += [(text, ()) for text in (*unreleased(strict), *unknown_versions(known))]
+    uncovered += [(text, ()) for text in (*unreleased(strict_outcomes), *unknown_versions(known))]
     uncovered += _ask_about_short_term_os(known)
     unusual_questions = list(_ask_about_unusual_facts(known, accounted_for))
     uncovered += unusual_questions
@@ -301,16 +301,16 @@ def passed_checks_of(completeness: Completeness, with_defaults: WithDefaults, en
     return tuple(dict.fromkeys(checks))
 
 
-def _decided_by_failure(context: Context, strict: Sequence[ClauseOutcome]) -> tuple[list[ClauseOutcome], set[str]]:
+def _decided_by_failure(context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> tuple[list[ClauseOutcome], set[str]]:
     """Return the failed clauses that settle their question, and the fields of those that are waived or ignored."""
-    false_clauses = [judged for judged in strict if judged.code == CODE_FALSE]
-    waived = [judged for judged in false_clauses if judged.clause.id in context.waived]
+    false_clauses = [outcome for outcome in strict_outcomes if outcome.code == CODE_FALSE]
+    waived = [outcome for outcome in false_clauses if outcome.clause.id in context.waived]
     waived += context.ignored
     settling = []
-    for judged in false_clauses:
-        if judged.can_lower_status or leaves_full_support(judged):
-            settling.append(judged)
-    return settling + waived, {name for judged in waived for name in judged.required}
+    for outcome in false_clauses:
+        if outcome.can_lower_status or leaves_full_support(outcome):
+            settling.append(outcome)
+    return settling + waived, {name for outcome in waived for name in outcome.required}
 
 
 def _ask_about_silent_rule(silent: ClauseOutcome, known: Deployment) -> tuple[str, list[str]]:
@@ -403,7 +403,7 @@ def _may_differ_during_upgrade(field: str, known: Deployment) -> bool:
     return is_upgraded and has_rolling_procedure(OF_CLUSTER.get(field, field), known)
 
 
-def _list_differences(known: Deployment, judged: Sequence[ClauseOutcome]) -> Iterator[tuple[str, str]]:
+def _list_differences(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> Iterator[tuple[str, str]]:
     """Yield the question and the field for each known difference between nodes that no requirement compares."""
     nodes = known.nodes
     for difference in node_differences():
@@ -415,5 +415,5 @@ def _list_differences(known: Deployment, judged: Sequence[ClauseOutcome]) -> Ite
         if not has_several_values or len(values) <= len(releases):
             continue
         applies = all(fits(difference.when, node.values) for node in nodes)
-        if applies and not compares(difference.field, judged):
+        if applies and not compares(difference.field, outcomes):
             yield difference.text, difference.field

@@ -81,7 +81,7 @@ class Stack:
         self._lifted_clauses = {*context.waived, *(failure.judged.clause.id for failure in failed if failure.bought)}
         unlifted_failures = [failure for failure in failed if not failure.bought]
         self._objections = [_Objection(_status_after(failure), failure.judged) for failure in unlifted_failures]
-        self._objections += [_Objection(RowStatus.OPEN, judged) for judged in waiting]
+        self._objections += [_Objection(RowStatus.OPEN, outcome) for outcome in waiting]
         # Nothing is asked once all support is lost, so a rule that waits for a fact then leaves an affirmed row as it is.
         self._is_support_lost = any(status is RowStatus.NOT_SUPPORTED for status, _ in self._objections)
         # For each objection, the products that it counts against.
@@ -126,8 +126,8 @@ class Stack:
                 issuer=issuer,
             )
         # Another vendor's rule may yet speak for it.
-        open_rules = [judged for status, judged in self._objections if status is RowStatus.OPEN]
-        waiting = [judged for judged in open_rules if self._speaks_for(judged, product)]
+        open_rules = [outcome for status, outcome in self._objections if status is RowStatus.OPEN]
+        waiting = [outcome for outcome in open_rules if self._speaks_for(outcome, product)]
         is_known_product = bool(product.values) and product.layer is not Layer.COMPONENT
         if waiting or (is_known_product and not self._is_identified):
             return row._replace(status=RowStatus.OPEN, clauses=_list_clause_ids(waiting))
@@ -136,7 +136,7 @@ class Stack:
     def _list_own_rules(self, index: int) -> list[ClauseOutcome]:
         """Return the rules of a product's own vendor, as judged on the nodes that run it."""
         issuer = self._products[index].issuer
-        return [judged for judged in self._outcomes[index].judged if judged.pack.issuer == issuer]
+        return [outcome for outcome in self._outcomes[index].judged if outcome.pack.issuer == issuer]
 
     def _find_next_end(self, index: int) -> EndDate | None:
         """Return the end of the first phase of a product's life cycle that has not ended."""
@@ -144,8 +144,8 @@ class Stack:
         with_life_cycle = self._os_indexes if self._products[index].with_system else [index]
         for dated_index in with_life_cycle:
             product = self._products[dated_index]
-            life_cycle = [judged for judged in self._list_own_rules(dated_index) if _is_life_cycle_of(judged, product)]
-            passed = [judged for judged in life_cycle if self._passes(judged)]
+            life_cycle = [outcome for outcome in self._list_own_rules(dated_index) if _is_life_cycle_of(outcome, product)]
+            passed = [outcome for outcome in life_cycle if self._passes(outcome)]
             ends.append(_end_of(product, passed, self._end_dates))
         return min(filter(None, ends), key=lambda end: end.day, default=None)
 
@@ -162,39 +162,39 @@ class Stack:
         rejected = [index for index, product in enumerate(self._products) if _needs_another_version(product, failure.judged)]
         return [*(on_their_nodes or releases), *rejected]
 
-    def _find_objected_products(self, judged: ClauseOutcome) -> Collection[int]:
+    def _find_objected_products(self, outcome: ClauseOutcome) -> Collection[int]:
         """Return the products that a failed rule counts against: its vendor's, in the highest layer that the rule names.
 
         A rule on fencing names the cluster software, so it counts against that, and not against the same vendor's operating system.
         """
-        candidates = {index: product for index, product in enumerate(self._products) if product.issuer == judged.pack.issuer}
+        candidates = {index: product for index, product in enumerate(self._products) if product.issuer == outcome.pack.issuer}
         if not candidates:
             # A pack need not say who makes its product.
             without_vendor = {index: product for index, product in enumerate(self._products) if not product.vendor}
-            candidates = {index: product for index, product in without_vendor.items() if names(judged, product.values)}
-        if judged.clause.life_cycle:
-            named_indexes = [index for index, product in candidates.items() if release_field(judged) in product.fields]
+            candidates = {index: product for index, product in without_vendor.items() if names(outcome, product.values)}
+        if outcome.clause.life_cycle:
+            named_indexes = [index for index, product in candidates.items() if release_field(outcome) in product.fields]
         else:
-            named_indexes = [index for index, product in candidates.items() if names(judged, product.values)]
+            named_indexes = [index for index, product in candidates.items() if names(outcome, product.values)]
         if not named_indexes:
-            if judged.code != CODE_FALSE:
+            if outcome.code != CODE_FALSE:
                 return ()
             # A failure that names none of the vendor's products counts against its operating system, or else its topmost product.
             os_indexes = [index for index, product in candidates.items() if product.layer is Layer.OPERATING_SYSTEM]
             named_indexes = os_indexes or list(candidates)
         releases = [index for index, product in candidates.items() if product.fields == candidates[named_indexes[0]].fields]
-        not_passing = [index for index in releases if self._does_not_pass(judged, index)]
-        if judged.code != CODE_FALSE and judged.compares_nodes and len(releases) > 1:
+        not_passing = [index for index in releases if self._does_not_pass(outcome, index)]
+        if outcome.code != CODE_FALSE and outcome.compares_nodes and len(releases) > 1:
             return ()  # Whether the releases may run together leaves each its date.
         # A rule that compares nodes fails for no release alone, and then counts for all.
         return not_passing or releases
 
-    def _does_not_pass(self, judged: ClauseOutcome, index: int) -> bool:
+    def _does_not_pass(self, outcome: ClauseOutcome, index: int) -> bool:
         if self._products[index].nodes is None:
             return True
-        if judged in self._outcomes[index].judged:
+        if outcome in self._outcomes[index].judged:
             return True
-        _, requires = self._outcomes[index].evaluator.at(judged)
+        _, requires = self._outcomes[index].evaluator.at(outcome)
         return requires.truth is not Truth.TRUE
 
     def _list_objections(self, index: int) -> list[_Objection]:
@@ -224,22 +224,22 @@ class Stack:
         """
         product, own_rules = self._products[index], self._list_own_rules(index)
         if product.with_system:
-            if any(self._is_silent_on(judged, product.fields[:1], product.values) for judged in own_rules):
+            if any(self._is_silent_on(outcome, product.fields[:1], product.values) for outcome in own_rules):
                 return None
             if affirmation := self._affirm_by_os():
                 return affirmation
-        life_cycle = [judged for judged in own_rules if _is_life_cycle_of(judged, product)]
+        life_cycle = [outcome for outcome in own_rules if _is_life_cycle_of(outcome, product)]
         if life_cycle:
             # No other rule stands in for a life cycle that does not list the release.
-            passed = [judged for judged in life_cycle if self._passes(judged)]
+            passed = [outcome for outcome in life_cycle if self._passes(outcome)]
             return _Affirmation(passed, _end_of(product, passed, self._end_dates)) if passed else None
         release = {field: value for field, value in product.values.items() if field != product.fields[0]}
-        if any(self._is_silent_on(judged, release, release) for judged in own_rules):
+        if any(self._is_silent_on(outcome, release, release) for outcome in own_rules):
             # A rule about every release does not stand in for a table that lacks this one.
             return None
-        for judged in own_rules:
-            if self._passes(judged) and names(judged, product.values):
-                return _Affirmation([judged])
+        for outcome in own_rules:
+            if self._passes(outcome) and names(outcome, product.values):
+                return _Affirmation([outcome])
         return None
 
     def _affirm_by_os(self) -> _Affirmation | None:
@@ -257,38 +257,38 @@ class Stack:
         product = self._products[index]
         if product.layer is not Layer.CLUSTER or product.with_system:
             return False
-        return any(self._is_silent_on(judged, product.fields[1:], {}) for judged in self._list_own_rules(index))
+        return any(self._is_silent_on(outcome, product.fields[1:], {}) for outcome in self._list_own_rules(index))
 
-    def _is_silent_on(self, judged: ClauseOutcome, fields: Collection[str], values: Values) -> bool:
+    def _is_silent_on(self, outcome: ClauseOutcome, fields: Collection[str], values: Values) -> bool:
         """Return whether a rule lists the accepted values of one of these fields, and neither lists these nor rules them out."""
-        if judged.code != CODE_UNKNOWN or judged.clause.kind != "requirement":
+        if outcome.code != CODE_UNKNOWN or outcome.clause.kind != "requirement":
             return False
-        if any(judged is objection.judged for objection in self._objections):
+        if any(outcome is objection.judged for objection in self._objections):
             return False  # It only waits for a fact.
-        return any(field in judged.required for field in fields) and not lists(judged, values)
+        return any(field in outcome.required for field in fields) and not lists(outcome, values)
 
     def _affirm_by_other_vendor(self, index: int) -> _Affirmation | None:
         """Return a passed rule of a vendor that has no objection, unless the product has a life cycle of its own."""
         product = self._products[index]
-        if any(_is_life_cycle_of(judged, product) for judged in self._list_own_rules(index)):
+        if any(_is_life_cycle_of(outcome, product) for outcome in self._list_own_rules(index)):
             return None
-        objecting_issuers = {judged.pack.issuer for _, judged in self._objections if self._speaks_for(judged, product)}
-        for judged in self._outcomes[index].judged:
-            if judged.pack.issuer not in objecting_issuers and self._passes(judged) and self._speaks_for(judged, product):
-                return _Affirmation([judged])
+        objecting_issuers = {outcome.pack.issuer for _, outcome in self._objections if self._speaks_for(outcome, product)}
+        for outcome in self._outcomes[index].judged:
+            if outcome.pack.issuer not in objecting_issuers and self._passes(outcome) and self._speaks_for(outcome, product):
+                return _Affirmation([outcome])
         return None
 
-    def _speaks_for(self, judged: ClauseOutcome, product: Product) -> bool:
+    def _speaks_for(self, outcome: ClauseOutcome, product: Product) -> bool:
         """Return whether passing another vendor's rule means support for a product."""
-        if judged.clause.life_cycle or not names(judged, product.values):
+        if outcome.clause.life_cycle or not names(outcome, product.values):
             return False
         # A rule that applies on a platform, or beside another vendor's cluster software, does not show that these are supported.
         must_be_listed = product.layer is Layer.PLATFORM or (product.layer is Layer.CLUSTER and bool(product.vendor))
-        return lists(judged, product.values) or not must_be_listed
+        return lists(outcome, product.values) or not must_be_listed
 
-    def _passes(self, judged: ClauseOutcome) -> bool:
-        holds = judged.code == CODE_TRUE or (judged.code == CODE_FALSE and judged.clause.id in self._lifted_clauses)
-        return holds and can_affirm(judged.clause)
+    def _passes(self, outcome: ClauseOutcome) -> bool:
+        holds = outcome.code == CODE_TRUE or (outcome.code == CODE_FALSE and outcome.clause.id in self._lifted_clauses)
+        return holds and can_affirm(outcome.clause)
 
 
 def _needs_another_version(product: Product, failed: ClauseOutcome) -> bool:
@@ -328,8 +328,8 @@ def _status_after(failure: Failure) -> RowStatus:
     return RowStatus.NOT_SUPPORTED if failure.level is Level.UNSUPPORTED else RowStatus.LIMITED
 
 
-def _is_life_cycle_of(judged: ClauseOutcome, product: Product) -> bool:
-    return judged.clause.life_cycle and judged.clause.kind == "requirement" and release_field(judged) in product.fields
+def _is_life_cycle_of(outcome: ClauseOutcome, product: Product) -> bool:
+    return outcome.clause.life_cycle and outcome.clause.kind == "requirement" and release_field(outcome) in product.fields
 
 
 def _end_of(product: Product, life_cycle: Sequence[ClauseOutcome], end_dates: Sequence[EndDate]) -> EndDate | None:
@@ -343,4 +343,4 @@ def _end_of(product: Product, life_cycle: Sequence[ClauseOutcome], end_dates: Se
 
 
 def _list_clause_ids(rules: Sequence[ClauseOutcome]) -> tuple[str, ...]:
-    return tuple(dict.fromkeys(judged.clause.id for judged in rules))
+    return tuple(dict.fromkeys(outcome.clause.id for outcome in rules))

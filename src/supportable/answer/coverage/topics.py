@@ -57,22 +57,22 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
     stated_topics = topics_of(with_defaults.deployment)
     if not stated_topics:
         return TopicResults()
-    topic_rules = [judged for judged in with_defaults.judged if judged.clause.part_of]
+    topic_rules = [outcome for outcome in with_defaults.judged if outcome.clause.part_of]
     decided_topics: set[str] = set()
-    for judged in topic_rules:
-        if judged.code in (CODE_TRUE, CODE_FALSE):
-            decided_topics.update(topics_read(judged))
+    for outcome in topic_rules:
+        if outcome.code in (CODE_TRUE, CODE_FALSE):
+            decided_topics.update(topics_read(outcome))
     undecided_topics = {topic for topic in stated_topics - decided_topics if not _is_left_to_fields(topic, known, read)}
     fields_by_topic = _find_needed_fields(undecided_topics, topic_rules, with_defaults, known)
     failed = failing(with_defaults.judged)
-    passed = [judged for judged in topic_rules if judged.code == CODE_TRUE]
-    allowing_rules = [judged for judged in passed if not _is_refuted(judged, failed, known)]
+    passed = [outcome for outcome in topic_rules if outcome.code == CODE_TRUE]
+    allowing_rules = [outcome for outcome in passed if not _is_refuted(outcome, failed, known)]
     uncovered_topics = [topic for topic in sorted(undecided_topics - fields_by_topic.keys()) if _needs_a_rule(topic, known)]
     lacking = tuple(field for topic in sorted(fields_by_topic) for field in fields_by_topic[topic])
     handled_topics = stated_topics & (decided_topics | undecided_topics)
     accounted_for = frozenset(field for topic in handled_topics for field in fields_saying(topic, known))
     return TopicResults(
-        fine=tuple(passed_check_of(judged, provided=open_condition(judged, known)) for judged in allowing_rules),
+        fine=tuple(passed_check_of(outcome, provided=open_condition(outcome, known)) for outcome in allowing_rules),
         conditions=conditions_of(allowing_rules, known),
         lacking=lacking,
         not_covered=tuple(_ask_about_topic(topic, with_defaults) for topic in uncovered_topics),
@@ -100,9 +100,9 @@ def _find_needed_fields(
 ) -> dict[str, list[str]]:
     """Return the fields that each undecided topic waits for: those that contradict it, or else those that its last open rule lacks."""
     fields_by_topic: dict[str, list[str]] = {}
-    for judged in topic_rules:
-        if missing := _list_missing_fields(judged, with_defaults):
-            for topic in undecided_topics.intersection(topics_read(judged)):
+    for outcome in topic_rules:
+        if missing := _list_missing_fields(outcome, with_defaults):
+            for topic in undecided_topics.intersection(topics_read(outcome)):
                 fields_by_topic[topic] = missing
     for topic in undecided_topics:
         if disputed_fields := _contradicting_fields(topic, known):
@@ -110,9 +110,9 @@ def _find_needed_fields(
     return fields_by_topic
 
 
-def _list_missing_fields(judged: ClauseOutcome, with_defaults: WithDefaults) -> list[str]:
-    applies, requires = with_defaults.evaluator.at(judged)
-    if judged.code in (CODE_TRUE, CODE_FALSE):
+def _list_missing_fields(outcome: ClauseOutcome, with_defaults: WithDefaults) -> list[str]:
+    applies, requires = with_defaults.evaluator.at(outcome)
+    if outcome.code in (CODE_TRUE, CODE_FALSE):
         return []
     return [read.field for read in (*applies.missing, *requires.missing)]
 
@@ -156,14 +156,14 @@ def _is_refuted(topic_rule: ClauseOutcome, failed: Sequence[ClauseOutcome], know
     Proxmox allows Ceph provided that "Ceph has at least three hosts". With two hosts that is a problem, and no longer a condition.
     """
     topics = set(topics_read(topic_rule))
-    failed_on_topic = [judged for judged in failed if topics.intersection(judged.fields)]
-    failed_of_same_sentence = [judged for judged in failed if judged.clause.part_of == topic_rule.clause.part_of]
-    is_forbidden_by_same_sentence = any(judged in failed_on_topic for judged in failed_of_same_sentence)
+    failed_on_topic = [outcome for outcome in failed if topics.intersection(outcome.fields)]
+    failed_of_same_sentence = [outcome for outcome in failed if outcome.clause.part_of == topic_rule.clause.part_of]
+    is_forbidden_by_same_sentence = any(outcome in failed_on_topic for outcome in failed_of_same_sentence)
     if is_forbidden_by_same_sentence:
         return True
 
     # Otherwise the facts must contradict the condition, in a field that one of these failed rules objects to.
-    fields_at_fault = {field for judged in (*failed_on_topic, *failed_of_same_sentence) for field in judged.required}
+    fields_at_fault = {field for outcome in (*failed_on_topic, *failed_of_same_sentence) for field in outcome.required}
     if not fields_at_fault:
         return False
     matrices = matrices_of(topic_rule)
@@ -175,23 +175,23 @@ def _is_refuted(topic_rule: ClauseOutcome, failed: Sequence[ClauseOutcome], know
     return False
 
 
-def _checks_of(judged: ClauseOutcome) -> list[Clause]:
+def _checks_of(outcome: ClauseOutcome) -> list[Clause]:
     """Return the clauses that test the `provided` of a rule."""
     checks = []
-    for clause in judged.pack.clauses:
-        if clause.checks is not None and clause.checks.rule == judged.clause.id:
+    for clause in outcome.pack.clauses:
+        if clause.checks is not None and clause.checks.rule == outcome.clause.id:
             checks.append(clause)
     return checks
 
 
-def topics_read(judged: ClauseOutcome) -> list[str]:
+def topics_read(outcome: ClauseOutcome) -> list[str]:
     """Return the topics that a clause is about."""
-    return topics_in(judged.fields)
+    return topics_in(outcome.fields)
 
 
-def passed_check_of(judged: ClauseOutcome, *, provided: str = "") -> PassedCheck:
+def passed_check_of(outcome: ClauseOutcome, *, provided: str = "") -> PassedCheck:
     """Return a passing clause as a passed check, with the title of its document. `provided` is a condition that no fact confirms."""
-    clause, pack, document = judged.clause, judged.pack, judged.document
+    clause, pack, document = outcome.clause, outcome.pack, outcome.document
     text = f"{clause.says} ({document.title})"
     if provided:
         source = f"{document.title}: {document.address}"
@@ -201,22 +201,22 @@ def passed_check_of(judged: ClauseOutcome, *, provided: str = "") -> PassedCheck
 
 def conditions_of(allowing_rules: Iterable[ClauseOutcome], known: Deployment) -> tuple[Assumption, ...]:
     """Return the conditions on which clauses allow something, each once."""
-    reasons = {judged.clause.provided: judged.clause.says for judged in allowing_rules if open_condition(judged, known)}
+    reasons = {outcome.clause.provided: outcome.clause.says for outcome in allowing_rules if open_condition(outcome, known)}
     return tuple(condition(text, why=why) for text, why in reasons.items())
 
 
-def open_condition(judged: ClauseOutcome, known: Deployment) -> str:
+def open_condition(outcome: ClauseOutcome, known: Deployment) -> str:
     """Return the `provided` of a clause, unless the known facts meet or contradict it."""
-    if not judged.clause.provided:
+    if not outcome.clause.provided:
         return ""
-    for check in _checks_of(judged):
-        truth = evaluate(check.requires or check.applies, known, matrices_of(judged)).truth
+    for check in _checks_of(outcome):
+        truth = evaluate(check.requires or check.applies, known, matrices_of(outcome)).truth
         tests_only_a_part = check.checks is not None and check.checks.partly
         is_met = truth is Truth.TRUE and not tests_only_a_part
         is_reported_as_problem = truth is Truth.FALSE and check.caps is not None
         if is_met or is_reported_as_problem:
             return ""
-    return judged.clause.provided
+    return outcome.clause.provided
 
 
 def condition(text: str, *, why: str, fields: tuple[str, ...] = ()) -> Assumption:

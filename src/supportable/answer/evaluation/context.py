@@ -84,9 +84,9 @@ class Context(NamedTuple):
         """Return the context of the same vendors and packs for other facts."""
         return self._replace(known=with_derived(deployment))
 
-    def runner(self, judged: Sequence[ClauseOutcome]) -> Callable[[Deployment], Iterator[int]]:
+    def runner(self, outcomes: Sequence[ClauseOutcome]) -> Callable[[Deployment], Iterator[int]]:
         """Return a function that yields these clauses' outcome codes for another deployment, running each pack on first use."""
-        positions = [self._locate(outcome) for outcome in judged]
+        positions = [self._locate(outcome) for outcome in outcomes]
 
         def codes(deployment: Deployment) -> Iterator[int]:
             listings = collapsed_listings(deployment)
@@ -112,9 +112,9 @@ class Context(NamedTuple):
                 adjusted_codes[index] = CODE_TRUE
         return adjusted_codes
 
-    def _locate(self, judged: ClauseOutcome) -> tuple[Compiled, int]:
-        compiled = next(compiled for compiled in self.packs if compiled.pack is judged.pack)
-        return compiled, compiled.derived(_index_clauses)[judged.clause.id]
+    def _locate(self, outcome: ClauseOutcome) -> tuple[Compiled, int]:
+        compiled = next(compiled for compiled in self.packs if compiled.pack is outcome.pack)
+        return compiled, compiled.derived(_index_clauses)[outcome.clause.id]
 
 
 ContextFor = Callable[[Deployment], Context]
@@ -308,15 +308,15 @@ def _find_topic_packs_of_others(packs: Sequence[Compiled], involved: Collection[
     return applying
 
 
-def with_edition_ends(judged: list[ClauseOutcome], edition_outcomes: list[ClauseOutcome]) -> list[ClauseOutcome]:
+def with_edition_ends(outcomes: list[ClauseOutcome], edition_outcomes: list[ClauseOutcome]) -> list[ClauseOutcome]:
     """Return the outcomes without the life-cycle requirements of a release whose edition certainly has its own.
 
     The strict verdict keeps both rules. With precedence there, the release's own dates would be undecided wherever the edition is unknown.
     """
     decided = [outcome for outcome in edition_outcomes if outcome.code in (CODE_TRUE, CODE_FALSE)]
     if not decided:
-        return judged
-    return [outcome for outcome in judged if not any(_replaces_release_dates(of_edition, outcome) for of_edition in decided)]
+        return outcomes
+    return [outcome for outcome in outcomes if not any(_replaces_release_dates(of_edition, outcome) for of_edition in decided)]
 
 
 def waits_for_node_list(outcome: ClauseOutcome, deployment: Deployment) -> bool:

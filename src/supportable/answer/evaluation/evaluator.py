@@ -62,9 +62,9 @@ class _TextInputs(NamedTuple):
     counts_nodes: bool
 
 
-def _text_inputs(judged: ClauseOutcome) -> _TextInputs:
-    placeholders = (name for name in placeholders_of(judged.clause.failed + judged.clause.fix) if name in FIELDS)
-    fields = dict.fromkeys([*_list_inputs(judged), *placeholders, *list_selecting_fields(judged.clause)])
+def _text_inputs(outcome: ClauseOutcome) -> _TextInputs:
+    placeholders = (name for name in placeholders_of(outcome.clause.failed + outcome.clause.fix) if name in FIELDS)
+    fields = dict.fromkeys([*_list_inputs(outcome), *placeholders, *list_selecting_fields(outcome.clause)])
     return _TextInputs(
         cluster_fields=tuple(name for name in fields if name.partition(".")[0] != "nodes"),
         node_fields=tuple(name for name in fields if name.startswith("nodes.") and name != _NODE_COUNT),
@@ -72,9 +72,9 @@ def _text_inputs(judged: ClauseOutcome) -> _TextInputs:
     )
 
 
-def _list_inputs(judged: ClauseOutcome) -> tuple[str, ...]:
+def _list_inputs(outcome: ClauseOutcome) -> tuple[str, ...]:
     """Return the fields and listings that a clause reads, and `_NODE_COUNT` if the number of nodes can make a difference."""
-    return (*judged.fields, _NODE_COUNT) if judged.counts_items else judged.fields
+    return (*outcome.fields, _NODE_COUNT) if outcome.counts_items else outcome.fields
 
 
 class _FactIds(dict[str, int]):
@@ -113,27 +113,27 @@ class Evaluator:
         self._explainers: dict[str, Explainer] = {}
         self._ids_by_node_field: dict[str, list[int]] = {}
 
-    def at(self, judged: ClauseOutcome) -> tuple[Evaluation, Evaluation]:
+    def at(self, outcome: ClauseOutcome) -> tuple[Evaluation, Evaluation]:
         """Return the evaluations of a clause's `applies` and `requires`; the second is TRUE if the clause does not apply."""
-        explainer = self._explainers.get(judged.pack.id)
+        explainer = self._explainers.get(outcome.pack.id)
         if explainer is None:
-            explainer = self._explainers[judged.pack.id] = Explainer(self.deployment, judged.pack.matrices)
-        applies = explainer.evaluate(judged.clause.applies)
-        if judged.clause.requires is None or applies.truth is FALSE:
+            explainer = self._explainers[outcome.pack.id] = Explainer(self.deployment, outcome.pack.matrices)
+        applies = explainer.evaluate(outcome.clause.applies)
+        if outcome.clause.requires is None or applies.truth is FALSE:
             return applies, Evaluation(TRUE, ())
-        return applies, explainer.evaluate(judged.clause.requires)
+        return applies, explainer.evaluate(outcome.clause.requires)
 
-    def of(self, judged: ClauseOutcome, work: Callable[[ClauseOutcome, Evaluator], Result]) -> Result:
+    def of(self, outcome: ClauseOutcome, work: Callable[[ClauseOutcome, Evaluator], Result]) -> Result:
         """Return `work` for a clause, cached by the facts that the clause reads."""
         if self._cache is None:
-            return work(judged, self)
-        key = (work, judged, self._get_input_ids(judged, self._cache))
+            return work(outcome, self)
+        key = (work, outcome, self._get_input_ids(outcome, self._cache))
         result: Result = self._cache.results.get(key, _NOT_CACHED)
         if result is _NOT_CACHED:
-            result = self._cache.results[key] = work(judged, self)
+            result = self._cache.results[key] = work(outcome, self)
         return result
 
-    def worded(self, judged: ClauseOutcome, task: Hashable, *, work: Callable[[], Result]) -> Result:
+    def worded(self, outcome: ClauseOutcome, task: Hashable, *, work: Callable[[], Result]) -> Result:
         """Return text about a clause, cached by the facts that it reads and that its sentences mention.
 
         Unnamed nodes that agree in these facts count as one, because they produce the same text.
@@ -141,9 +141,9 @@ class Evaluator:
         cache = self._cache
         if cache is None:
             return work()
-        if judged not in cache.worded:
-            cache.worded[judged] = _text_inputs(judged)
-        cluster_fields, node_fields, counts_nodes = cache.worded[judged]
+        if outcome not in cache.worded:
+            cache.worded[outcome] = _text_inputs(outcome)
+        cluster_fields, node_fields, counts_nodes = cache.worded[outcome]
         nodes = self.deployment.node_list
         ids_by_node = zip(*map(self._list_node_fact_ids, node_fields), strict=True)
         node_key = (
@@ -152,7 +152,7 @@ class Evaluator:
             else (self._fact_ids["nodes"], len(nodes.items), *ids_by_node)
         )
         listing_key = (nodes.complete, nodes.sources, bool(nodes.items), self.deployment.from_question)
-        return cache.recalled((task, judged, node_key, listing_key, *map(self._fact_ids.__getitem__, cluster_fields)), work)
+        return cache.recalled((task, outcome, node_key, listing_key, *map(self._fact_ids.__getitem__, cluster_fields)), work)
 
     @cached_property
     def _has_no_named_node(self) -> bool:
@@ -167,17 +167,17 @@ class Evaluator:
             self._ids_by_node_field[field] = [ids_by_facts.setdefault(_as_tuple(fact), len(ids_by_facts)) for fact in facts]
         return self._ids_by_node_field[field]
 
-    def recalled(self, task: Hashable, judged: Iterable[ClauseOutcome], *, work: Callable[[], Result]) -> Result:
+    def recalled(self, task: Hashable, outcomes: Iterable[ClauseOutcome], *, work: Callable[[], Result]) -> Result:
         """Return the result of a task, cached by the facts that these clauses read."""
         cache = self._cache
         if cache is None:
             return work()
-        return cache.recalled((task, *[(outcome, self._get_input_ids(outcome, cache)) for outcome in judged]), work)
+        return cache.recalled((task, *[(outcome, self._get_input_ids(outcome, cache)) for outcome in outcomes]), work)
 
-    def _get_input_ids(self, judged: ClauseOutcome, cache: SharedCache) -> Hashable:
-        get_ids = cache.readers.get(judged)
+    def _get_input_ids(self, outcome: ClauseOutcome, cache: SharedCache) -> Hashable:
+        get_ids = cache.readers.get(outcome)
         if get_ids is None:
-            get_ids = cache.readers[judged] = itemgetter(*_list_inputs(judged) or [""])
+            get_ids = cache.readers[outcome] = itemgetter(*_list_inputs(outcome) or [""])
         return get_ids(self._fact_ids)
 
 

@@ -30,9 +30,9 @@ _ANSWERING_KINDS = ("requirement", "statement")
 """Clause kinds that can answer a question. Following a recommendation proves nothing about support."""
 
 
-def passage_of(judged: ClauseOutcome) -> Passage:
+def passage_of(outcome: ClauseOutcome) -> Passage:
     """Return a clause and its source for display."""
-    return Passage(judged.pack.issuer, judged.clause.id, judged.clause.says, judged.document.title, judged.document.address)
+    return Passage(outcome.pack.issuer, outcome.clause.id, outcome.clause.says, outcome.document.title, outcome.document.address)
 
 
 def questions_for(deployment: Deployment) -> list[RequiredQuestion]:
@@ -59,9 +59,9 @@ def can_answer(question: RequiredQuestion, clause: Clause, pack: Pack) -> bool:
     return would_answer(question, ClauseOutcome(clause, pack, CODE_TRUE))
 
 
-def would_answer(question: RequiredQuestion, judged: ClauseOutcome) -> bool:
+def would_answer(question: RequiredQuestion, outcome: ClauseOutcome) -> bool:
     """Return whether the clause of an outcome would answer a question if it passed."""
-    clause = judged.clause
+    clause = outcome.clause
     if question.id in clause.answers:
         return True
     if clause.kind != "requirement" or clause.part_of:
@@ -69,11 +69,11 @@ def would_answer(question: RequiredQuestion, judged: ClauseOutcome) -> bool:
     if question.life_cycle is not None and question.life_cycle != clause.life_cycle:
         return False
     if question.requires or question.requires_any:
-        return _includes_fields(judged.required, question.requires, question.requires_any)
-    if question.life_cycle and HYPERVISOR_VERSION in judged.required:
+        return _includes_fields(outcome.required, question.requires, question.requires_any)
+    if question.life_cycle and HYPERVISOR_VERSION in outcome.required:
         # The hosts' life cycle is not that of the guests to which it applies.
-        return _includes_fields(judged.required, question.reads, question.reads_any)
-    return _includes_fields(frozenset(judged.fields), question.reads, question.reads_any)
+        return _includes_fields(outcome.required, question.reads, question.reads_any)
+    return _includes_fields(frozenset(outcome.fields), question.reads, question.reads_any)
 
 
 def _includes_fields(fields: frozenset[str], all_of: Collection[str], one_of: Collection[str]) -> bool:
@@ -88,8 +88,8 @@ def fields_required(clause: Clause, pack: Pack) -> list[str]:
 class Passing:
     """The clauses that apply and pass. `indexes_by_field` has, for each field, the positions of those that read it."""
 
-    def __init__(self, judged: Iterable[ClauseOutcome]) -> None:
-        self._outcomes = [outcome for outcome in judged if outcome.code == CODE_TRUE]
+    def __init__(self, outcomes: Iterable[ClauseOutcome]) -> None:
+        self._outcomes = [outcome for outcome in outcomes if outcome.code == CODE_TRUE]
         self._indexes_with_answers = {index for index, outcome in enumerate(self._outcomes) if outcome.clause.answers}
         self.readers: defaultdict[str, list[int]] = defaultdict(list)
         for index, outcome in enumerate(self._outcomes):
@@ -103,15 +103,15 @@ class Passing:
             indexes = self._indexes_with_answers.union(*[self.readers.get(field, ()) for field in question_fields])
             candidates = [self._outcomes[index] for index in sorted(indexes)]
         answers = []
-        for judged in candidates:
-            if judged.clause.kind in _ANSWERING_KINDS and would_answer(question, judged):
-                answers.append(judged)
-        return sorted(answers, key=lambda judged: question.id not in judged.clause.answers)
+        for outcome in candidates:
+            if outcome.clause.kind in _ANSWERING_KINDS and would_answer(question, outcome):
+                answers.append(outcome)
+        return sorted(answers, key=lambda outcome: question.id not in outcome.clause.answers)
 
 
-def compares(field: str, judged: Sequence[ClauseOutcome]) -> bool:
+def compares(field: str, outcomes: Sequence[ClauseOutcome]) -> bool:
     """Return whether an applicable requirement compares a field across the nodes."""
-    for outcome in judged:
+    for outcome in outcomes:
         # An undecided requirement also counts, because its missing fact is asked for.
         if outcome.code in (CODE_TRUE, CODE_UNKNOWN) and outcome.clause.kind == "requirement" and outcome.clause.requires is not None:
             for condition in walk(outcome.clause.requires):

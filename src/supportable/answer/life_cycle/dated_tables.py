@@ -98,20 +98,20 @@ def _list_possible_ends(rows: Iterable[Row], known: Deployment, node: Item | Non
     return days
 
 
-def release_field(judged: ClauseOutcome) -> str | None:
+def release_field(outcome: ClauseOutcome) -> str | None:
     """Return the field of the release that a clause is about."""
     release_field_names = ("nodes.hypervisor_version", *(entry.field for entry in release_fields()), "nodes.os.release", "workload.release")
     # Prefer `requires`; some clauses name the release only in `applies`.
-    for read_fields in (judged.required, judged.fields):
+    for read_fields in (outcome.required, outcome.fields):
         for release in release_field_names:
             if release in read_fields:
                 return release
     return None
 
 
-def release_name(judged: ClauseOutcome, deployment: Deployment, node_name: str | None = None) -> str:
+def release_name(outcome: ClauseOutcome, deployment: Deployment, node_name: str | None = None) -> str:
     """Return the name of the release that a clause is about, on a node or else the first; empty if the deployment has none."""
-    field = release_field(judged)
+    field = release_field(outcome)
     if field is None:
         return ""
     values = deployment.values
@@ -126,10 +126,10 @@ def release_name(judged: ClauseOutcome, deployment: Deployment, node_name: str |
     if field in products:
         name = f"{products[field]} {name}"
     service_pack = f"{field.rpartition('.')[0]}.service_pack"
-    if values.get(service_pack) not in (None, ABSENT, 0) and service_pack in judged.required:
+    if values.get(service_pack) not in (None, ABSENT, 0) and service_pack in outcome.required:
         name = _add_service_pack(name, field, service_pack, values)
-    if judged.dated_edition in values:
-        name += f" {names_of(judged.dated_edition, [values[judged.dated_edition]])[0]}"
+    if outcome.dated_edition in values:
+        name += f" {names_of(outcome.dated_edition, [values[outcome.dated_edition]])[0]}"
     return name
 
 

@@ -35,19 +35,21 @@ def with_general_fixes(
     failures: Iterable[Failure],
     context: Context,
     *,
-    strict: Sequence[ClauseOutcome],
+    strict_outcomes: Sequence[ClauseOutcome],
     mixed: Deployment | None,
     as_of: str,
 ) -> tuple[Problem, ...]:
     """Return the problems, with a release in the fix of each that is an end of support. `mixed` has all nodes, if they differ."""
     moves = {}
     for failure in failures:
-        if move := _describe_move(failure, context, strict=strict, mixed=mixed, as_of=as_of):
+        if move := _describe_move(failure, context, strict_outcomes=strict_outcomes, mixed=mixed, as_of=as_of):
             moves[failure.judged.clause.id] = move
     return tuple(problem.with_move(moves[problem.clause]) if problem.clause in moves else problem for problem in problems)
 
 
-def _describe_move(failure: Failure, context: Context, *, strict: Sequence[ClauseOutcome], mixed: Deployment | None, as_of: str) -> str:
+def _describe_move(
+    failure: Failure, context: Context, *, strict_outcomes: Sequence[ClauseOutcome], mixed: Deployment | None, as_of: str
+) -> str:
     """Return the fix for an end of support; empty if the pack's own fix stays."""
     field = dated_field(failure.judged)
     if not field or failure.bought:
@@ -66,7 +68,7 @@ def _describe_move(failure: Failure, context: Context, *, strict: Sequence[Claus
 
     target = longest_lasting(field, nodes[0], as_of)
     if target is not None and not needs_only_an_update(field, nodes[0], as_of):
-        if _is_within_reach(target, nodes) and _is_accepted_by_rules(target, context, strict):
+        if _is_within_reach(target, nodes) and _is_accepted_by_rules(target, context, strict_outcomes):
             return f"Move to a supported release, such as {target.name}{purchase}."
         return f"Move to a supported release that fits the rest of the system{purchase}."
 
@@ -85,7 +87,7 @@ def _is_within_reach(target: Successor, nodes: Sequence[Known]) -> bool:
     return len(products) <= 1 and all(prerequisite.state is not State.CONTRADICTED for prerequisite in upgrade_path.prerequisites)
 
 
-def _is_accepted_by_rules(target: Successor, context: Context, strict: Sequence[ClauseOutcome]) -> bool:
+def _is_accepted_by_rules(target: Successor, context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> bool:
     """Return whether the rules accept a release with everything else that is known of the system."""
     facts = dict(target.facts)
     outdated_fields = outdated_by_upgrade(context.known.node_views()[0], facts)
@@ -93,7 +95,7 @@ def _is_accepted_by_rules(target: Successor, context: Context, strict: Sequence[
     requirements = [rule for rule in context.run(upgraded) if rule.can_lower_status]
     other_requirements = [rule for rule in requirements if not rule.gives_end_date]
     rules = [rule for rule in other_requirements if not facts.keys().isdisjoint(rule.fields)]
-    passed_before = {rule.clause.id for rule in strict if rule.code == CODE_TRUE}
+    passed_before = {rule.clause.id for rule in strict_outcomes if rule.code == CODE_TRUE}
     for rule in rules:
         if rule.code == CODE_FALSE or (rule.code == CODE_UNKNOWN and rule.clause.id in passed_before):
             return False

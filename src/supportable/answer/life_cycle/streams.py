@@ -157,7 +157,7 @@ def needs_later_minor(context: Context, nodes: Collection[str] | None, day: str)
     return False
 
 
-def find_ended_streams(context: Context, strict: Sequence[ClauseOutcome]) -> list[Failure]:
+def find_ended_streams(context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> list[Failure]:
     """Return the further rules that fail, waived or not, supposing that a node has no longer stream than its known one.
 
     The strict verdict leaves them unknown, because an edition or a purchase that nobody named may give a longer stream.
@@ -171,8 +171,8 @@ def find_ended_streams(context: Context, strict: Sequence[ClauseOutcome]) -> lis
     if supposed is context.known:
         return []
     update_rules = [rule for rule in context.run(supposed) if rule.is_about_minor_updates]
-    failed = [rule for rule in update_rules if rule not in strict]
-    return [failure._replace(found=Found.BY_OWN_STREAM, fails_in=supposed) for failure in failures(supposed, failed, judged=())]
+    failed = [rule for rule in update_rules if rule not in strict_outcomes]
+    return [failure._replace(found=Found.BY_OWN_STREAM, fails_in=supposed) for failure in failures(supposed, failed, outcomes=())]
 
 
 def find_stream_waiver(context: Context) -> Waiver | None:

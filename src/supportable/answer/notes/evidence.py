@@ -1,6 +1,6 @@
 """Finds when the evidence of an answer was collected, and what it lacks.
 
-Evidence is what the user's files show. A report (`Collected`) is one machine's share of it: a bundle that a collector script wrote, with
+Evidence is what the user's files show. A report is one machine's share of it: a bundle that a collector script wrote, with
 a manifest, or a vendor's support archive. Their unread files are sorted by cause, so that the answer can say "Not collected: rpm.txt."
 and "Too large to read: ha.txt." Files that no report accounts for are "other" files.
 """
@@ -16,36 +16,36 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import PASTED_TEXT, SPARE_COPY, TYPED_TEXT, Collected, FileGap, FileProblem, ReportUse, Unknown, Unread
 from supportable.facts.field_names import SYSTEM
 
-_TYPED = (PASTED_TEXT, TYPED_TEXT)
+_TYPED_INPUTS = (PASTED_TEXT, TYPED_TEXT)
 """These are no files, and the pages that take them say what became of them."""
 
 
-def evidence_notes(decision: Decision, read: Deployment, unread: Sequence[Unread], silent: Sequence[str] = ()) -> EvidenceNotes:
-    """Return the notes on the evidence. `read` is the deployment before its missing nodes were filled."""
-    reports = [report for report in read.collected if report.use.is_current]
+def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[Unread], empty_files: Sequence[str] = ()) -> EvidenceNotes:
+    """Return the notes on the evidence. `deployment` is the deployment before its missing nodes were filled."""
+    reports = [report for report in deployment.collected if report.use.is_current]
     # Nobody misses the files of a report that is not current.
-    replaced = [report for report in read.collected if not report.use.is_current]
-    unread = [entry for entry in unread if not _belongs_to_any(entry.file, replaced)]
+    replaced_reports = [report for report in deployment.collected if not report.use.is_current]
+    unread = [unread_file for unread_file in unread if not _belongs_to_any(unread_file.file, replaced_reports)]
     gaps = [gap for report in reports for gap in report.gaps]
     # What a damaged archive lacks may well have been collected.
     damaged_folders = tuple(f"{loss.what}/" for report in reports for loss in report.losses)
-    unread = [entry for entry in unread if not entry.file.startswith(damaged_folders)]
+    unread = [unread_file for unread_file in unread if not unread_file.file.startswith(damaged_folders)]
     gaps = [gap for gap in gaps if not gap.file.startswith(damaged_folders)]
 
-    unknown_os_files = _find_files_with_unknown_os(read)
+    unknown_os_files = _find_files_with_unknown_os(deployment)
     in_manifests = {_path(report, name) for report in reports for name, _ in report.file_hashes}
-    lacking = {file for report in reports for file, _ in report.lacking}  # A collector did not get these, or only in part.
+    lacking_files = {file for report in reports for file, _ in report.lacking}  # A collector did not get these, or only in part.
     # Database queries that were skipped for lack of a login have a note of their own.
     needing_login = {_path(report, name) for report in reports for name in report.unasked}
-    uncollected = lacking - in_manifests - needing_login - {report.source.file for report in reports}
-    copies = {entry.file for entry in unread if entry.reason == SPARE_COPY}
-    expected = in_manifests | lacking | {gap.file for gap in gaps}
-    accounted_for = unknown_os_files | copies | expected | {doubt.source.file for doubt in decision.doubts}
-    others = [entry.file for entry in unread if entry.file not in accounted_for]
-    without_facts = _list_without_facts([*others, *(file for file in silent if file not in accounted_for)], read)
-    other_unread = _name_unread(unread, set(others).difference(without_facts))
-    nodes_without_report = missing_nodes(read) if reports else ()
-    set_aside = tuple(report for report in read.collected if report.use is not ReportUse.WHOLE)
+    uncollected = lacking_files - in_manifests - needing_login - {report.source.file for report in reports}
+    spare_copies = {unread_file.file for unread_file in unread if unread_file.reason == SPARE_COPY}
+    expected_files = in_manifests | lacking_files | {gap.file for gap in gaps}
+    accounted_for = unknown_os_files | spare_copies | expected_files | {doubt.source.file for doubt in decision.doubts}
+    other_files = [unread_file.file for unread_file in unread if unread_file.file not in accounted_for]
+    without_facts = _list_without_facts([*other_files, *(file for file in empty_files if file not in accounted_for)], deployment)
+    other_unread = _name_unread(unread, set(other_files).difference(without_facts))
+    nodes_without_report = missing_nodes(deployment) if reports else ()
+    set_aside = tuple(report for report in deployment.collected if report.use is not ReportUse.WHOLE)
     return EvidenceNotes(
         collected_on=tuple(sorted(_find_dates(reports))),
         missing=_distinct(_name_gaps(gaps, FileProblem.MISSING) + _name_unread(unread, uncollected)),
@@ -57,9 +57,9 @@ def evidence_notes(decision: Decision, read: Deployment, unread: Sequence[Unread
         needs_login=bool(needing_login) and any(question.fields[0].startswith("workload.") for question in decision.questions),
         remedies=_list_remedies(decision, reports),
         set_aside=set_aside,
-        spare_copies=_distinct(_name_unread(unread, copies)),
+        spare_copies=_distinct(_name_unread(unread, spare_copies)),
         without_facts=without_facts,
-        problems_from=_find_doubtful_sources(decision, read.collected),
+        problems_from=_find_doubtful_sources(decision, deployment.collected),
     )
 
 
@@ -72,9 +72,9 @@ def _belongs_to_any(file: str, reports: Sequence[Collected]) -> bool:
 
 def _list_remedies(decision: Decision, reports: Sequence[Collected]) -> tuple[str, ...]:
     """Return the remedies for the items that collectors did not get, except those that the answer shows with a doubt."""
-    shown = {doubt.remedy for doubt in decision.doubts}
+    shown_remedies = {doubt.remedy for doubt in decision.doubts}
     remedies = [remedy for report in reports for remedy in report.remedies]
-    return _distinct([remedy for remedy in remedies if remedy not in shown])
+    return _distinct([remedy for remedy in remedies if remedy not in shown_remedies])
 
 
 def _find_dates(reports: Sequence[Collected]) -> set[str]:
@@ -83,16 +83,16 @@ def _find_dates(reports: Sequence[Collected]) -> set[str]:
 
 def _find_doubtful_sources(decision: Decision, reports: Sequence[Collected]) -> tuple[Collected, ...]:
     """Return the reports that a problem cites and that may be outdated: partly replaced, or damaged among several dates."""
-    problems = [*decision.findings, *(problem for alike in decision.forbidden_elsewhere for problem in alike)]
-    places = [place for problem in problems for place in problem.where]
-    files = {place.file for place in places if place.file}
+    problems = [*decision.findings, *(problem for group in decision.forbidden_elsewhere for problem in group)]
+    locations = [location for problem in problems for location in problem.where]
+    files = {location.file for location in locations if location.file}
     has_several_dates = len(_find_dates(reports)) > 1
-    doubtful = []
+    doubtful_reports = []
     for report in reports:
         is_damaged = has_several_dates and bool(report.losses)
         if (is_damaged or report.use is ReportUse.PARTLY_REPLACED) and any(map(report.holds, files)):
-            doubtful.append(report)
-    return tuple(doubtful)
+            doubtful_reports.append(report)
+    return tuple(doubtful_reports)
 
 
 def _path(bundle: Collected, name: str) -> str:
@@ -116,24 +116,24 @@ def _name_gaps(gaps: Sequence[FileGap], problem: FileProblem) -> list[str]:
 
 def _name_unread(unread: Sequence[Unread], files: Collection[str]) -> list[str]:
     """Return the names, without folders, of those of the files that are unread."""
-    return [entry.file.rpartition("/")[2] for entry in unread if entry.file in files]
+    return [unread_file.file.rpartition("/")[2] for unread_file in unread if unread_file.file in files]
 
 
-def _list_without_facts(files: Sequence[str], read: Deployment) -> tuple[str, ...]:
+def _list_without_facts(files: Sequence[str], deployment: Deployment) -> tuple[str, ...]:
     """Return those of the files that are in no folder or archive, and that no fact cites."""
-    loose = [file for file in files if "/" not in file]
-    named = [file for file in loose if file not in _TYPED]
-    if not named:
+    loose_files = [file for file in files if "/" not in file]
+    candidates = [file for file in loose_files if file not in _TYPED_INPUTS]
+    if not candidates:
         return ()
-    sources = [entry.source for entry in read.unattributed]
-    facts = list(read.facts.values())
-    for listing in read.listings.values():
+    sources = [observation.source for observation in deployment.unattributed]
+    facts = list(deployment.facts.values())
+    for listing in deployment.listings.values():
         sources += listing.sources
         facts += [fact for item in listing.items for fact in item.facts.values()]
     sources += [source for fact in facts for source in fact.sources]
     # An archive is cited by its members.
-    cited = {source.file.partition("/")[0] for source in sources}
-    return _distinct([file for file in named if file not in cited])
+    cited_files = {source.file.partition("/")[0] for source in sources}
+    return _distinct([file for file in candidates if file not in cited_files])
 
 
 def _distinct(names: Sequence[str]) -> tuple[str, ...]:

@@ -21,7 +21,7 @@ from supportable.facts.vocabulary import table
 from supportable.facts.ways import ASK, CollectionMethod, describe_methods
 from supportable.pages.words import capitalised
 
-_NOT_IN_IT = CollectionMethod("the output you provided does not show it: add it to a deployment file")
+_NOT_IN_OUTPUT = CollectionMethod("the output you provided does not show it: add it to a deployment file")
 
 
 def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ()) -> str:
@@ -29,29 +29,31 @@ def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ())
 
     If sources disagree, no command helps, so the hint lists what each source says.
     """
-    return capitalised(describe_methods(_methods(field, known, read_by)))
+    return capitalised(describe_methods(_list_methods(field, known, read_by)))
 
 
 def open_question(text: str, fields: tuple[str, ...], known: Deployment, *, read_by: Collection[str] = ()) -> OpenQuestion:
     """Return a question with the hint for each field that its reply sets."""
     is_disputed = _find_dispute(fields[0], known) is not None
     if fields == (SYSTEM,) and not is_disputed:
-        system = find_system_without_release(known)
-        if system:
-            return OpenQuestion(f"Which release of {system.name} is installed?", fields, capitalised(system.collect), bool(system.collect))
+        os_entry = find_system_without_release(known)
+        if os_entry:
+            return OpenQuestion(
+                f"Which release of {os_entry.name} is installed?", fields, capitalised(os_entry.collect), bool(os_entry.collect)
+            )
     if is_disputed:
-        replied = [fields[0]]
+        reply_fields = [fields[0]]
     else:
         # What holds for the whole cluster comes before what is checked on each node.
-        replied = sorted(_fields_of_reply(fields), key=lambda field: field.startswith(NODES))
-    by_field = [_methods(field, known, read_by) for field in replied]
-    hint = capitalised("; ".join(dict.fromkeys(map(describe_methods, by_field))))
-    has_method = any(method.how != ASK for methods in by_field for method in methods)
+        reply_fields = sorted(_fields_of_reply(fields), key=lambda field: field.startswith(NODES))
+    methods_by_field = [_list_methods(field, known, read_by) for field in reply_fields]
+    hint = capitalised("; ".join(dict.fromkeys(map(describe_methods, methods_by_field))))
+    has_method = any(method.how != ASK for methods in methods_by_field for method in methods)
     return OpenQuestion(text, fields, hint, has_method, is_disputed=is_disputed)
 
 
 def _fields_of_reply(fields: tuple[str, ...]) -> tuple[str, ...]:
-    """Return the fields that one reply sets: the first, and with a yes or no all others of that kind."""
+    """Return the fields that one reply sets: only the first or, if that is a yes-or-no field, all yes-or-no fields."""
     in_catalogue = [field for field in fields if field in FIELDS]
     booleans = tuple(field for field in in_catalogue if FIELDS[field].kind == "boolean")
     return booleans if fields[0] in booleans else fields[:1]
@@ -65,22 +67,22 @@ def _find_dispute(field: str, known: Deployment) -> Unknown | None:
     return None
 
 
-def _methods(field: str, known: Deployment, read_by: Collection[str]) -> list[CollectionMethod]:
+def _list_methods(field: str, known: Deployment, read_by: Collection[str]) -> list[CollectionMethod]:
     dispute = _find_dispute(field, known)
     if dispute is not None:
         return [CollectionMethod(f"{dispute.reason}. If these are separate systems, check them separately")]
-    listed = next((ways for name, ways in table("collect") if name == field), None)
-    ways = listed or (CollectionMethod(collect_hint(field)),)
+    listed_methods = next((methods for name, methods in table("collect") if name == field), None)
+    methods = listed_methods or (CollectionMethod(collect_hint(field)),)
     # A node whose system is unknown would keep the commands of every system.
     nodes = [values for values in known.node_views() if SYSTEM in values]
     platforms = nodes or [known.values]
     is_any_possible = False
     untried = []
-    for way in ways:
-        if all(truth_for(way.when, values) is FALSE for values in platforms):
+    for method in methods:
+        if all(truth_for(method.when, values) is FALSE for values in platforms):
             continue
         is_any_possible = True
-        reader = way.read_by or reader_of_hint(way.how)
+        reader = method.read_by or reader_of_hint(method.how)
         if reader not in read_by:
-            untried.append(way)
-    return [_NOT_IN_IT] if is_any_possible and not untried else untried
+            untried.append(method)
+    return [_NOT_IN_OUTPUT] if is_any_possible and not untried else untried

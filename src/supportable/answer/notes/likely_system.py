@@ -16,14 +16,14 @@ from supportable.facts.signs import signs_named
 
 
 def likely_system(deployment: Deployment) -> dict[str, Value | Absence] | None:
-    """Return the facts of the system that the `signs` table gives for the cluster's version."""
+    """Return the facts of the operating system for which the version of the cluster software was built, if a pack knows it."""
     version = deployment.values.get("cluster.version")
-    shown = dict(fact for sign in (signs_named("build", version) if isinstance(version, str) else ()) for fact in sign.shows)
-    release = shown.get(SYSTEM)
+    os_facts = dict(fact for sign in (signs_named("build", version) if isinstance(version, str) else ()) for fact in sign.shows)
+    release = os_facts.get(SYSTEM)
     # A system that was found and not recognised, or that is disputed, is not guessed.
     if not isinstance(release, str) or any(SYSTEM in node.facts for node in deployment.nodes):
         return None
-    return shown
+    return os_facts
 
 
 def system_name(values: Mapping[str, Value | Absence]) -> str:

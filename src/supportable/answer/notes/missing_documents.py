@@ -17,32 +17,32 @@ from supportable.facts.truth import TRUE
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.engine.looked_for import LookedFor
 
-_SYSTEM = "nodes.os.release"
+_OS_FIELD = "nodes.os.release"
 """Most documents are for one operating system, so this field does not indicate their subject."""
 
 
 def find_missing_documents(
-    sought: Sequence[LookedFor], deployment: Deployment, *, fields: Collection[str], silent: Sequence[ClauseOutcome]
+    missing_documents: Sequence[LookedFor], deployment: Deployment, *, fields: Collection[str], silent: Sequence[ClauseOutcome]
 ) -> tuple[str, ...]:
     """Return the documents that are missing for open questions about `fields`, or for what the `silent` clauses leave open."""
-    clauses = {judged.clause.id for judged in silent}
-    answering = [document for document in sought if _would_answer(document, fields, clauses=clauses)]
+    clauses = {outcome.clause.id for outcome in silent}
+    answering = [document for document in missing_documents if _would_answer(document, fields, clauses=clauses)]
     return tuple(dict.fromkeys(document.text for document in answering if would_cover(document, deployment)))
 
 
 def cite_silent_documents(silent: Sequence[ClauseOutcome]) -> tuple[Passage, ...]:
     """Return the first of these clauses from each document."""
-    by_document = {judged.clause.citation.document: passage_of(judged) for judged in reversed(silent)}
+    by_document = {outcome.clause.citation.document: passage_of(outcome) for outcome in reversed(silent)}
     return tuple(reversed(by_document.values()))
 
 
-def would_cover(sought: LookedFor, deployment: Deployment, field: str = "") -> bool:
-    """Return whether a deployment or a node is known to have the facts of a missing document; with `field`, only that is tested."""
-    tests = [test for name, test in sought.about if field in ("", name)]
+def would_cover(document: LookedFor, deployment: Deployment, field: str = "") -> bool:
+    """Return whether a missing document would be about this deployment or one of its nodes. With `field`, only that field is tested."""
+    tests = [test for name, test in document.about if field in ("", name)]
     nodes = deployment.nodes
-    if sought.differs and not field:
+    if document.differs and not field:
         # The document is about nodes that differ in this field.
-        values = {node.values.get(sought.differs) for node in nodes}
+        values = {node.values.get(document.differs) for node in nodes}
         if len(values) < 2:
             return False
     if not tests:
@@ -53,12 +53,12 @@ def would_cover(sought: LookedFor, deployment: Deployment, field: str = "") -> b
     return False
 
 
-def _would_answer(sought: LookedFor, fields: Collection[str], *, clauses: set[str]) -> bool:
-    if sought.clauses:
-        return not clauses.isdisjoint(sought.clauses)
-    if sought.differs:
-        return sought.differs in fields
-    subject = {name for name, _ in sought.about if name != _SYSTEM}
-    if not subject:
-        return _SYSTEM in fields
-    return not subject.isdisjoint(fields)
+def _would_answer(document: LookedFor, fields: Collection[str], *, clauses: set[str]) -> bool:
+    if document.clauses:
+        return not clauses.isdisjoint(document.clauses)
+    if document.differs:
+        return document.differs in fields
+    subject_fields = {name for name, _ in document.about if name != _OS_FIELD}
+    if not subject_fields:
+        return _OS_FIELD in fields
+    return not subject_fields.isdisjoint(fields)

@@ -36,28 +36,28 @@ def reads_of(context: Context, outcomes: Sequence[ClauseOutcome]) -> Reads:
     """Return the clauses that may apply, each with the fields it reads and the fields those are derived from."""
     inputs = _find_inputs(context.known)
     reads = []
-    for judged in outcomes:
-        fields = set(judged.judges)
-        if judged.clause.offer is not None:
-            fields.update(test.field for test in atoms_of(judged.clause.offer.bought))
+    for outcome in outcomes:
+        fields = set(outcome.judges)
+        if outcome.clause.offer is not None:
+            fields.update(test.field for test in atoms_of(outcome.clause.offer.bought))
         # An input may be derived in turn.
-        newest = fields
-        while not newest.isdisjoint(inputs):
-            newest = {name for field in newest & inputs.keys() for name in inputs[field]} - fields
-            fields |= newest
-        reads.append((judged, fields))
+        added_fields = fields
+        while not added_fields.isdisjoint(inputs):
+            added_fields = {name for field in added_fields & inputs.keys() for name in inputs[field]} - fields
+            fields |= added_fields
+        reads.append((outcome, fields))
     return reads
 
 
 def _find_inputs(known: Deployment) -> dict[str, set[str]]:
     """Return for each field the others that are judged along with it."""
     inputs: dict[str, set[str]] = {}
-    present = _facts_of(known)
-    for field, fact in present.items():
+    known_facts = _facts_of(known)
+    for field, fact in known_facts.items():
         if not derived.is_derived(field, fact):
             continue
         for rule in derived.rules_by_field().get(field, ()):
-            if all(name in present for name, _ in rule.when):
+            if all(name in known_facts for name, _ in rule.when):
                 inputs.setdefault(field, set()).update(name for name, _ in rule.when)
     for topic in topics_of(known):
         # A rule that reads the field for which a topic stands has judged the topic.
@@ -69,19 +69,19 @@ def _find_inputs(known: Deployment) -> dict[str, set[str]]:
 
 def list_read_fields(reads: Reads) -> set[str]:
     """Return the fields that count as judged: those of the clauses that are decided, or that can lower the status."""
-    read: set[str] = set()
-    for judged, fields in reads:
-        if judged.code in (CODE_TRUE, CODE_FALSE) or judged.can_lower_status:
-            read |= fields
-    return read
+    read_fields: set[str] = set()
+    for outcome, fields in reads:
+        if outcome.code in (CODE_TRUE, CODE_FALSE) or outcome.can_lower_status:
+            read_fields |= fields
+    return read_fields
 
 
 def not_judged(deployment: Deployment, reads: Reads) -> tuple[str, ...]:
     """Return the stated fields and topics that no rule for this system reads, except those that identify the system."""
-    owners = (deployment.values, *(node.values for node in deployment.nodes))
-    judged = list_read_fields(reads) | _list_judged_without_a_rule(deployment)
-    fields = {field for field in _list_fields_with_a_value(owners) - judged if not _is_unused_feature(field, owners)}
-    topics = topics_of(deployment) - judged
+    value_maps = (deployment.values, *(node.values for node in deployment.nodes))
+    judged_fields = list_read_fields(reads) | _list_judged_without_a_rule(deployment)
+    fields = {field for field in _list_fields_with_a_value(value_maps) - judged_fields if not _is_unused_feature(field, value_maps)}
+    topics = topics_of(deployment) - judged_fields
     return tuple(in_order(_keep_stated(fields | topics, deployment)))
 
 
@@ -89,26 +89,26 @@ def _list_judged_without_a_rule(deployment: Deployment) -> set[str]:
     """Return the fields that the answer deals with, although no rule may read them."""
     fields = {*_PARTS_OF_A_NAME, DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES}
     if any(has_own_version(node, deployment) for node in deployment.nodes):
-        # Each kind of member was judged with its own version of the application, in place of the cluster's.
+        # Each kind of node was judged with its own version of the application, in place of the cluster's.
         fields.update(OF_CLUSTER)
     if is_upgrade_shown(deployment):
         fields.add(ROLLING)
     return fields
 
 
-def _list_fields_with_a_value(owners: Sequence[Values]) -> set[str]:
+def _list_fields_with_a_value(value_maps: Sequence[Values]) -> set[str]:
     """Return the fields that the deployment or a node has a value for, other than topics and free text."""
     fields = set()
-    for values in owners:
+    for values in value_maps:
         for field, value in values.items():
             if value is not ABSENT and field not in TOPICS and FIELDS[field].kind != "text":
                 fields.add(field)
     return fields
 
 
-def _is_unused_feature(field: str, owners: Sequence[Values]) -> bool:
-    """Return whether a field was denied, and that is usual. A missing safeguard stays worth naming."""
-    is_denied = all(values.get(field, False) is False for values in owners)
+def _is_unused_feature(field: str, value_maps: Sequence[Values]) -> bool:
+    """Return whether a feature is stated to be off, and that is usual. A safeguard that is off is still worth naming."""
+    is_denied = all(values.get(field, False) is False for values in value_maps)
     return is_denied and any(False in default.usual(field) for default in defaults_of({field}))
 
 
@@ -134,29 +134,29 @@ def find_confirmations(known: Deployment) -> set[str]:
     return fields
 
 
-def collected_files(read: Sequence[tuple[str, str]]) -> set[str]:
+def collected_files(read_fields: Sequence[tuple[str, str]]) -> set[str]:
     """Return the files that a machine produced, given each file with its readers."""
-    return {file for file, readers in read if readers not in ("deployment-file", "waiver-file")}
+    return {file for file, readers in read_fields if readers not in ("deployment-file", "waiver-file")}
 
 
 def written_by_the_user(fields: Sequence[str], deployment: Deployment, collected: set[str]) -> tuple[str, ...]:
-    """Return the fields that do not come from collected files alone. Those hold many facts that nobody meant to ask about."""
+    """Return the fields that do not come from collected files alone. Such files hold many facts that nobody meant to ask about."""
     if not collected:
         return tuple(fields)
     facts = _facts_of(deployment)
-    written = []
+    user_fields = []
     for field in fields:
         if field not in facts:
             continue  # It comes from a collected file that belongs to no known node.
         if any(source.file not in collected for source in facts[field].sources):
-            written.append(field)
-    return tuple(written)
+            user_fields.append(field)
+    return tuple(user_fields)
 
 
 def _facts_of(deployment: Deployment) -> dict[str, Fact]:
     """Return one fact for each field that is known: that of the deployment, or else of the first node that has one."""
-    owners = (deployment.facts, *(node.facts for node in deployment.nodes))
-    known: dict[str, Fact] = {}
-    for facts in reversed(owners):
-        known.update({field: fact for field, fact in facts.items() if not isinstance(fact, Unknown)})
-    return known
+    value_maps = (deployment.facts, *(node.facts for node in deployment.nodes))
+    facts_by_field: dict[str, Fact] = {}
+    for facts in reversed(value_maps):
+        facts_by_field.update({field: fact for field, fact in facts.items() if not isinstance(fact, Unknown)})
+    return facts_by_field

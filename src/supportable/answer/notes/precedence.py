@@ -17,56 +17,60 @@ from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import Clause, YieldsTo
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
 
-_RULES = {"later-document": "the later one", "narrower-subject": "the more specific one"}
+_PRECEDENCE_REASONS = {"later-document": "the later one", "narrower-subject": "the more specific one"}
 
 
 def find_contradictions(
     problems: Sequence[Problem], passed: Sequence[PassedCheck], context: Context, with_defaults: WithDefaults
 ) -> tuple[Precedence, ...]:
     """Return the conflicts between documents that affect these problems and passed checks."""
-    blamed = {problem.clause for problem in problems}
-    cited = blamed | {check.clause for check in passed}
-    by_text = {conflict.text: conflict for conflict in _contradictions(context, with_defaults, blamed=blamed, cited=cited)}
+    failed_clauses = {problem.clause for problem in problems}
+    cited_clauses = failed_clauses | {check.clause for check in passed}
+    by_text = {
+        conflict.text: conflict
+        for conflict in _list_conflicts(context, with_defaults, failed_clauses=failed_clauses, cited_clauses=cited_clauses)
+    }
     return tuple(by_text.values())
 
 
-def _contradictions(context: Context, with_defaults: WithDefaults, *, blamed: set[str], cited: set[str]) -> Iterator[Precedence]:
-    decided = {judged.clause.id: judged for judged in with_defaults.judged if judged.code in (CODE_TRUE, CODE_FALSE)}
+def _list_conflicts(
+    context: Context, with_defaults: WithDefaults, *, failed_clauses: set[str], cited_clauses: set[str]
+) -> Iterator[Precedence]:
+    decided = {outcome.clause.id: outcome for outcome in with_defaults.judged if outcome.code in (CODE_TRUE, CODE_FALSE)}
     yielding: list[Clause] = []
     for compiled in context.packs:
         yielding += [clause for clause in compiled.pack.clauses if clause.yields_to and not clause.part_of]
     for clause in yielding:
         for rule in clause.yields_to:
             prevailing = decided.get(rule.clause)
-            if prevailing is None or rule.rule not in _RULES:
+            if prevailing is None or rule.rule not in _PRECEDENCE_REASONS:
                 continue
             if clause.requires is None:
                 # A mere statement conflicts with another that the answer cites, or with a requirement that gives a problem.
-                relevant = cited if prevailing.clause.requires is None else blamed
+                relevant = cited_clauses if prevailing.clause.requires is None else failed_clauses
                 if rule.clause not in relevant:
                     continue
-            if _says_otherwise(clause, prevailing, with_defaults=with_defaults, blamed=rule.clause in blamed):
-                yield _conflict(clause, prevailing, rule=rule)
+            if _says_otherwise(clause, prevailing, with_defaults=with_defaults, has_problem=rule.clause in failed_clauses):
+                yield _describe_conflict(clause, prevailing, rule=rule)
 
 
-def _says_otherwise(clause: Clause, prevailing: ClauseOutcome, *, with_defaults: WithDefaults, blamed: bool) -> bool:
-    """Return whether an overridden clause would give another answer. The prevailing one is `blamed` if it gives a problem."""
-    # `select` put the clause's own condition first and "the other does not apply" behind it.
-    unyielding = clause._replace(applies=clause.applies.parts[0])  # type: ignore[union-attr]
-    applies, requires = with_defaults.evaluator.at(prevailing._replace(clause=unyielding))
+def _says_otherwise(clause: Clause, prevailing: ClauseOutcome, *, with_defaults: WithDefaults, has_problem: bool) -> bool:
+    """Return whether an overridden clause would give another answer. `has_problem` is true if the prevailing one gives a problem."""
+    # When packs are selected, an overridden clause gets "the other does not apply" as a second condition. Take only its own.
+    original_clause = clause._replace(applies=clause.applies.parts[0])  # type: ignore[union-attr]
+    applies, requires = with_defaults.evaluator.at(prevailing._replace(clause=original_clause))
     if applies.truth is not TRUE:
         return False
     if clause.requires is None:
         return True
-    if blamed:
+    if has_problem:
         return requires.truth is TRUE
     return requires.truth is FALSE and prevailing.code == CODE_TRUE and not assumed_fields(requires.reads)
 
 
-def _conflict(clause: Clause, prevailing: ClauseOutcome, *, rule: YieldsTo) -> Precedence:
+def _describe_conflict(clause: Clause, prevailing: ClauseOutcome, *, rule: YieldsTo) -> Precedence:
     pack = prevailing.pack
     first, second = (pack.document(cited.citation.document).title for cited in (prevailing.clause, clause))
-    text = (
-        f'Two {issuer_name(pack.issuer)} documents disagree: "{first}" takes precedence over "{second}" as {_RULES[rule.rule]}. {rule.why}'
-    )
+    reason = _PRECEDENCE_REASONS[rule.rule]
+    text = f'Two {issuer_name(pack.issuer)} documents disagree: "{first}" takes precedence over "{second}" as {reason}. {rule.why}'
     return Precedence(issuer=pack.issuer, prevailing=rule.clause, yielding=clause.id, rule=rule.rule, text=text)

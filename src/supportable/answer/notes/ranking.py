@@ -42,38 +42,43 @@ def ranked_questions(
     The order is: purchases, defaults that other facts put in doubt, facts that a required question needs, facts that most clauses need, and
     assumptions that are often wrong.
     """
-    known, doubts = context.known, doubted(context.known)
-    bought = purchases_to_ask(unless_bought, known)
-    fields = _rank_missing_fields(lacking, waiting, doubts)
+    known, doubtful_defaults = context.known, doubted(context.known)
+    purchase_fields_to_ask = purchases_to_ask(unless_bought, known)
+    fields = _rank_missing_fields(lacking, waiting, doubtful_defaults)
     questions: list[tuple[str, tuple[str, ...]]]
-    questions = [(doubts[name].question if name in doubts else "", (name,)) for name in (*bought, *fields)]
-    for entry in assumed:
+    questions = [
+        (doubtful_defaults[name].question if name in doubtful_defaults else "", (name,)) for name in (*purchase_fields_to_ask, *fields)
+    ]
+    for assumption in assumed:
         # The condition of a topic has no field, and no question.
-        if not entry.ask or not entry.fields:
+        if not assumption.ask or not assumption.fields:
             continue
-        question = (with_defaults.defaulted.entries[entry.fields[0]].question, entry.fields)
-        if entry.fields[0] == TOPOLOGY and _contradicts_design(waiting, with_defaults):
-            questions.insert(len(bought), question)
+        question = (with_defaults.defaulted.entries[assumption.fields[0]].question, assumption.fields)
+        if assumption.fields[0] == TOPOLOGY and _contradicts_design(waiting, with_defaults):
+            questions.insert(len(purchase_fields_to_ask), question)
         else:
             questions.append(question)
-    once: dict[str, tuple[str, ...]] = {}
+    fields_by_text: dict[str, tuple[str, ...]] = {}
     for text, names in questions:
-        once.setdefault(text or question_of(names[0]), names)
-    shown = list(once.items())[:QUESTIONS_MAX]
-    return _add_rules([open_question(text, names, known, read_by=context.read_by) for text, names in shown], with_defaults)
+        fields_by_text.setdefault(text or question_of(names[0]), names)
+    top_questions = list(fields_by_text.items())[:QUESTIONS_MAX]
+    return _add_rules([open_question(text, names, known, read_by=context.read_by) for text, names in top_questions], with_defaults)
 
 
 def _rank_missing_fields(
-    lacking: Sequence[str], waiting: Sequence[tuple[ClauseOutcome, tuple[Read, ...]]], doubts: Mapping[str, Default]
+    lacking: Sequence[str], waiting: Sequence[tuple[ClauseOutcome, tuple[Read, ...]]], doubtful_defaults: Mapping[str, Default]
 ) -> list[str]:
     """Return the fields that required questions are `lacking` or that clauses are `waiting` for, the most important first."""
-    awaited = Counter(name for judged, missing in waiting for name in _awaited(judged, missing))
-    fields = sorted(dict.fromkeys((*lacking, *awaited)), key=lambda name: (name not in doubts, name not in lacking, -awaited[name]))
+    waiting_counts = Counter(name for outcome, missing in waiting for name in _list_fields_to_ask(outcome, missing))
+    fields = sorted(
+        dict.fromkeys((*lacking, *waiting_counts)),
+        key=lambda name: (name not in doubtful_defaults, name not in lacking, -waiting_counts[name]),
+    )
     if SYSTEM not in fields:
         return fields
     # Whether a system has service packs, minor releases or editions depends on which one it is.
-    details = {name for name in fields if name.startswith(OF_THE_SYSTEM)} - {SYSTEM}
-    return [name for name in fields if name not in details]
+    os_details = {name for name in fields if name.startswith(OF_THE_SYSTEM)} - {SYSTEM}
+    return [name for name in fields if name not in os_details]
 
 
 def _add_rules(questions: Sequence[OpenQuestion], with_defaults: WithDefaults) -> tuple[OpenQuestion, ...]:
@@ -96,8 +101,8 @@ def _name_broken_rule(field: str, with_defaults: WithDefaults) -> str:
 
 def _contradicts_design(waiting: Sequence[tuple[ClauseOutcome, tuple[Read, ...]]], with_defaults: WithDefaults) -> bool:
     """Return whether usual values would break a rule of the assumed topology. Another topology is then likelier than an unusual value."""
-    for judged, missing in waiting:
-        is_of_design = TOPOLOGY in fields_in(judged.clause.applies, judged.pack.matrices)
+    for outcome, missing in waiting:
+        is_of_design = TOPOLOGY in fields_in(outcome.clause.applies, outcome.pack.matrices)
         if is_of_design and any(read.field in with_defaults.unsolved for read in missing):
             return True
     return False
@@ -109,16 +114,16 @@ def purchases_to_ask(unless_bought: Sequence[Failure], known: Deployment) -> lis
     for failure in unless_bought:
         if failure.offer is None:
             continue
-        of_offer = purchase_fields(failure.offer)
+        offer_fields = purchase_fields(failure.offer)
         # Where it is known that nothing was bought, the edition may still include it.
-        unknown = (name for name in of_offer if not is_known(name, known))
-        fields.append(next(unknown, of_offer[0]))
+        unknown_fields = (name for name in offer_fields if not is_known(name, known))
+        fields.append(next(unknown_fields, offer_fields[0]))
     return list(dict.fromkeys(fields))
 
 
-def _awaited(judged: ClauseOutcome, missing: Sequence[Read]) -> list[str]:
+def _list_fields_to_ask(outcome: ClauseOutcome, missing: Sequence[Read]) -> list[str]:
     """Return the fields to ask for a clause. One that is only for some operating systems waits until the system is known."""
     fields = list(dict.fromkeys(read.field for read in missing))
-    if ROLLING in fields and judged.compares_nodes:
+    if ROLLING in fields and outcome.compares_nodes:
         return [ROLLING]  # What matters first is whether the nodes may differ.
-    return [SYSTEM] if SYSTEM in fields and SYSTEM in fields_in(judged.clause.applies, judged.pack.matrices) else fields
+    return [SYSTEM] if SYSTEM in fields and SYSTEM in fields_in(outcome.clause.applies, outcome.pack.matrices) else fields

@@ -23,23 +23,23 @@ from supportable.upgrades.releases import releases_for
 
 def find_knowledge(context: Context, outcomes: Sequence[ClauseOutcome]) -> PolicyDataAge:
     """Return how old the rules and dates for a system are, and which of them are not signed."""
-    renewable, written = _date_life_cycles(context.known, outcomes)
+    renewable, hand_written = _date_life_cycles(context.known, outcomes)
     knowledge = PolicyDataAge(
         read_on=context.read_on,
-        dates_as_of=min(filter(None, renewable + written), default=""),
+        dates_as_of=min(filter(None, renewable + hand_written), default=""),
         renewable_as_of=min(renewable, default=""),
         minor_dates_as_of=_date_minor_releases(context),
     )
     return with_unsigned(knowledge, context.unsigned)
 
 
-def join_knowledge(one: PolicyDataAge, other: PolicyDataAge) -> PolicyDataAge:
-    """Return the first record with the older life cycles, and with the unsigned packs of both."""
-    return one._replace(
-        dates_as_of=min(filter(None, (one.dates_as_of, other.dates_as_of)), default=""),
-        renewable_as_of=min(filter(None, (one.renewable_as_of, other.renewable_as_of)), default=""),
-        unsigned=tuple(dict.fromkeys((*one.unsigned, *other.unsigned))),
-        installed_dates=tuple(dict.fromkeys((*one.installed_dates, *other.installed_dates))),
+def join_knowledge(first: PolicyDataAge, second: PolicyDataAge) -> PolicyDataAge:
+    """Combine two records: the older dates of the life cycles, the unsigned packs of both, and all else from the first."""
+    return first._replace(
+        dates_as_of=min(filter(None, (first.dates_as_of, second.dates_as_of)), default=""),
+        renewable_as_of=min(filter(None, (first.renewable_as_of, second.renewable_as_of)), default=""),
+        unsigned=tuple(dict.fromkeys((*first.unsigned, *second.unsigned))),
+        installed_dates=tuple(dict.fromkeys((*first.installed_dates, *second.installed_dates))),
     )
 
 
@@ -75,12 +75,14 @@ def _date_life_cycles(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> t
     releases: list[tuple[str, object]] = []
     for values in known.node_views():
         hosts = releases_for(HYPERVISOR_VERSION, values)
-        if hosts and hosts.releases and (system := hosts.releases[-1].ships_with):
+        if hosts and hosts.releases and (os_release := hosts.releases[-1].ships_with):
             # The rules on these hosts refer to the dates of that system, however old their documents are.
-            releases.append((SYSTEM, system))
+            releases.append((SYSTEM, os_release))
             outcomes = [outcome for outcome in outcomes if HYPERVISOR_VERSION not in outcome.required]
         releases += [(field, values[field]) for field in (SYSTEM, RELEASE) if isinstance(values.get(field), str)]
-        numbered = [entry for entry in numbered_life_cycles() if values.get(entry.field, ABSENT) is not ABSENT and fits(entry.when, values)]
-        releases += [(entry.field, entry.releases[-1].value) for entry in numbered]
+        numbered_products = [
+            product for product in numbered_life_cycles() if values.get(product.field, ABSENT) is not ABSENT and fits(product.when, values)
+        ]
+        releases += [(product.field, product.releases[-1].value) for product in numbered_products]
     imported = [source_dates()[release] for release in releases if release in source_dates()]
     return imported, [outcome.written_dates_as_of for outcome in outcomes if outcome.gives_end_date]

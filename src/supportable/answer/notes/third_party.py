@@ -1,4 +1,4 @@
-"""For each third-party component, one line on what a vendor's support will and will not do."""
+"""Writes one line for each third-party component on what a vendor's support will and will not do about it."""
 
 from __future__ import annotations
 
@@ -14,32 +14,34 @@ from supportable.policy.engine.compile import CODE_TRUE
 
 
 def component_notes(
-    deployment: Deployment, judged: Sequence[ClauseOutcome], fatal: Sequence[ClauseOutcome] = ()
+    deployment: Deployment, outcomes: Sequence[ClauseOutcome], fatal: Sequence[ClauseOutcome] = ()
 ) -> tuple[ComponentNote, ...]:
     """Return for each component the `brief` of the first clause that names its kind and applies, unless it is that vendor's own.
 
     Where `fatal` requirements leave the system unsupported, a promise of help would mislead: only a clause about their cause counts.
     """
-    briefs = [
-        entry for entry in judged if entry.clause.brief and entry.code == CODE_TRUE and all(_is_about(entry, other) for other in fatal)
+    with_note = [
+        outcome
+        for outcome in outcomes
+        if outcome.clause.brief and outcome.code == CODE_TRUE and all(_is_about_cause_of(outcome, failed) for failed in fatal)
     ]
-    if not briefs:
+    if not with_note:
         return ()
     # Imported here because many deployments meet no such clause, and the command must start fast.
     from supportable.facts.third_party import components_of
 
-    foreign = {issuer: components_of(deployment, issuer) for issuer in {entry.pack.issuer for entry in briefs}}
-    first: dict[str, ComponentNote] = {}
+    foreign_components = {issuer: components_of(deployment, issuer) for issuer in {outcome.pack.issuer for outcome in with_note}}
+    notes_by_component: dict[str, ComponentNote] = {}
     for component in components_of(deployment):
-        for entry in briefs:
-            clause, issuer, document = entry.clause, entry.pack.issuer, entry.document
-            if component in foreign[issuer] and not set(clause.components).isdisjoint(component.kinds):
+        for outcome in with_note:
+            clause, issuer, document = outcome.clause, outcome.pack.issuer, outcome.document
+            if component in foreign_components[issuer] and not set(clause.components).isdisjoint(component.kinds):
                 text = capitalised(component.fill(clause.brief))
                 note = ComponentNote(component, issuer, clause.id, text, document.title, document.address, clause.brief)
-                first.setdefault(component.id, note)
-    return tuple(first.values())
+                notes_by_component.setdefault(component.id, note)
+    return tuple(notes_by_component.values())
 
 
-def _is_about(entry: ClauseOutcome, failed: ClauseOutcome) -> bool:
+def _is_about_cause_of(outcome: ClauseOutcome, failed: ClauseOutcome) -> bool:
     cause = failed.required.difference(IDENTIFYING_FIELDS)
-    return not cause.isdisjoint(fields_in(entry.clause.applies, entry.pack.matrices))
+    return not cause.isdisjoint(fields_in(outcome.clause.applies, outcome.pack.matrices))

@@ -1,4 +1,4 @@
-"""What a vendor's support would do if a name that no pack knows is the cluster software."""
+"""Writes the note on how far a vendor would help if an unrecognised product name, such as "Acme", is third-party cluster software."""
 
 from __future__ import annotations
 
@@ -13,17 +13,20 @@ from supportable.facts.field_names import SERVICE
 
 
 def try_as_cluster_software(deployment: Deployment, context_for: ContextFor) -> ComponentNote | None:
-    """Return the note that the system would then get, with the name as its component's product."""
-    written = find_written_software(deployment)
-    name = written or find_mentioned_software(deployment)
+    """Run the rules as if the unrecognised product were the cluster software, and return the resulting note on support.
+
+    Return `None` if the user named no such product, or if no rule has a note on third-party cluster software.
+    """
+    declared_name = find_written_software(deployment)
+    name = declared_name or find_mentioned_software(deployment)
     if not name:
         return None
-    tried = try_value(deployment, SERVICE, "other", context_for)
-    # A name in a sentence may be anything, so only a whole procedure for cluster software is worth a remark.
-    outcomes = [outcome for outcome in tried.strict if outcome.clause.brief]
-    if not written:
+    what_if = try_value(deployment, SERVICE, "other", context_for)
+    # A name in free text may be anything, so only a vendor's complete policy on cluster software is worth a note.
+    outcomes = [outcome for outcome in what_if.strict if outcome.clause.brief]
+    if not declared_name:
         outcomes = [outcome for outcome in outcomes if CLUSTER_SERVICE.id in outcome.document.complete_for]
-    for note in component_notes(tried.context.known, outcomes):
+    for note in component_notes(what_if.context.known, outcomes):
         if note.component.id == CLUSTER_SERVICE.id:
             return note._replace(component=note.component._replace(product=name))
     return None

@@ -36,13 +36,13 @@ class _End(NamedTuple):
 
 def find_possible_editions(context: Context, problems: Sequence[Problem], bought: Sequence[str]) -> tuple[PossibleEdition, ...]:
     """Return the editions that the nodes may run, and whose offer is not among those `bought`."""
-    stated = {node.values.get(SYSTEM_EDITION) for node in context.known.nodes}
-    possible = []
+    stated_editions = {node.values.get(SYSTEM_EDITION) for node in context.known.nodes}
+    possible_editions = []
     for compiled in context.packs:
-        for edition in compiled.derived(_editions):
-            if stated - {edition.value} == {None} and edition.offer.name not in bought:
-                possible.append(_try_edition(edition, context, problems))
-    return tuple(filter(None, possible))
+        for edition in compiled.derived(_list_editions_with_offer):
+            if stated_editions - {edition.value} == {None} and edition.offer.name not in bought:
+                possible_editions.append(_try_edition(edition, context, problems))
+    return tuple(filter(None, possible_editions))
 
 
 def name_lifting_edition(problem: Problem, editions: Sequence[PossibleEdition]) -> Problem:
@@ -54,7 +54,7 @@ def name_lifting_edition(problem: Problem, editions: Sequence[PossibleEdition]) 
     return problem
 
 
-def _editions(pack: Pack) -> list[_Edition]:
+def _list_editions_with_offer(pack: Pack) -> list[_Edition]:
     editions = []
     for offer in (clause.offer for clause in pack.clauses if clause.offer is not None):
         for atom in atoms_of(offer.bought):
@@ -65,35 +65,35 @@ def _editions(pack: Pack) -> list[_Edition]:
 
 def _try_edition(edition: _Edition, context: Context, problems: Sequence[Problem]) -> PossibleEdition | None:
     with_edition = context.known.with_facts({SYSTEM_EDITION: fact_for(edition.value)})
-    of_edition = [(rule, node) for rule, node in _rules_by_node(with_edition, context) if rule.dated_edition == SYSTEM_EDITION]
-    for rule, node in of_edition:
+    edition_rules = [(rule, node) for rule, node in _rules_by_node(with_edition, context) if rule.dated_edition == SYSTEM_EDITION]
+    for rule, node in edition_rules:
         if rule.code == CODE_FALSE:
             return PossibleEdition(ended=describe_failure(rule.clause, rule.pack, node))
-    ends = _ends(of_edition)
+    ends = _list_ends(edition_rules)
     if not ends:
         return None
     end, offer = ends[0], edition.offer
-    lifted = tuple(problem.clause for problem in problems if problem.unless and problem.clause in offer.lifts)
-    if lifted:
+    lifted_clauses = tuple(problem.clause for problem in problems if problem.unless and problem.clause in offer.lifts)
+    if lifted_clauses:
         may_be_bought = any(SYSTEM_EXTENDED_SUPPORT not in node.values for node in context.known.nodes)
-        return PossibleEdition(end.name, end.day, lifts=lifted, offer=offer.name if may_be_bought else "")
-    of_release = [(rule, node) for rule, node in _rules_by_node(context.known, context) if rule.clause.id in offer.lifts]
-    plain = min(_ends(of_release), default=_End("", ""))
-    return PossibleEdition(end.name, end.day, plain_name=plain.name, plain_until=plain.day)
+        return PossibleEdition(end.name, end.day, lifts=lifted_clauses, offer=offer.name if may_be_bought else "")
+    release_rules = [(rule, node) for rule, node in _rules_by_node(context.known, context) if rule.clause.id in offer.lifts]
+    regular_end = min(_list_ends(release_rules), default=_End(day="", name=""))
+    return PossibleEdition(end.name, end.day, plain_name=regular_end.name, plain_until=regular_end.day)
 
 
 def _rules_by_node(deployment: Deployment, context: Context) -> Iterator[tuple[ClauseOutcome, Deployment]]:
     """Yield the outcomes of the life cycles for each node alone, with the deployment of that node."""
     life_cycles = context._replace(packs=life_cycle_parts(context.packs))
     for node in deployment.nodes:
-        alone = deployment.with_listing(NODES, Listing((node,), complete=True))
-        yield from ((rule, alone) for rule in life_cycles.run(alone))
+        single_node = deployment.with_listing(NODES, Listing((node,), complete=True))
+        yield from ((rule, single_node) for rule in life_cycles.run(single_node))
 
 
-def _ends(rules: Iterable[tuple[ClauseOutcome, Deployment]]) -> list[_End]:
+def _list_ends(rules: Iterable[tuple[ClauseOutcome, Deployment]]) -> list[_End]:
     """Return the ends of the rules that pass, the earliest first."""
     ends = []
     for rule, node in rules:
-        if rule.code == CODE_TRUE and (listed := last_day(rule.clause, matrices_of(rule), node)):
-            ends.append(_End(listed.day, release_name(rule, node)))
+        if rule.code == CODE_TRUE and (last_listed := last_day(rule.clause, matrices_of(rule), node)):
+            ends.append(_End(last_listed.day, release_name(rule, node)))
     return sorted(ends)

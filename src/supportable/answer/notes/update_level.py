@@ -32,8 +32,8 @@ from supportable.policy.engine.compile import CODE_TRUE
 _LATEST_TWO = "latest-two-updates"
 
 
-class _Installed(NamedTuple):
-    """A build. It is not `exact` if the facts only name its update, on top of which there may be patches."""
+class _InstalledBuild(NamedTuple):
+    """A build. `is_exact` is false if the facts only name its update, on top of which there may be patches."""
 
     build: Build
     is_exact: bool
@@ -44,10 +44,10 @@ def update_level(known: Deployment, as_of: str) -> UpdateLevel | None:
     table = builds_by_release().get(str(known.values[RELEASE])) if RELEASE in known.values else None
     if table is None:
         return None
-    builds = _builds_in(known, table, NODE_BUILD, VERSION)
+    builds = _list_stated_builds(known, table, NODE_BUILD, VERSION)
     if builds and table.is_preview(builds[0]):
         return None
-    installed = _by_build(builds[0], table) if builds else _by_update(known, table)
+    installed = _identify_by_build(builds[0], table) if builds else _identify_by_update(known, table)
     if installed is None or installed.build.out > as_of:
         return None
     known_on = min(as_of, table.as_of)
@@ -57,9 +57,9 @@ def update_level(known: Deployment, as_of: str) -> UpdateLevel | None:
         return None
     newest = released[-1]
     opening = "The oldest node has" if len(builds) > 1 else "You have"
-    text = f"{opening} {_installed_words(installed)}. {_newest_words(newest, installed, known_on)}."
-    update = _update(installed.build) if installed.is_exact else _update(installed.build)._replace(build=None)
-    return UpdateLevel(installed=update, newest=_update(newest), branch=newest.branch or None, as_of=known_on, text=text)
+    text = f"{opening} {_describe_installed(installed)}. {_describe_newest(newest, installed, known_on)}."
+    update = _as_update(installed.build) if installed.is_exact else _as_update(installed.build)._replace(build=None)
+    return UpdateLevel(installed=update, newest=_as_update(newest), branch=newest.branch or None, as_of=known_on, text=text)
 
 
 def find_superseded_update(known: Deployment, outcomes: Sequence[ClauseOutcome], as_of: str) -> SupersededUpdate | None:
@@ -81,35 +81,35 @@ def find_superseded_update(known: Deployment, outcomes: Sequence[ClauseOutcome],
     return SupersededUpdate(f"{name_of(RELEASE, table.release)} {update}", f"CU{newest}", rule.document)
 
 
-def _builds_in(known: Deployment, table: ReleaseBuilds, *fields: str) -> list[Numbers]:
+def _list_stated_builds(known: Deployment, table: ReleaseBuilds, *fields: str) -> list[Numbers]:
     stated = {numbers_of(values.get(field)) for values in known.node_views() for field in fields}
     return sorted(filter(table.has, stated))
 
 
-def _by_build(numbers: Numbers, table: ReleaseBuilds) -> _Installed:
-    listed = table.listed(numbers)
-    if listed is not None and listed.numbers == numbers[: len(listed.numbers)]:
-        return _Installed(listed, is_exact=True)
-    if listed is not None and len(numbers) < len(listed.numbers):
-        return _Installed(listed, is_exact=False)
+def _identify_by_build(numbers: Numbers, table: ReleaseBuilds) -> _InstalledBuild:
+    listed_build = table.listed(numbers)
+    if listed_build is not None and listed_build.numbers == numbers[: len(listed_build.numbers)]:
+        return _InstalledBuild(listed_build, is_exact=True)
+    if listed_build is not None and len(numbers) < len(listed_build.numbers):
+        return _InstalledBuild(listed_build, is_exact=False)
     branch = next((build.branch for build in reversed(table.builds) if build.numbers < numbers), "")
-    return _Installed(Build(numbers, branch=branch), is_exact=True)
+    return _InstalledBuild(Build(numbers, branch=branch), is_exact=True)
 
 
-def _by_update(known: Deployment, table: ReleaseBuilds) -> _Installed | None:
+def _identify_by_update(known: Deployment, table: ReleaseBuilds) -> _InstalledBuild | None:
     """Return the first build of the update that the directory or the user names."""
-    in_directory = _builds_in(known, table, DIRECTORY_BUILD)
+    in_directory = _list_stated_builds(known, table, DIRECTORY_BUILD)
     if in_directory:
         first = table.listed(in_directory[0])
         unpatched = table.listed(in_directory[0][:3])
         if unpatched is not None and in_directory[0] > unpatched.numbers:
             # The directory never shows a patch, so this is the build of the files.
-            return _by_build(in_directory[0], table)
+            return _identify_by_build(in_directory[0], table)
     elif table.levels[0] in known.values:
         first = _find_first_with_levels(known, table)
     else:
         return None
-    return None if first is None else _Installed(first, is_exact=False)
+    return None if first is None else _InstalledBuild(first, is_exact=False)
 
 
 def _find_first_with_levels(known: Deployment, table: ReleaseBuilds) -> Build | None:
@@ -121,31 +121,31 @@ def _find_first_with_levels(known: Deployment, table: ReleaseBuilds) -> Build | 
     return None
 
 
-def _update(build: Build) -> Update:
+def _as_update(build: Build) -> Update:
     return Update(name=build.update or None, build=dotted(build.numbers), released=build.out or None)
 
 
-def _installed_words(installed: _Installed) -> str:
+def _describe_installed(installed: _InstalledBuild) -> str:
     build = installed.build
     if not build.update:
         return f"unlisted build {dotted(build.numbers)}"
     if not installed.is_exact:
-        return f"{_dated(build.update, build)}, perhaps with patches"
-    return _dated(f"{ORIGINAL} with no update" if build.update == ORIGINAL else build.update, build)
+        return f"{_with_date(build.update, build)}, perhaps with patches"
+    return _with_date(f"{ORIGINAL} with no update" if build.update == ORIGINAL else build.update, build)
 
 
-def _newest_words(newest: Build, installed: _Installed, known_on: str) -> str:
+def _describe_newest(newest: Build, installed: _InstalledBuild, known_on: str) -> str:
     day = day_in_words(known_on)
     if newest == installed.build:
         return f"No newer {newest.branch or 'build'} was known on {day}"
     # The builds of a branch all have the same name.
     name = dotted(newest.numbers) if newest.branch or not newest.update else newest.update
     if installed.build > newest:
-        return f"That is newer than {_dated(name, newest)}, the last that was known on {day}"
-    return f"The newest {newest.branch or 'update'} known on {day} is {_dated(name, newest)}"
+        return f"That is newer than {_with_date(name, newest)}, the last that was known on {day}"
+    return f"The newest {newest.branch or 'update'} known on {day} is {_with_date(name, newest)}"
 
 
-def _dated(name: str, build: Build) -> str:
+def _with_date(name: str, build: Build) -> str:
     """Return a name with the date of its build, or with its number if it has no date."""
     detail = day_in_words(build.out) if build.out else dotted(build.numbers)
     return name if detail == name else f"{name} ({detail})"

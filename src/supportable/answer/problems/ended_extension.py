@@ -35,9 +35,9 @@ class EndedExtension(NamedTuple):
         return clause._replace(failed=f"{self.name} for {release_and_end}")
 
 
-def find_ended_extension(judged: ClauseOutcome, deployment: Deployment) -> EndedExtension | None:
+def find_ended_extension(outcome: ClauseOutcome, deployment: Deployment) -> EndedExtension | None:
     """Return the stated purchase that lifted a failed life-cycle rule, if it ended on one day for all nodes that need it."""
-    clause, pack = judged.clause, judged.pack
+    clause, pack = outcome.clause, outcome.pack
     names_an_end = clause.failed.startswith(_SUBJECT) and _END in clause.failed
     if not names_an_end or not states_a_purchase(deployment):
         return None

@@ -48,14 +48,14 @@ def application_in_doubt(context: Context, *, is_named: bool) -> list[Identity]:
     return []
 
 
-def surely_failing(context: Context, strict: Sequence[ClauseOutcome]) -> list[Failure]:
+def surely_failing(context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> list[Failure]:
     """Return the failures that the known facts show, and those that occur whatever an unstated field is.
 
     If a known fact ends all support, the search goes on only for the end of the operating system, so that hosts whose support has ended do
     not hide it.
     """
-    false_clauses = failing(strict)
-    by_known_facts = failures(context.known, false_clauses, strict)
+    false_clauses = failing(strict_outcomes)
+    by_known_facts = failures(context.known, false_clauses, strict_outcomes)
     ends_all_support = any(failure.is_certain and failure.level is Level.UNSUPPORTED for failure in by_known_facts)
     if ends_all_support and (PRODUCT in context.known.values or any(map(_is_end_of_os, by_known_facts))):
         return by_known_facts
@@ -66,7 +66,7 @@ def surely_failing(context: Context, strict: Sequence[ClauseOutcome]) -> list[Fa
         return by_known_facts
     fails_in = {failure.judged: failure.fails_in for failure in for_every_value}
     # Levels and offers follow from the known facts and from all failures together, not from the value that was tried.
-    all_failures = failures(context.known, [*false_clauses, *fails_in], strict)
+    all_failures = failures(context.known, [*false_clauses, *fails_in], strict_outcomes)
     for index, failure in enumerate(all_failures):
         if failure.judged in fails_in:
             all_failures[index] = failure._replace(found=Found.FOR_EVERY_VALUE, fails_in=fails_in[failure.judged])

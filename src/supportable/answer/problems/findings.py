@@ -97,9 +97,9 @@ def failing(outcomes: Iterable[ClauseOutcome]) -> list[ClauseOutcome]:
     return [outcome for outcome in outcomes if outcome.code == CODE_FALSE and outcome.can_lower_status]
 
 
-def failures(deployment: Deployment, failed: Iterable[ClauseOutcome], judged: Sequence[ClauseOutcome]) -> list[Failure]:
+def failures(deployment: Deployment, failed: Iterable[ClauseOutcome], outcomes: Sequence[ClauseOutcome]) -> list[Failure]:
     """Return the requirements that fail, the worst first, each with an offer that lifts it or may lift it."""
-    with_offer = [outcome for outcome in judged if outcome.clause.offer is not None]
+    with_offer = [outcome for outcome in outcomes if outcome.clause.offer is not None]
     offer_rules = [outcome for outcome in with_offer if outcome.code != CODE_FALSE]
     if offer_rules and deployment.nodes:
         # As everywhere in the answer, assume that the listed nodes are all the nodes.
@@ -161,9 +161,9 @@ def _assume_no_platform_offer(deployment: Deployment) -> Deployment:
     return deployment
 
 
-def matrices_of(judged: ClauseOutcome) -> Mapping[str, Matrix]:
+def matrices_of(outcome: ClauseOutcome) -> Mapping[str, Matrix]:
     """Return the tables of a clause's pack by name."""
-    return {matrix.id: matrix for matrix in judged.pack.matrices}
+    return {matrix.id: matrix for matrix in outcome.pack.matrices}
 
 
 def problem_of(failure: Failure, evaluator: Evaluator) -> Problem:

@@ -29,13 +29,13 @@ from supportable.policy.tables.defaults import Default, defaults
 _CLUSTER_PREFIX = "cluster."
 
 
-def forbidden_elsewhere(stated: Deployment, context: Context, strict: Sequence[ClauseOutcome]) -> tuple[tuple[Problem, ...], ...]:
+def forbidden_elsewhere(stated: Deployment, context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> tuple[tuple[Problem, ...], ...]:
     """Return, for each dangerous setting, the problems that it would be on other vendors' operating systems."""
     # Other systems are tried only for a marked setting, because that loads their packs.
     warnings = find_dangerous_settings(context.known)
     if not warnings:
         return ()
-    settings = _choose_settings(warnings, context, strict)
+    settings = _choose_settings(warnings, context, strict_outcomes)
     if not settings:
         return ()
     by_setting: dict[str, dict[str, Problem]] = {}
@@ -76,11 +76,11 @@ def _find_fix_of_cause(clause: Clause, known: Deployment) -> Fix | None:
     return None
 
 
-def _choose_settings(warnings: Mapping[str, Fix], context: Context, strict: Sequence[ClauseOutcome]) -> list[str]:
+def _choose_settings(warnings: Mapping[str, Fix], context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> list[str]:
     """Return one setting for each warning, among those on which this system's vendors have no rule, not even a waived one."""
     fields_with_a_rule: set[str] = set()
     reported_warnings: set[Fix] = set()
-    for outcome in strict:
+    for outcome in strict_outcomes:
         is_waived = outcome.clause.id in context.waived
         if outcome.can_lower_status or is_waived:
             fields_with_a_rule.update(outcome.required)

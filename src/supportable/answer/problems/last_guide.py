@@ -34,7 +34,7 @@ class LastGuide(NamedTuple):
         """Return what would fail on that version, apart from life cycles."""
         supposed = self.suppose(context.known)
         failed = [rule for rule in failing(context.run(supposed)) if HYPERVISOR_VERSION in rule.fields and not rule.clause.life_cycle]
-        return failures(supposed, failed, judged=())
+        return failures(supposed, failed, outcomes=())
 
 
 def find_last_guide(context: Context) -> LastGuide | None:
@@ -50,14 +50,14 @@ def find_last_guide(context: Context) -> LastGuide | None:
     return None
 
 
-def warn_by_last_guide(stated: Deployment, context: Context, strict: Sequence[ClauseOutcome]) -> Iterator[Problem]:
+def warn_by_last_guide(stated: Deployment, context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> Iterator[Problem]:
     """Yield the problems that hosts without a guide would have by the last one, each once."""
     guide = find_last_guide(context)
     if guide is None or not guide.is_outgrown:
         return
     release = release_name(HYPERVISOR_VERSION, guide.suppose(context.known).node_views()[0])
     evaluator = Evaluator(guide.suppose(stated))
-    reported_fields = {rule.required for rule in failing(strict)}
+    reported_fields = {rule.required for rule in failing(strict_outcomes)}
     for failure in guide.list_failures(context):
         if failure.judged.required not in reported_fields:
             reported_fields.add(failure.judged.required)

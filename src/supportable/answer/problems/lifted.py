@@ -21,26 +21,26 @@ def bought_checks(failed: Iterable[Failure]) -> Iterator[PassedCheck]:
             yield PassedCheck(failure.judged.pack.issuer, failure.judged.clause.id, text)
 
 
-def offer_scope(strict: Iterable[ClauseOutcome]) -> str:
+def offer_scope(strict_outcomes: Iterable[ClauseOutcome]) -> str:
     """Return what a bought offer provides; empty if no document describes it."""
-    for judged in strict:
-        if judged.code == CODE_TRUE and "what-was-bought" in judged.clause.answers:
-            return judged.clause.says
+    for outcome in strict_outcomes:
+        if outcome.code == CODE_TRUE and "what-was-bought" in outcome.clause.answers:
+            return outcome.clause.says
     return ""
 
 
-def waived_checks(context: Context, strict: Iterable[ClauseOutcome]) -> Iterator[PassedCheck]:
+def waived_checks(context: Context, strict_outcomes: Iterable[ClauseOutcome]) -> Iterator[PassedCheck]:
     """Yield each waived failure with its vendor and expiry, and the remaining level if that is less than full support."""
     if not context.waived:
         return
-    for judged in strict:
-        waiver = context.waived.get(judged.clause.id)
-        if waiver is not None and judged.code == CODE_FALSE:
+    for outcome in strict_outcomes:
+        waiver = context.waived.get(outcome.clause.id)
+        if waiver is not None and outcome.code == CODE_FALSE:
             # Imported here because few answers have a waiver, and the command must start fast.
             from supportable.verdict.words import tier_in_words
 
-            problem = describe_failure(judged.clause, judged.pack, context.known)
-            remaining_level = f", with {tier_in_words(judged.pack.tier(judged.clause.caps or ''))}" if judged.can_lower_status else ""
+            problem = describe_failure(outcome.clause, outcome.pack, context.known)
+            remaining_level = f", with {tier_in_words(outcome.pack.tier(outcome.clause.caps or ''))}" if outcome.can_lower_status else ""
             until = day_in_words(waiver.ending.last_day)
             text = f"Waived by {issuer_name(waiver.issuer)} until {until} ({waiver.reference}){remaining_level}: {problem}"
-            yield PassedCheck(issuer=judged.pack.issuer, clause=judged.clause.id, text=text, by_waiver=True)
+            yield PassedCheck(issuer=outcome.pack.issuer, clause=outcome.clause.id, text=text, by_waiver=True)

@@ -17,13 +17,13 @@ from supportable.policy.engine.compile import CODE_FALSE
 from supportable.policy.engine.evaluate import evaluate
 
 
-def not_followed(judged: Iterable[ClauseOutcome], known: Deployment) -> list[ClauseOutcome]:
+def not_followed(outcomes: Iterable[ClauseOutcome], known: Deployment) -> list[ClauseOutcome]:
     """Return the clauses that known facts violate and that only give a note; assumptions may decide whether they apply.
 
     Life-cycle phases are excluded, because the answer already gives the end of support.
     """
     violated = []
-    for outcome in judged:
+    for outcome in outcomes:
         if outcome.code != CODE_FALSE or outcome.clause.requires is None:
             continue
         gives_a_note = outcome.clause.kind == "recommendation" or leaves_full_support(outcome)
@@ -34,16 +34,16 @@ def not_followed(judged: Iterable[ClauseOutcome], known: Deployment) -> list[Cla
     return violated
 
 
-def leaves_full_support(judged: ClauseOutcome) -> bool:
+def leaves_full_support(outcome: ClauseOutcome) -> bool:
     """Return whether failing a requirement leaves a lesser grade of full support. A waived one leaves the best grade."""
-    caps, pack = judged.clause.caps, judged.pack
+    caps, pack = outcome.clause.caps, outcome.pack
     return caps is not None and caps != pack.tiers[0].id and pack.tier(caps).level is Level.FULL
 
 
-def advice_of(judged: Iterable[ClauseOutcome], deployment: Deployment) -> tuple[Passage, ...]:
+def advice_of(outcomes: Iterable[ClauseOutcome], deployment: Deployment) -> tuple[Passage, ...]:
     """Return a sentence for each clause that is `not_followed`."""
     passages: dict[str, Passage] = {}
-    for outcome in not_followed(judged, deployment):
+    for outcome in not_followed(outcomes, deployment):
         text, in_short = _write_note(outcome.clause, outcome.pack, deployment)
         is_recommendation = outcome.clause.kind == "recommendation"
         passages.setdefault(text, passage_of(outcome)._replace(text=text, is_recommendation=is_recommendation, in_short=in_short))

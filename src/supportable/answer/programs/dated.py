@@ -163,16 +163,42 @@ def cite_end(end: End, move: str = _ANY_MOVE, code: int = CODE_TRUE) -> ClauseOu
     author = _DATES_SITE if _DATES_SITE in end.source else ""
     title = f"{end.maintainer}'s packages: life cycles" if end.system else f"{product.title}: life cycle"
     title += f", via {author}" if author else ""
-    document = Document(rule_id, title, end.source, end.as_of, None, None, None, None, end.as_of, "secondary" if author else "full", "")
+    document = Document(
+        id=rule_id,
+        title=title,
+        address=end.source,
+        revision=end.as_of,
+        published=None,
+        not_before=None,
+        effective_from=None,
+        effective_until=None,
+        retrieved=end.as_of,
+        confidence="secondary" if author else "full",
+        note="",
+        current_on=end.as_of,
+        author=author,
+    )
     says = f"The release of {product.title} is within its life cycle."
-    citation = Citation(document.id, "releases", "")
-    clause = Clause(rule_id, "requirement", All(()), All(()), _ENDED_TIER.id, says, "", citation, document.confidence, Place(PROGRAM_DATES))
-    documents, clauses = (document._replace(current_on=end.as_of, author=author),), (clause._replace(life_cycle=True, move=move),)
+    citation = Citation(document.id, section="releases", words="")
+    clause = Clause(
+        id=rule_id,
+        kind="requirement",
+        applies=All(()),
+        requires=All(()),
+        caps=_ENDED_TIER.id,
+        says=says,
+        why="",
+        citation=citation,
+        confidence=document.confidence,
+        place=Place(PROGRAM_DATES),
+        life_cycle=True,
+        move=move,
+    )
     issuer = issuer_called(end.maintainer)
     if issuer == end.maintainer:
         issuer = identify_vendor(end.maintainer)
-    pack = Pack(PROGRAM_DATES, issuer, product.title, end.as_of, (_ENDED_TIER,), documents, clauses, life_cycle=True)
-    return ClauseOutcome(clauses[0], pack, code)
+    pack = Pack(PROGRAM_DATES, issuer, product.title, end.as_of, (_ENDED_TIER,), (document,), (clause,), life_cycle=True)
+    return ClauseOutcome(clause, pack, code)
 
 
 def find_cited_pack(rule_id: str) -> Pack:

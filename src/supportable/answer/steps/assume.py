@@ -75,10 +75,10 @@ def assume(normalised: Normalised, evaluated: Evaluated) -> Assumed:
 
 def _evaluate_with_defaults(context: Context, evaluated: Evaluated, kind_reviews: Sequence[Review]) -> Review:
     """Apply the defaults, and find what is still open: for the whole cluster, and for each kind of node."""
-    with_defaults = apply_defaults(context, strict=evaluated.strict)
+    with_defaults = apply_defaults(context, strict_outcomes=evaluated.strict)
     if kind_reviews:
         with_defaults = settle_by_kinds(with_defaults, [of_kind.with_defaults for of_kind in kind_reviews])
-    completeness = check_completeness(context, with_defaults, strict=evaluated.strict)
+    completeness = check_completeness(context, with_defaults, strict_outcomes=evaluated.strict)
     waiting = [(outcome, missing) for outcome, missing in with_defaults.undecided() if missing]
     if kind_reviews:
         completeness = add_open_points(completeness, [of_kind.completeness for of_kind in kind_reviews])

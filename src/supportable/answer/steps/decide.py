@@ -244,7 +244,7 @@ def _choose_main_row(by_rules: StackRow, by_package: StackRow) -> StackRow:
 def _list_waived_checks(assessment: Assessment) -> tuple[PassedCheck, ...]:
     checks = list(waived_checks(assessment.context, assessment.evaluated.strict))
     for program in assessment.ruled_programs:
-        own_rules = [judged for judged in program.assessment.evaluated.strict if judged.clause.id in program.row.clauses]
+        own_rules = [outcome for outcome in program.assessment.evaluated.strict if outcome.clause.id in program.row.clauses]
         checks += waived_checks(program.assessment.context, own_rules)
     return tuple(dict.fromkeys(checks))
 
@@ -284,7 +284,9 @@ def _list_own_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, 
     problems = problems_in_order(failures, Evaluator(assessment.stated, context.memory))
     problems = mark_ends_of_hosts(problems, failures, context.known)
     mixed_cluster = assessment.stated if assessment.normalised.kinds else None
-    problems = with_general_fixes(problems, failures, context, strict=assessment.evaluated.strict, mixed=mixed_cluster, as_of=as_of)
+    problems = with_general_fixes(
+        problems, failures, context, strict_outcomes=assessment.evaluated.strict, mixed=mixed_cluster, as_of=as_of
+    )
     if mixed_cluster is not None and problems:
         # Imported lazily for fast startup: most clusters have nodes that are alike.
         from supportable.answer.mixed.fixes import with_other_ways_out

@@ -76,7 +76,7 @@ def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doub
 
 def _find_failing_rules(normalised: Normalised, evaluated: Evaluated) -> dict[str, ClauseOutcome]:
     """Return the rules that fail, also those that only a default makes apply, unless a purchase lifts them."""
-    with_defaults = apply_defaults(normalised.context, fixing=True, strict=evaluated.strict)
+    with_defaults = apply_defaults(normalised.context, fixing=True, strict_outcomes=evaluated.strict)
     rules = [*failing(with_defaults.judged), *(failure.judged for failure in evaluated.counting)]
     lifted_clauses = {failure.judged.clause.id for failure in evaluated.failures if failure.bought}
     return {rule.clause.id: rule for rule in rules if rule.clause.id not in lifted_clauses}

@@ -47,7 +47,7 @@ def _list_waived_ends(row: StackRow, assessment: Assessment) -> list[Problem]:
     has_own_nodes = row.nodes is not None and row.program is None
     evaluator = Evaluator(only_nodes(assessment.stated, row.nodes or ()) if has_own_nodes else assessment.stated)
     problems = []
-    for judged in assessment.evaluated.strict:
-        if judged.clause.id in waived and judged.code == CODE_FALSE and judged.clause.life_cycle:
-            problems += problems_of(Failure(judged, Level.FULL), evaluator)
+    for outcome in assessment.evaluated.strict:
+        if outcome.clause.id in waived and outcome.code == CODE_FALSE and outcome.clause.life_cycle:
+            problems += problems_of(Failure(outcome, Level.FULL), evaluator)
     return problems

@@ -69,7 +69,7 @@ def choose_expiry(
 
 def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Problem], machine: Machine | None, *, as_of: str) -> Caveats:
     """Return the conditions and notes that belong beside the status."""
-    context, strict = assessment.context, assessment.evaluated.strict
+    context, strict_outcomes = assessment.context, assessment.evaluated.strict
     is_identified = assessment.takes_defaults
     review = assessment.assumed.review if status != NOT_SUPPORTED else None
     is_witness_unchecked = review is not None and is_missing_witness_unchecked(context, review.with_defaults.judged)
@@ -79,7 +79,7 @@ def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Prob
     bought = tuple(dict.fromkeys(offers)) if is_identified else ()
     coming_ends = () if needs_action(status, problems) else assessment.end_dates_with_programs
     bought_ahead = [end.bought_ahead for end in coming_ends if end.bought_ahead]
-    scope = offer_scope(strict) if len(bought) == 1 else ""
+    scope = offer_scope(strict_outcomes) if len(bought) == 1 else ""
 
     # A system that is in support may still get no more fixes.
     is_in_support = status == SUPPORTED or machine is not None
@@ -93,7 +93,7 @@ def find_caveats(assessment: Assessment, status: Status, problems: Sequence[Prob
         offer_scope=scope,
         has_failed_items=has_failed_items,
         lacks_fence_device=_lacks_fence_device(context.known),
-        is_only_announced=is_identified and is_only_announced(strict),
+        is_only_announced=is_identified and is_only_announced(strict_outcomes),
         is_about_hosts=is_identified and are_hosts(context.known),
         is_missing_witness_unchecked=is_witness_unchecked,
         ended_fixes=ended_fixes,
