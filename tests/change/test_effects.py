@@ -13,6 +13,7 @@ from supportable.answer.coverage.completeness import Gap
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
+from supportable.answer.steps.evaluate import Evaluated
 from supportable.change.parts import Change, Effect, End, Permission, Replacement, Result, Ruling, Shift, strictest
 from supportable.change.result import effect_of, end_of, result_of
 from supportable.facts.field_names import CLOUD, MINOR
@@ -58,7 +59,7 @@ def test_of_several_ways_the_strictest_counts():
 def state(status, *problems, node=None, gaps=(), waiting=(), needs_facts=False, **answer):
     """Return what is read of a `Checked`."""
     assessment = SimpleNamespace(
-        evaluated=SimpleNamespace(strict=waiting),
+        evaluated=Evaluated(waiting, failures=(), unknown_products=()),
         assumed=SimpleNamespace(review=SimpleNamespace(needs_facts=needs_facts)),
         statuses=SimpleNamespace(gaps=gaps),
     )

@@ -62,17 +62,17 @@ def apply_defaults(context: Context, *, fixing: bool = False, strict_outcomes: S
     for _ in range(ROUNDS_MAX):
         defaulted = with_updates_of_the_day(fill_defaults(context.known, unsolved), context, strict_outcomes=strict_outcomes)
         evaluator = Evaluator(defaulted.deployment, context.memory)
-        rule = _run_with_defaults(context, defaulted.deployment, already_failing)
-        by_usual_values = _find_breaking_fields(rule, already_failing, evaluator, fixing=fixing)
+        outcomes = _run_with_defaults(context, defaulted.deployment, already_failing)
+        by_usual_values = _find_breaking_fields(outcomes, already_failing, evaluator, fixing=fixing)
         would_break = by_usual_values | would_break
         breaking_fields = set(by_usual_values)
         if not breaking_fields:
             # The usual values hold. The fields that are only "as required" still need values that fit together.
-            values, breaking_fields = solve(evaluator, list(_list_waiting(rule, evaluator)), context)
+            values, breaking_fields = solve(evaluator, list(_list_waiting(outcomes, evaluator)), context)
             if not breaking_fields and values:
                 evaluator = Evaluator(with_values(evaluator.deployment, values), context.memory)
-                rule = _run_with_defaults(context, evaluator.deployment, already_failing)
-                breaking_fields = set(_find_breaking_fields(rule, already_failing, evaluator, fixing=fixing))
+                outcomes = _run_with_defaults(context, evaluator.deployment, already_failing)
+                breaking_fields = set(_find_breaking_fields(outcomes, already_failing, evaluator, fixing=fixing))
         if not breaking_fields - unsolved:
             break
         unsolved |= breaking_fields
@@ -80,7 +80,7 @@ def apply_defaults(context: Context, *, fixing: bool = False, strict_outcomes: S
         defaulted=defaulted,
         deployment=evaluator.deployment,
         evaluator=evaluator,
-        judged=tuple(rule),
+        judged=tuple(outcomes),
         unsolved=frozenset(unsolved),
         would_break=would_break,
     )

@@ -41,7 +41,7 @@ class _Objection(NamedTuple):
     """A rule that failed or waits for a fact, and the status that it leaves."""
 
     status: RowStatus
-    judged: ClauseOutcome
+    outcome: ClauseOutcome
 
 
 class _Affirmation(NamedTuple):
@@ -106,13 +106,13 @@ class Stack:
         end = affirmation.end if affirmation and affirmation.end else self._find_next_end(index)
         if end is not None:
             row = row._replace(next_end=end.day, dates_page=end.address)
-        failures = [objection for objection in objections if objection.judged.code == CODE_FALSE]
+        failures = [objection for objection in objections if objection.outcome.code == CODE_FALSE]
         if failures or (affirmation and self._is_support_lost):
             objections = failures
         if objections:
             status = min((objection.status for objection in objections), key=_WORST_FIRST.index)
             until = end.day if end and status is RowStatus.LIMITED else None
-            return row._replace(status=status, until=until, clauses=_list_clause_ids([objection.judged for objection in objections]))
+            return row._replace(status=status, until=until, clauses=_list_clause_ids([objection.outcome for objection in objections]))
         if affirmation:
             issuer = affirmation.rules[0].pack.issuer
             other_vendor = None if issuer == product.issuer else issuer_name(issuer)
@@ -202,7 +202,7 @@ class Stack:
         ships_with = self._find_what_it_ships_with(self._products[index])
         objections = []
         for objection, product_indexes in zip(self._objections, self._products_by_objection, strict=True):
-            is_inherited = objection.judged.clause.life_cycle and not ships_with.isdisjoint(product_indexes)
+            is_inherited = objection.outcome.clause.life_cycle and not ships_with.isdisjoint(product_indexes)
             if index in product_indexes or is_inherited:
                 objections.append(objection)
         return objections
@@ -263,7 +263,7 @@ class Stack:
         """Return whether a rule lists the accepted values of one of these fields, and neither lists these nor rules them out."""
         if outcome.code != CODE_UNKNOWN or outcome.clause.kind != "requirement":
             return False
-        if any(outcome is objection.judged for objection in self._objections):
+        if any(outcome is objection.outcome for objection in self._objections):
             return False  # It only waits for a fact.
         return any(field in outcome.required for field in fields) and not lists(outcome, values)
 
