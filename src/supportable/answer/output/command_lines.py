@@ -14,33 +14,33 @@ def set_commands_apart(text: str, *, longest: int) -> list[Piece]:
     ['On `a`, run', 'acme stop --all', 'or', 'acme go', 'Wait.']
     """
     parts = pieces(text)
-    apart = _choose_commands(parts, longest)
+    command_indexes = _choose_commands(parts, longest)
     split: list[Piece] = []
     prose = ""
-    for place, part in enumerate(parts):
-        if place in apart:
-            split += [Piece(prose.strip(), False), part]
+    for index, part in enumerate(parts):
+        if index in command_indexes:
+            split += [Piece(prose.strip(), code=False), part]
             prose = ""
         elif part.code:
             prose += f"`{part.text}`"
         else:
             # The end of the command's line stands for its punctuation.
-            prose += part.text.lstrip(".,;:") if place - 1 in apart else part.text
-    return [piece for piece in (*split, Piece(prose.strip(), False)) if piece.text]
+            prose += part.text.lstrip(".,;:") if index - 1 in command_indexes else part.text
+    return [piece for piece in (*split, Piece(prose.strip(), code=False)) if piece.text]
 
 
 def _choose_commands(parts: Sequence[Piece], longest: int) -> set[int]:
-    """Return the places of the long commands and their alternatives. One in brackets stays there."""
+    """Return the indexes of the long commands and their alternatives. A command in brackets stays in the prose."""
     alternatives: list[list[int]] = []
     open_brackets = 0
-    for place, part in enumerate(parts):
+    for index, part in enumerate(parts):
         if not part.code:
             open_brackets += part.text.count("(") - part.text.count(")")
         elif open_brackets > 0 or " " not in part.text:
             continue
-        elif alternatives and alternatives[-1][-1] == place - 2 and parts[place - 1].text in _BETWEEN_ALTERNATIVES:
-            alternatives[-1].append(place)
+        elif alternatives and alternatives[-1][-1] == index - 2 and parts[index - 1].text in _BETWEEN_ALTERNATIVES:
+            alternatives[-1].append(index)
         else:
-            alternatives.append([place])
-    long_ones = [places for places in alternatives if any(len(parts[place].text) > longest for place in places)]
-    return {place for places in long_ones for place in places}
+            alternatives.append([index])
+    long_groups = [indexes for indexes in alternatives if any(len(parts[index].text) > longest for index in indexes)]
+    return {index for indexes in long_groups for index in indexes}

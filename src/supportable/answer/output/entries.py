@@ -41,7 +41,7 @@ GAPS_MAX = 3
 QUESTIONS_MAX = 3
 UNCHECKED_MAX = 12
 APART_FROM_QUESTION = "The releases you named, apart from that:"
-_PLATFORM = "hypervisor"
+_PLATFORM_KIND = "hypervisor"
 """The kind of component that a hypervisor or a cloud is."""
 
 
@@ -79,12 +79,12 @@ def deadline(answer: Answer) -> str:
         return f"{support} for {first.product} ends {time_left(first.until, answer.as_of)}."
     if not answer.shows_validity or stream is not None:
         return ""
-    left = time_left(answer.until, answer.as_of)
-    if not left:
+    time_to_end = time_left(answer.until, answer.as_of)
+    if not time_to_end:
         return ""
     if answer.outlook.ending_release:
-        return f"Support for {answer.outlook.ending_release} ends {left}."
-    return f"This answer expires {left}."
+        return f"Support for {answer.outlook.ending_release} ends {time_to_end}."
+    return f"This answer expires {time_to_end}."
 
 
 def _find_stream_end(answer: Answer) -> End | None:
@@ -96,7 +96,7 @@ def _find_stream_end(answer: Answer) -> End | None:
 
 
 def validity(answer: Answer) -> str:
-    """Return until when an answer is valid, and what ends then. One that confirms nothing has only the end."""
+    """Return until when an answer is valid, and what ends then. For a system whose status is unknown, only say what ends."""
     if answer.group is Group.UNKNOWN and answer.outlook.ending_release:
         return f"Support for {answer.outlook.ending_release} ends on {day_in_words(answer.until or '')}."
     reason = f"end of support for {answer.outlook.ending_release}" if answer.outlook.ending_release else answer.ends
@@ -122,8 +122,8 @@ def has_several_problems(answer: Answer) -> bool:
 
 
 def urgent_entry(answer: Answer) -> Entry:
-    """Return what comes before every fix, because time is too short for those."""
-    return Entry("Now", [describe_urgent_extensions(answer)], "limited")
+    """Return the entry "Now", on the extended support to arrange first because there is too little time for an upgrade."""
+    return Entry("Now", [describe_urgent_extensions(answer)], tone="limited")
 
 
 def urgent_entries(answer: Answer) -> Iterator[Entry]:
@@ -137,33 +137,34 @@ def urgent_entries(answer: Answer) -> Iterator[Entry]:
 def gap_entries(answer: Answer) -> Iterator[Entry]:
     """Yield what no rule covers, beyond the points in the headline."""
     if not answer.stack:
-        yield Entry("Found", [answer.found], "open")
+        yield Entry("Found", [answer.found], tone="open")
     if not answer.not_covered or answer.remarks.newer_releases:
         return
-    further = answer.not_covered[answer.in_headline.gaps :]
+    further_gaps = answer.not_covered[answer.in_headline.gaps :]
     to_read = f", and look for {'; '.join(answer.looked_for)}" if answer.looked_for else ""
     address = answer.silent[0].address if to_read and answer.silent else ""
     open_rule = f" Open rule: {address}" if address else ""
-    if not further:
-        yield Entry("Ask", [f"the vendor{to_read or ' about what is not covered here'}.{open_rule}"], "open")
+    if not further_gaps:
+        yield Entry("Ask", [f"the vendor{to_read or ' about what is not covered here'}.{open_rule}"], tone="open")
         return
-    *others, last = filter(None, _first(further, GAPS_MAX, "point"))
+    *others, last = filter(None, _take_first(further_gaps, GAPS_MAX, "point"))
     either = " either" if answer.in_headline.gaps else ""
-    yield Entry("Open", [*others, f"{last} {NO_RULE}{either}. Ask the vendor{to_read}.{open_rule}"], "open")
+    yield Entry("Open", [*others, f"{last} {NO_RULE}{either}. Ask the vendor{to_read}.{open_rule}"], tone="open")
 
 
 def describe_missing_documents(answer: Answer) -> list[str]:
     """Return which documents are silent and which are missing, a sentence each."""
-    read = joined(list(dict.fromkeys(f'"{passage.document}"' for passage in answer.silent)))
-    lists = {"Documents that do not address it": read, "Documents that could not be found": "; ".join(answer.looked_for)}
-    return [f"{what}: {documents}." for what, documents in lists.items() if documents]
+    silent_documents = joined(list(dict.fromkeys(f'"{passage.document}"' for passage in answer.silent)))
+    lists = {"Documents that do not address it": silent_documents, "Documents that could not be found": "; ".join(answer.looked_for)}
+    return [f"{heading}: {documents}." for heading, documents in lists.items() if documents]
 
 
 def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -> Iterator[Entry]:
     """Yield what to do besides the fixes. The long answer has its own list of sources."""
     lags = list_lags_to_finish(answer)  # A lag is an upgrade that some nodes have not had yet.
     yield Entry(label_due(answer), describe_due(answer, below_headline=True))
-    yield Entry("Warning", list(dict.fromkeys(text for lag in lags for text in lag.checklist.warnings)), "limited", Form.INSTRUCTIONS)
+    warnings = list(dict.fromkeys(text for lag in lags for text in lag.checklist.warnings))
+    yield Entry("Warning", warnings, tone="limited", form=Form.INSTRUCTIONS)
     if full:
         for lag in lags:
             yield Entry("Before", lag.checklist.before, form=Form.INSTRUCTIONS)
@@ -182,7 +183,10 @@ def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -
 
 
 def _list_dated_below(answer: Answer) -> set[str]:
-    """Return the releases whose coming end gets a link below the problems. Far from the fix that settles it, that would stand alone."""
+    """Return the releases whose coming end gets a link below the problems.
+
+    With several problems, a release that one of their fixes replaces gets none: the link would be far from that fix.
+    """
     steps = [step for step in answer.next_steps if not step.ended]
     if has_several_problems(answer):
         settled_by_fixes: list[NextStep] = []
@@ -195,10 +199,10 @@ def _list_dated_below(answer: Answer) -> set[str]:
 
 def _list_end_pages(answer: Answer, due: Collection[str]) -> list[str]:
     """Return the links for the coming ends of some releases, or that the question was about."""
-    shown = {problem.address for problem in answer.findings}
+    shown_addresses = {problem.address for problem in answer.findings}
     products_by_address: dict[str, list[str]] = {}
     for page in answer.outlook.end_pages:
-        if (page.product in due or answer.in_headline.life_cycle) and page.address not in shown:
+        if (page.product in due or answer.in_headline.life_cycle) and page.address not in shown_addresses:
             products_by_address.setdefault(page.address, []).append(page.product)
     is_one_end = len(products_by_address) == 1 and len(due) <= 1
     if is_one_end and not answer.findings and not answer.half_upgraded:
@@ -209,43 +213,43 @@ def _list_end_pages(answer: Answer, due: Collection[str]) -> list[str]:
 
 def advice_entry(answer: Answer) -> Entry:
     """Return the first recommendations that the system does not follow."""
-    return Entry("Advice", _first([advice.text for advice in answer.other_advice], ADVICE_MAX, "recommendation"))
+    return Entry("Advice", _take_first([advice.text for advice in answer.other_advice], ADVICE_MAX, "recommendation"))
 
 
 def question_entries(answer: Answer) -> Iterator[Entry]:
     """Yield the first questions and the one on nodes without evidence, each with how to find out."""
-    shown = choose_questions(answer)
-    for question in shown:
+    questions = choose_questions(answer)
+    for question in questions:
         how = f"{question.how.rstrip('.')}." if question.how and question.has_method else ""
         if question.fields == answer.in_headline.question:
-            yield Entry("Find out", [how], "open")
+            yield Entry("Find out", [how], tone="open")
         else:
-            yield Entry("Question", [f"{question.with_rule} To find out: {how}" if how else question.with_rule], "open")
-    yield Entry("", [more_in_full(len(_open_questions(answer)) - len(shown), "question")])
+            yield Entry("Question", [f"{question.with_rule} To find out: {how}" if how else question.with_rule], tone="open")
+    yield Entry("", [more_in_full(len(_open_questions(answer)) - len(questions), "question")])
 
 
 def choose_questions(answer: Answer) -> list[OpenQuestion]:
     """Return the questions that the short answer asks."""
     # Beside a problem, the fix matters more than further questions.
-    most = 1 if answer.needs_action else QUESTIONS_MAX
+    limit = 1 if answer.needs_action else QUESTIONS_MAX
     questions = _open_questions(answer)
-    about_unseen_nodes = [question for question in questions[most:] if question.fields == (NODES,)]
-    return questions[:most] + about_unseen_nodes
+    about_unseen_nodes = [question for question in questions[limit:] if question.fields == (NODES,)]
+    return questions[:limit] + about_unseen_nodes
 
 
 def _open_questions(answer: Answer) -> list[OpenQuestion]:
     """Return the questions, without those that an extension or a point to confirm already asks."""
-    asked = {assumption.fields for assumption in answer.assumed if assumption.ask}
-    asked.discard((NODES,))
+    asked_fields = {assumption.fields for assumption in answer.assumed if assumption.ask}
+    asked_fields.discard((NODES,))
     if answer.status == OPEN and answer.questions and not answer.not_understood:
         # The status waits for this one.
-        asked.discard(answer.questions[0].fields)
-    asked.update((step.extension.field,) for step in answer.next_steps if step.extension)
-    return [question for question in list_asked(answer) if question.fields not in asked]
+        asked_fields.discard(answer.questions[0].fields)
+    asked_fields.update((step.extension.field,) for step in answer.next_steps if step.extension)
+    return [question for question in list_asked(answer) if question.fields not in asked_fields]
 
 
 def list_asked(answer: Answer) -> list[OpenQuestion]:
-    """Return the questions for people. That an upgrade is in progress is stated as a condition instead."""
+    """Return the questions to show to people. Whether an upgrade is in progress is not asked, but stated as a condition."""
     if answer.half_upgraded is None or answer.in_headline.question == (ROLLING,):
         return list(answer.questions)
     return [question for question in answer.questions if question.fields != (ROLLING,)]
@@ -256,9 +260,9 @@ def list_doubtful(answer: Answer) -> list[Assumption]:
     if answer.depends_on_purchase:
         # The conditions of support can wait while there may be none.
         return []
-    asked = {question.fields for question in _open_questions(answer)}
+    asked_fields = {question.fields for question in _open_questions(answer)}
     often_wrong = [assumption for assumption in answer.assumed if assumption.ask]
-    return [assumption for assumption in often_wrong if assumption.fields not in asked]
+    return [assumption for assumption in often_wrong if assumption.fields not in asked_fields]
 
 
 def confirm_entry(answer: Answer) -> Entry:
@@ -275,7 +279,7 @@ def confirm_entry(answer: Answer) -> Entry:
             points.append(f"that {text}. To find out: {command.rstrip('.')}.")
         elif not is_in_headline:
             points.append(f"that {text}.")
-    return Entry("Confirm", points, "open", Form.INSTRUCTIONS)
+    return Entry("Confirm", points, tone="open", form=Form.INSTRUCTIONS)
 
 
 def _has_code(text: str) -> bool:
@@ -325,8 +329,8 @@ def installed_entry(answer: Answer, *, full: bool = False) -> Entry:
 
 
 def case_entries(answer: Answer) -> Iterator[Entry]:
-    """Yield the first thing that a vendor does in a support case about a third party, other than the platform's vendor."""
-    notes = [note for note in answer.third_party if _PLATFORM not in note.component.kinds]
+    """Yield the entry "In a case": the first thing that a vendor's support does about a third-party component other than the platform."""
+    notes = [note for note in answer.third_party if _PLATFORM_KIND not in note.component.kinds]
     if notes and not answer.depends_on_purchase and not explain_limited_support(answer):
         yield Entry("In a case", list(merge_case_notes(notes))[:1])
 
@@ -372,13 +376,13 @@ def describe_dates(answer: Answer) -> list[str]:
 
 def describe_other_ages(answer: Answer) -> list[str]:
     """Return the sentence on old data that `policy update --dates` does not renew, if there is any."""
-    old = []
+    stale_data = []
     if answer.policy_data.dates_as_of != answer.policy_data.renewable_as_of and is_stale(answer.policy_data.dates_as_of, answer.as_of):
-        old.append("some end dates")
+        stale_data.append("some end dates")
     rests_on_dates_alone = answer.remarks.machine_life_cycle and answer.policy_data.dates_as_of
     if is_stale(answer.policy_data.read_on, answer.as_of) and not rests_on_dates_alone:
-        old.append(f"the rules, last read on {day_in_words(answer.policy_data.read_on)}")
-    return [f"Over six months old: {joined(old)}. Only newer packs renew them."] if old else []
+        stale_data.append(f"the rules, last read on {day_in_words(answer.policy_data.read_on)}")
+    return [f"Over six months old: {joined(stale_data)}. Only newer packs renew them."] if stale_data else []
 
 
 def closing(answer: Answer) -> str:
@@ -396,5 +400,5 @@ def more_in_full(count: int, noun: str) -> str:
     return f"{counted(count, f'more {noun}')}: `--full`." if count > 0 else ""
 
 
-def _first(texts: Sequence[str], most: int, noun: str) -> list[str]:
-    return [*texts[:most], more_in_full(len(texts) - most, noun)]
+def _take_first(texts: Sequence[str], limit: int, noun: str) -> list[str]:
+    return [*texts[:limit], more_in_full(len(texts) - limit, noun)]

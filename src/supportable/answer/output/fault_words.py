@@ -27,8 +27,8 @@ def describe_faults(faults: Sequence[Fault]) -> str:
     """Return the note on a cluster's faults; empty if it has none."""
     if not faults:
         return ""
-    shown = "; ".join(map(_name_fault, faults))
-    return printable(f"The evidence shows that {shown}. Correct that before any other change.")
+    fault_names = "; ".join(map(_name_fault, faults))
+    return printable(f"The evidence shows that {fault_names}. Correct that before any other change.")
 
 
 def _name_fault(fault: Fault) -> str:
@@ -44,10 +44,10 @@ def _name_fault(fault: Fault) -> str:
 
 
 def warn_of_faults(problem: Problem, faults: Sequence[Fault]) -> Problem:
-    """Begin a fix that needs a healthy cluster with its faults: alerts and fleets show no notes."""
+    """If a fix needs a healthy cluster, begin it with the cluster's faults. Alerts and fleets show the fix, but no notes."""
     fix = problem.remedy
     if not faults or fix is None or not fix.effects.needs_healthy_cluster:
         return problem
     reasons = joined([_WITHOUT_NAMES[fault.kind] for fault in faults])
-    first = f"Not safe now: {reasons}. {fix.effects.first}".strip()
-    return problem.with_fix(fix._replace(effects=fix.effects._replace(first=first)))
+    warning = f"Not safe now: {reasons}. {fix.effects.first}".strip()
+    return problem.with_fix(fix._replace(effects=fix.effects._replace(first=warning)))

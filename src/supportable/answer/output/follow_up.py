@@ -1,4 +1,4 @@
-"""How the reader of an answer goes on: the reply to an open point, and the command that lists the steps."""
+"""Tells the user how to go on after an answer: how to reply to a question or confirm an assumption, and how to get a plan."""
 
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
@@ -11,7 +11,7 @@ _SUBJECTS_MAX = 3
 
 
 class OpenPoint(NamedTuple):
-    """The fields that a question asks for, with the assumption that stands in for them or the `value` to state."""
+    """A question or an assumption that the user can settle: its fields, with the assumption made for them or the `value` to state."""
 
     fields: tuple[str, ...]
     assumption: Assumption | None = None
@@ -23,7 +23,10 @@ class OpenPoint(NamedTuple):
 
 
 class Addition(NamedTuple):
-    """Words or a line to add. An example stands for the reader's own value. `place` is set if it does not go where the others do."""
+    """Words or a line that the user should add to the input.
+
+    With `is_example`, the user puts in their own value. `place` is set if it does not go where the other additions do.
+    """
 
     text: str
     is_example: bool = False
@@ -39,11 +42,14 @@ class Addition(NamedTuple):
 
 
 class FollowUp(NamedTuple):
-    """`spell` gives what to add for a point, and `place` says where, as in "to your question". `plan` is a whole command."""
+    """How replies are given for one kind of input, such as a typed question or a deployment file."""
 
     spell: Callable[[OpenPoint], Sequence[Addition]] = lambda _: ()
+    """Returns what to add to the input to settle a point."""
     place: str = ""
+    """Where to add it, as in "to your question"."""
     plan: str = ""
+    """The whole command that makes a plan."""
     advise_on_unread: Callable[[Sequence[str]], Sequence[str]] = lambda _: ()
     """Gives the sentences on what to do with these unrecognised words, and with features that no rule covers."""
     ask_again: Callable[[Sequence[Addition]], str] | None = None
@@ -68,13 +74,13 @@ class FollowUp(NamedTuple):
                 changes.append(f"change `{addition.replaces}` to `{addition.text}`")
             else:
                 by_place.setdefault(addition.place or self.place, []).append(f"`{addition.text}`")
-        added = [f"add {joined(texts)} {place}" for place, texts in by_place.items()]
-        return ", and ".join([*added, *changes])
+        add_instructions = [f"add {joined(texts)} {place}" for place, texts in by_place.items()]
+        return ", and ".join([*add_instructions, *changes])
 
     def describe_reply(self, additions: Sequence[Addition]) -> str:
         """Say how to reply; empty without additions.
 
-        >>> FollowUp(place="to a.yaml").describe_reply([Addition("x: 1", True, subject="edition")])
+        >>> FollowUp(place="to a.yaml").describe_reply([Addition("x: 1", is_example=True, subject="edition")])
         'Add your edition, such as `x: 1`, to a.yaml.'
         """
         if commands := [addition for addition in additions if addition.is_command]:
@@ -89,8 +95,8 @@ class FollowUp(NamedTuple):
             sentences = [f"State your {subjects}: for example, {self.instruct(examples)}."]
             sentences.append(self.describe_reply(confirmed))
             return " ".join(filter(None, sentences))
-        like = "in the form" if any(addition.has_placeholder for addition in examples) else "such as"
-        sentence = f"Add your {subjects}, {like} {_quote(examples)}, {self.place}."
+        lead_in = "in the form" if any(addition.has_placeholder for addition in examples) else "such as"
+        sentence = f"Add your {subjects}, {lead_in} {_quote(examples)}, {self.place}."
         return f"{sentence} Once confirmed, also add {_quote(confirmed)}." if confirmed else sentence
 
 

@@ -79,7 +79,7 @@ def _lay_out(section: Section, answer: Answer, width: int, paint: Paint) -> Iter
         case ListSection():
             return lay_out_list(section, width)
         case ProblemSection():
-            return separated([_lay_out_problem(alike, width, paint) for alike in section.items])
+            return separated([_lay_out_problem(same_problems, width, paint) for same_problems in section.items])
         case RuleSection():
             return _lay_out_rules(section, answer, width, paint)
         case EntrySection():
@@ -90,10 +90,10 @@ def _lay_out(section: Section, answer: Answer, width: int, paint: Paint) -> Iter
             return _lay_out_servers(section, width)
 
 
-def _lay_out_problem(alike: Sequence[Problem], width: int, paint: Paint) -> Iterator[str]:
+def _lay_out_problem(same_problems: Sequence[Problem], width: int, paint: Paint) -> Iterator[str]:
     # A waiver and `explain` need the id.
-    rules = Entry("Rule", list(dict.fromkeys(problem.clause for problem in alike)))
-    return entry_lines([*problem_entries(alike, full=True), rules], width, paint)
+    rules = Entry("Rule", list(dict.fromkeys(problem.clause for problem in same_problems)))
+    return entry_lines([*problem_entries(same_problems, full=True), rules], width, paint)
 
 
 def _lay_out_rules(section: RuleSection, answer: Answer, width: int, paint: Paint) -> Iterator[str]:
@@ -110,10 +110,10 @@ def _lay_out_rules(section: RuleSection, answer: Answer, width: int, paint: Pain
 
 def _lay_out_servers(section: ServerSection, width: int) -> Iterator[str]:
     """Yield one item for all servers that are alike: a terminal has no room for the table."""
-    alike: dict[str, list[str]] = {}
+    names_by_facts: dict[str, list[str]] = {}
     for name, values in section.items:
         cells = zip(section.headings, values, strict=True)
         facts = "; ".join(f"{heading}: {value}" for heading, value in cells)
-        alike.setdefault(facts, []).append(name)
-    for facts, names in alike.items():
+        names_by_facts.setdefault(facts, []).append(name)
+    for facts, names in names_by_facts.items():
         yield from lay_out_item(Item(", ".join(names), facts), width)

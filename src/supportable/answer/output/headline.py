@@ -52,7 +52,10 @@ LENGTH_MAX = 185
 
 
 class _Draft(NamedTuple):
-    """A headline, its replacement if the reason brings a second "if" or "unless", and the lines below it."""
+    """A first version of a headline, with the `notes` below it.
+
+    `status_only` replaces `text` if that has more than one "if" or "unless". `says` records what the headline has covered.
+    """
 
     text: str
     status_only: str
@@ -61,7 +64,10 @@ class _Draft(NamedTuple):
 
 
 class Headline(NamedTuple):
-    """A headline, the sentences that it has no room for, and the conditions that it does not name."""
+    """A headline, the sentences that it has no room for, and the conditions that it does not name.
+
+    `says` records what the headline has covered, so that the rest of the answer need not repeat it.
+    """
 
     text: str
     notes: tuple[str, ...] = ()
@@ -70,7 +76,7 @@ class Headline(NamedTuple):
 
 
 def write_headline(decision: Decision) -> Headline:
-    """Return the headline of a decision without a `point`."""
+    """Return the headline of a decision on the status of one system."""
     return add_warnings(describe_status(decision), decision)
 
 
@@ -91,9 +97,9 @@ def add_warnings(headline: Headline, decision: Decision) -> Headline:
         # Lists of systems show nothing but the headline.
         text = f"{as_sentence(text)} {warning_of(decision).removesuffix('.')}"
         first, *others = decision.forbidden_elsewhere
-        further = [f"Warning: {alike[0].text} {_who_forbids(alike)}" for alike in others]
+        further_warnings = [f"Warning: {problems[0].text} {_say_who_forbids(problems)}" for problems in others]
         # Other notes may stand between the headline and this one.
-        notes = (_who_forbids(first, "the setting in the warning"), *further, *notes)
+        notes = (_say_who_forbids(first, "the setting in the warning"), *further_warnings, *notes)
     says = headline.says._replace(clauses=list_in_headline(decision, headline.says))
     return headline._replace(text=text, notes=notes, says=says)
 
@@ -122,11 +128,11 @@ def list_conditions(decision: Decision) -> tuple[str, ...]:
 
 def word_questions(decision: Decision) -> tuple[OpenQuestion, ...]:
     """Return the questions. One that asks to confirm a guess goes on with what would follow."""
-    confirmed = {guess.question: guess.then for guess in decision.guesses if guess is not _find_leading_guess(decision)}
+    decision_by_question = {guess.question: guess.then for guess in decision.guesses if guess is not _find_leading_guess(decision)}
     questions = []
     for question in decision.questions:
-        if question in confirmed:
-            questions.append(question._replace(text=f"{question.text} {_say_what_follows(confirmed[question])}"))
+        if question in decision_by_question:
+            questions.append(question._replace(text=f"{question.text} {_say_what_follows(decision_by_question[question])}"))
         else:
             questions.append(question)
     return tuple(questions)
@@ -140,31 +146,35 @@ def _find_leading_guess(decision: Decision) -> Guess | None:
     return guess if guess.system and decision.findings[0] in guess.then.findings else None
 
 
-def _say_what_follows(then: Decision) -> str:
-    only_asks = then.status == OPEN and not then.findings and not then.machine
-    if only_asks and then.questions:
-        return f"If so, the next question is: {word_questions(then)[0].text}"
-    return as_sentence(f"If so: {write_headline(order_problems(then)).text}")
+def _say_what_follows(if_confirmed: Decision) -> str:
+    only_asks = if_confirmed.status == OPEN and not if_confirmed.findings and not if_confirmed.machine
+    if only_asks and if_confirmed.questions:
+        return f"If so, the next question is: {word_questions(if_confirmed)[0].text}"
+    return as_sentence(f"If so: {write_headline(order_problems(if_confirmed)).text}")
 
 
 def _choose_conditions(decision: Decision) -> list[str]:
-    """Return up to two: an unnamed release, then the first requirement, or else fencing and a node without evidence."""
-    releases, required = [], []
-    for entry in decision.assumed:
-        if entry.is_release_choice or entry.is_from_line:
-            releases.append(entry.if_so)
-        elif entry.ask and entry.if_so:
+    """Return up to two conditions for the headline.
+
+    A release that nobody named comes first, and then the first requirement. If that is about fencing or about nodes without evidence, both
+    of these are candidates.
+    """
+    releases, requirements = [], []
+    for assumption in decision.assumed:
+        if assumption.is_release_choice or assumption.is_from_line:
+            releases.append(assumption.if_so)
+        elif assumption.ask and assumption.if_so:
             # A requirement without fields is only about using a feature.
-            counts = entry.fields or decision.asks_about_condition
-            if counts:
-                required.append(entry)
+            is_relevant = assumption.fields or decision.asks_about_condition
+            if is_relevant:
+                requirements.append(assumption)
     if decision.asked_advice:
         return releases[:1]
-    fencing = [entry for entry in required if _FENCING in entry.fields]
-    nodes = [entry for entry in required if entry.fields == (NODES,)]
-    weighty = [*fencing[:1], *nodes]
-    chosen = weighty[:2] if required and required[0] in weighty else required[:1]
-    return [*releases[:1], *(entry.if_so for entry in chosen)][:2]
+    fencing = [assumption for assumption in requirements if _FENCING in assumption.fields]
+    nodes = [assumption for assumption in requirements if assumption.fields == (NODES,)]
+    important = [*fencing[:1], *nodes]
+    chosen = important[:2] if requirements and requirements[0] in important else requirements[:1]
+    return [*releases[:1], *(assumption.if_so for assumption in chosen)][:2]
 
 
 def warning_of(answer: Answer | Decision) -> str:
@@ -172,11 +182,11 @@ def warning_of(answer: Answer | Decision) -> str:
     return f"Warning: {answer.forbidden_elsewhere[0][0].text}" if answer.forbidden_elsewhere else ""
 
 
-def _who_forbids(alike: Sequence[Problem], setting: str = "this") -> str:
-    vendors = _vendors(problem.issuer for problem in alike)
-    forbid = "forbids" if len(alike) == 1 else "forbid"
-    fix = next((f" Fix: {problem.fix}" for problem in alike if problem.fix), "")
-    where = f"in its guide for {alike[0].guide_for}" if alike[0].guide_for else "on other systems"
+def _say_who_forbids(problems: Sequence[Problem], setting: str = "this") -> str:
+    vendors = _name_vendors(problem.issuer for problem in problems)
+    forbid = "forbids" if len(problems) == 1 else "forbid"
+    fix = next((f" Fix: {problem.fix}" for problem in problems if problem.fix), "")
+    where = f"in its guide for {problems[0].guide_for}" if problems[0].guide_for else "on other systems"
     return f"{vendors} {forbid} {setting} {where}. No rule here decides it for yours.{fix}"
 
 
@@ -196,7 +206,10 @@ def as_sentence(text: str) -> str:
 
 
 def _draft_other_status(decision: Decision) -> _Draft:
-    """Draft any status but "supported". Lost or doubtful input is the reason of an open answer that needs no action, and else a note."""
+    """Draft the headline for any status but "supported".
+
+    Lost or doubtful input is the reason of an open answer that needs no action. In any other answer it becomes a note.
+    """
     losses = (*describe_losses(decision), *describe_doubts(decision))
     if losses and decision.status == OPEN and not decision.needs_action:
         return _Draft(f"{MORE_INFORMATION}: {losses[0].removesuffix('.')}", MORE_INFORMATION, losses[1:])
@@ -217,42 +230,42 @@ def _draft_by_status(decision: Decision) -> _Draft:
 def _draft_failed(decision: Decision) -> _Draft:
     """Name the first problem beside its own vendors. The notes name the others whose rules give the status."""
     first = decision.findings[0]
-    certain = [finding for finding in decision.findings if finding.unless is None]
-    deciding = [finding for finding in certain if finding.status == decision.status]
+    certain_problems = [problem for problem in decision.findings if problem.unless is None]
+    deciding_problems = [problem for problem in certain_problems if problem.status == decision.status]
     if first.unless:
         status = f"{verdict_on([first])} unless {first.unless}"
-        others = deciding
+        others = deciding_problems
     else:
-        same_text = [finding for finding in deciding if finding.text == first.text]
-        agreeing = [finding for finding in same_text if _is_unmet(finding) == _is_unmet(first)]
+        same_text = [problem for problem in deciding_problems if problem.text == first.text]
+        agreeing = [problem for problem in same_text if _is_unmet(problem) == _is_unmet(first)]
         status = verdict_on([first, *agreeing])
-        named = {finding.issuer for finding in agreeing}
-        others = [finding for finding in deciding if finding.issuer not in named]
-    stated = [finding for finding in others if not _is_unmet(finding)]
-    unmet = [finding for finding in others if _is_unmet(finding)]
-    notes = tuple(_say_also(group, reason=first.text) for group in (stated, unmet) if group)
+        named_issuers = {problem.issuer for problem in agreeing}
+        others = [problem for problem in deciding_problems if problem.issuer not in named_issuers]
+    by_status = [problem for problem in others if not _is_unmet(problem)]
+    unmet = [problem for problem in others if _is_unmet(problem)]
+    notes = tuple(_say_also(group, reason=first.text) for group in (by_status, unmet) if group)
     return _Draft(f"{status}: {first.brief_text}", status, notes, InHeadline(problem=first.clause))
 
 
-def verdict_on(alike: Sequence[Problem]) -> str:
-    """Return what findings of one status and basis mean, with their vendors: "Does not meet Microsoft's requirements"."""
-    issuers = [finding.issuer for finding in alike]
-    if _is_unmet(alike[0]):
-        owners = [f"{issuer_name(issuer)}'s" for issuer in dict.fromkeys(issuers)]
-        return f"Does not meet {joined(owners)} requirements"
-    return f"{label_of(alike[0].status, alike)} by {_vendors(issuers)}"
+def verdict_on(problems: Sequence[Problem]) -> str:
+    """Return what problems of one status and basis mean, with their vendors: "Does not meet Microsoft's requirements"."""
+    issuers = [problem.issuer for problem in problems]
+    if _is_unmet(problems[0]):
+        vendors = [f"{issuer_name(issuer)}'s" for issuer in dict.fromkeys(issuers)]
+        return f"Does not meet {joined(vendors)} requirements"
+    return f"{label_of(problems[0].status, problems)} by {_name_vendors(issuers)}"
 
 
-def _is_unmet(finding: Problem) -> bool:
+def _is_unmet(problem: Problem) -> bool:
     """Return whether a problem is worded as "Does not meet Microsoft's requirements", and not by its status."""
-    return finding.status == LIMITED and finding.basis == Basis.REQUIREMENT
+    return problem.status == LIMITED and problem.basis == Basis.REQUIREMENT
 
 
-def _say_also(alike: Sequence[Problem], *, reason: str) -> str:
-    verdict = verdict_on(alike)
-    if any(finding.text == reason for finding in alike):
+def _say_also(problems: Sequence[Problem], *, reason: str) -> str:
+    verdict = verdict_on(problems)
+    if any(problem.text == reason for problem in problems):
         why = ""
-    elif all(finding.is_end_of_hosts for finding in alike):
+    elif all(problem.is_end_of_hosts for problem in problems):
         why = ", for the hosts"
     else:
         why = ", for another reason"
@@ -268,23 +281,23 @@ def _draft_open(decision: Decision) -> _Draft:
     if decision.machine:
         return _Draft(describe_machine(decision), MORE_INFORMATION)
     if decision.depends_on_purchase:
-        first = next(finding for finding in decision.findings if finding.unless)
+        first = next(problem for problem in decision.findings if problem.unless)
         label = label_of(first.status, [first])
         return _Draft(first.text_with_unless, f"{label}, unless {first.unless}", says=InHeadline(problem=first.clause))
     upgrade = decision.caveats.unfinished_upgrade
     if upgrade and upgrade.rows_meanwhile:
         status = say_supported_meanwhile(upgrade)
         return _Draft(f"{status}: {say_who_runs_what(upgrade.lags[0])}", status, says=InHeadline(upgrade=True))
-    words = decision.words
+    typed_words = decision.words
     assumed = {assumption.fields for assumption in decision.assumed}
     only_confirms = all(question.fields in assumed for question in decision.questions)
-    if words.not_understood and only_confirms:
-        reason = _say_undated(decision) or f"{_say_unrecognised(words)} and could change the result"
+    if typed_words.not_understood and only_confirms:
+        reason = _say_undated(decision) or f"{_say_unrecognised(typed_words)} and could change the result"
         # Each of these ended releases has a note of its own.
         may_have_ended = decision.caveats.outsiders or any(release.ended for release in decision.caveats.open_releases)
         notes = () if may_have_ended else ("No other problem was found.",)
-        return _Draft(f"{MORE_INFORMATION}: {reason}", MORE_INFORMATION, notes, InHeadline(words=_list_quoted(words)))
-    if not decision.questions or (words.warnings and only_confirms):
+        return _Draft(f"{MORE_INFORMATION}: {reason}", MORE_INFORMATION, notes, InHeadline(words=_list_quoted(typed_words)))
+    if not decision.questions or (typed_words.warnings and only_confirms):
         return _Draft(MORE_INFORMATION, MORE_INFORMATION)
     if guess := _find_leading_guess(decision):
         first = decision.findings[0]
@@ -299,12 +312,12 @@ def _ask_first_question(decision: Decision) -> _Draft:
     others = [question for question in questions if question.fields != (ROLLING,)]
     first = others[0] if others and decision.caveats.unfinished_upgrade else questions[0]
     says = InHeadline(question=first.fields)
-    with_levels = [release.words for release in decision.caveats.open_releases if release.in_support]
+    version_dependent = [release.words for release in decision.caveats.open_releases if release.in_support]
     if decision.findings:
         opening = f"A problem on every operating system with a rule for it: {as_sentence(decision.findings[0].text)}"
         says = says._replace(problem=decision.findings[0].clause)
-    elif with_levels and first.fields == (SYSTEM,):
-        opening = f"{MORE_INFORMATION}: support for `{with_levels[0]}` depends on the exact version."
+    elif version_dependent and first.fields == (SYSTEM,):
+        opening = f"{MORE_INFORMATION}: support for `{version_dependent[0]}` depends on the exact version."
     elif decision.words.not_understood:
         opening = f"{MORE_INFORMATION}: {_say_undated(decision) or _say_unrecognised(decision.words)}."
         says = says._replace(words=_list_quoted(decision.words))
@@ -324,20 +337,20 @@ def _draft_not_covered(decision: Decision) -> _Draft:
     """Begin with what is known, then name the products that no rule covers, or else the first open point."""
     points = describe_gaps(decision)
     unchecked = [row.product for row in decision.unchecked]
-    named = len(unchecked) or 1
-    point, more = points[0], len(points) - named
-    known = "" if decision.machine else _who_supports_what(decision.stack, decision.as_of)
+    named_count = len(unchecked) or 1
+    point, more = points[0], len(points) - named_count
+    supported_part = "" if decision.machine else _who_supports_what(decision.stack, decision.as_of)
     others = f" (and {counted(more, 'more point')})" if more else ""
     if unchecked or point.endswith("?"):
         gap = f"No rule here covers {joined(unchecked, 'or')}" if unchecked else f"{NO_RULE}: {point}"
-        with_known = f"{known}, but {_lower_first(gap)}"
+        with_supported_part = f"{supported_part}, but {_lower_first(gap)}"
     else:
         gap = point
-        with_known = f"{known}, but one point is not covered: {point}"
+        with_supported_part = f"{supported_part}, but one point is not covered: {point}"
     # Where there is no room for both, the stack says what is supported.
-    text = with_known if known and len(with_known + others) <= LENGTH_MAX else gap
+    text = with_supported_part if supported_part and len(with_supported_part + others) <= LENGTH_MAX else gap
     text = f"{describe_machine(decision)}. {text}" if decision.machine else text
-    return _Draft(text + others, LABELS[NOT_COVERED], says=InHeadline(gaps=named))
+    return _Draft(text + others, LABELS[NOT_COVERED], says=InHeadline(gaps=named_count))
 
 
 def _who_supports_what(stack: Sequence[StackRow], as_of: str) -> str:
@@ -365,7 +378,7 @@ def _is_soon(day: str, as_of: str) -> bool:
 
 
 def _say_until(decision: Decision, *, is_last: bool) -> str:
-    """Return the expiry as the end of "Supported by ...". What ends is left to the rows if it is a release, and far away."""
+    """Return the "until ..." after "Supported by ...". If a release ends then, and not soon, only its row names it."""
     expiry = decision.expiry
     if expiry is None:
         return ""
@@ -384,7 +397,7 @@ def _say_until(decision: Decision, *, is_last: bool) -> str:
 
 
 def _say_who_supports(decision: Decision, *, is_last: bool) -> str:
-    status = f"Supported by {_vendors(decision.supporting)}" if decision.supporting else "Supported"
+    status = f"Supported by {_name_vendors(decision.supporting)}" if decision.supporting else "Supported"
     if decision.caveats.bought:
         status += f" only through {joined(decision.caveats.bought)}"
     by_waiver = any(check.by_waiver for check in decision.fine)
@@ -440,5 +453,5 @@ def _list_quoted(typed: TypedWords) -> tuple[str, ...]:
     return tuple(text for text in without_remark if find_clauses([text], typed.quoted)[0] in shown)
 
 
-def _vendors(issuers: Iterable[str]) -> str:
+def _name_vendors(issuers: Iterable[str]) -> str:
     return joined([issuer_name(issuer) for issuer in dict.fromkeys(issuers)])

@@ -62,13 +62,16 @@ def _break_instructions(text: str, width: int) -> list[str]:
 
 
 def problem_lines(answer: Answer, width: int, paint: Paint, *, said: str = "") -> list[str]:
-    """Return the worst problems, each with its fix and source. If the headline has `said` the first, its fix comes at once."""
+    """Return the worst problems, each with its fix and source.
+
+    `said` is the rule of the problem that the headline gives. If that problem comes first, its text is not repeated.
+    """
     problems = list_problems(answer._replace(findings=answer.shown_findings))
-    shown = [list(problem_entries(alike)) for alike in problems[:PROBLEMS_MAX]]
-    if problems and any(finding.clause == said for finding in problems[0]):
-        del shown[0][0]
-    sections = [entry_lines(entries, width, paint) for entries in shown]
-    return separated([*sections, indented([more_in_full(len(problems) - len(shown), "problem")], width)])
+    entries_by_problem = [list(problem_entries(same_problems)) for same_problems in problems[:PROBLEMS_MAX]]
+    if problems and any(problem.clause == said for problem in problems[0]):
+        del entries_by_problem[0][0]
+    sections = [entry_lines(entries, width, paint) for entries in entries_by_problem]
+    return separated([*sections, indented([more_in_full(len(problems) - len(entries_by_problem), "problem")], width)])
 
 
 def indented(paragraphs: Iterable[str], width: int) -> list[str]:

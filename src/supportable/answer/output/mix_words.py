@@ -40,11 +40,11 @@ def list_mix_notes(upgrade: HalfUpgraded, *, is_in_headline: bool) -> Iterator[s
 
 
 def list_lags_to_finish(answer: Answer) -> list[Lag]:
-    """Return what some nodes have yet to follow, unless a fix or a move to another release comes in its place."""
+    """Return the upgrades that some nodes have not had yet, unless a fix or a move to another release replaces them."""
     if answer.half_upgraded is None or answer.findings:
         return []
-    replaced = _list_moved_fields(step for step in answer.next_steps if step.behind is None)
-    return [lag for lag in answer.half_upgraded.lags if lag.field not in replaced]
+    moved_fields = _list_moved_fields(step for step in answer.next_steps if step.behind is None)
+    return [lag for lag in answer.half_upgraded.lags if lag.field not in moved_fields]
 
 
 def describe_lags(answer: Answer) -> Iterator[str]:

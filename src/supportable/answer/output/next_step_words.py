@@ -45,8 +45,8 @@ def is_any_due_pressing(answer: Answer) -> bool:
 
 
 def _is_pressing(step: NextStep, as_of: str) -> bool:
-    cures_a_problem = step.recommended is not None and step.recommended.fixes_problem
-    return cures_a_problem or step.behind is not None or is_soon(step.day, as_of)
+    fixes_a_problem = step.recommended is not None and step.recommended.fixes_problem
+    return fixes_a_problem or step.behind is not None or is_soon(step.day, as_of)
 
 
 def needs_extension_first(step: NextStep) -> bool:
@@ -56,10 +56,10 @@ def needs_extension_first(step: NextStep) -> bool:
 
 def _list_due(answer: Answer) -> list[NextStep]:
     """Return the steps for coming ends that no other step's move settles."""
-    firsts = [move.first for move in list_moves(answer.next_steps)]
+    leading_steps = [move.first for move in list_moves(answer.next_steps)]
     due = []
     for step in answer.next_steps:
-        is_settled_by_another = step.targets and not step.fix and step not in firsts
+        is_settled_by_another = step.targets and not step.fix and step not in leading_steps
         if not step.ended and not is_settled_by_another:
             due.append(step)
     return due
@@ -68,7 +68,7 @@ def _list_due(answer: Answer) -> list[NextStep]:
 def describe_due(answer: Answer, *, below_headline: bool = False) -> list[str]:
     """Return what to do about an unfinished upgrade and the coming ends, a paragraph for each route.
 
-    What has ended is in the fix of its problem. `below_headline`, the first paragraph need not repeat the headline's date.
+    What has ended is in the fix of its problem. With `below_headline`, the first paragraph need not repeat the headline's date.
     """
     moves = {move.first: move for move in list_moves(answer.next_steps)}
     paragraphs = list(describe_lags(answer))
@@ -117,22 +117,22 @@ def name_targets(problem: Problem, steps: Sequence[NextStep]) -> Problem:
         if any(step.is_fix_of(problem) for step in move.steps):
             # The entry "Now" has the day of an end that needs an extension first.
             not_yet_ended = [step for step in move.steps if not step.ended]
-            replaced = [step for step in not_yet_ended if not needs_extension_first(step)]
+            replaced_steps = [step for step in not_yet_ended if not needs_extension_first(step)]
             sentences = [_describe_fixing_move(move, steps)]
-            sentences += [f"That also replaces {step.product}, which ends on {day_in_words(step.day or '')}." for step in replaced]
-            named = problem.with_move(" ".join(sentences)).with_second_route(describe_second_route(move))
-            return named._replace(general_fix=problem.fix or "")
+            sentences += [f"That also replaces {step.product}, which ends on {day_in_words(step.day or '')}." for step in replaced_steps]
+            with_route = problem.with_move(" ".join(sentences)).with_second_route(describe_second_route(move))
+            return with_route._replace(general_fix=problem.fix or "")
     return problem
 
 
 def _describe_fixing_move(move: Move, steps: Sequence[NextStep]) -> str:
     """Return the move of a fix. Its target may fit only after another upgrade, whose instruction stands further down."""
-    begun = []
+    begun_releases = []
     for step in steps:
         if step.recommended and step.behind is not None and not step.ended:
-            begun.append(step.recommended.release)
-    if begun and move.first.behind is None and move.target.method is not Method.NEW_CLUSTER:
-        return f"First finish the upgrade to {joined(begun)}. Then {describe_move(move)}"
+            begun_releases.append(step.recommended.release)
+    if begun_releases and move.first.behind is None and move.target.method is not Method.NEW_CLUSTER:
+        return f"First finish the upgrade to {joined(begun_releases)}. Then {describe_move(move)}"
     hosts_follow = any(step.on_hosts and step.ended for step in steps[steps.index(move.first) :])
     if hosts_follow and move.needs_newer_hosts:
         return f"First upgrade the hosts. Then {describe_move(move)}"
@@ -159,7 +159,7 @@ def describe_urgent_extensions(answer: Answer) -> str:
     products: dict[str, list[str]] = {}
     for step, extension in urgent:
         products.setdefault(extension.name, []).append(f"{step.product} (available until {day_in_words(extension.until)})")
-    offers = ", and ".join(f"{name} for {joined(covered)}" for name, covered in products.items())
+    offers = ", and ".join(f"{name} for {joined(releases)}" for name, releases in products.items())
     return f"Arrange {offers}. A move is unlikely to be finished by {day_in_words(day)}."
 
 
@@ -194,26 +194,26 @@ def _list_other_extensions(answer: Answer) -> Iterator[tuple[NextStep, Extension
     for step in answer.next_steps:
         if step.extension is None or step in urgent:
             continue
-        release = step.extension.release_field
+        release_field = step.extension.release_field
         problems, others = answer.findings, answer.next_steps
-        if release == RELEASE:
+        if release_field == RELEASE:
             # The release of another application is in the same field.
             problems = tuple(problem for problem in problems if problem.application == step.application)
             others = tuple(other for other in others if other.application == step.application)
-        is_ruled_out = any(_rules_out(release, problem) for problem in problems)
-        if not is_ruled_out and not any(_must_replace(release, other) for other in others):
+        is_ruled_out = any(_rules_out(release_field, problem) for problem in problems)
+        if not is_ruled_out and not any(_must_replace(release_field, other) for other in others):
             yield step, step.extension
 
 
-def _must_replace(release: str, step: NextStep) -> bool:
+def _must_replace(release_field: str, step: NextStep) -> bool:
     """Return whether another product has ended for good, and every way out of that replaces this release as well."""
     has_ended = step.ended and step.extension is None and bool(step.targets)
-    return has_ended and all(release in dict(target.facts) for target in step.targets)
+    return has_ended and all(release_field in dict(target.facts) for target in step.targets)
 
 
-def _rules_out(release: str, problem: Problem) -> bool:
-    """Return whether a problem is about the release that an extension would keep, and neither a purchase nor a setting cures it."""
-    if problem.status != NOT_SUPPORTED or release not in problem.fields:
+def _rules_out(release_field: str, problem: Problem) -> bool:
+    """Return whether a problem is about the release that an extension would keep, and neither a purchase nor a setting fixes it."""
+    if problem.status != NOT_SUPPORTED or release_field not in problem.fields:
         return False
     is_setting = problem.remedy is not None and bool(problem.remedy.effects.sets)
     return not problem.unless and not is_setting

@@ -35,15 +35,15 @@ _PARTS_OF_A_MACHINE = {
 }
 
 
-def list_notes(decision: Decision, of_headline: Sequence[str]) -> Iterator[str]:
-    """Yield the sentences below the headline, in their order. `of_headline` are those that it has no room for."""
+def list_notes(decision: Decision, headline_notes: Sequence[str]) -> Iterator[str]:
+    """Yield the sentences below the headline, in their order. `headline_notes` are those that it has no room for."""
     yield from note_apart_from_end(decision)
     yield from describe_unknown_cluster(decision)
     if decision.caveats.faults:
         yield describe_faults(decision.caveats.faults)
     for line, field in decision.caveats.keys.guesses:
         yield printable(f"`{line}` was read as the {label(field)}.")
-    yield from of_headline
+    yield from headline_notes
     yield from (STATE_NOTES[state] for state in decision.caveats.states)
     if upgrade := decision.caveats.unfinished_upgrade:
         yield from list_mix_notes(upgrade, is_in_headline=bool(upgrade.rows_meanwhile))
@@ -74,9 +74,9 @@ def describe_unknown_cluster(decision: Decision) -> Iterator[str]:
 
 def note_apart_from_end(decision: Decision) -> tuple[str, ...]:
     """Return what the other rules say about an ended system, if anything."""
-    apart = describe_apart_from_end(decision.apart_from_end) if decision.apart_from_end else ""
-    stop = "" if apart.endswith(("?", ".")) else "."
-    return (apart + stop,) if apart else ()
+    text = describe_apart_from_end(decision.apart_from_end) if decision.apart_from_end else ""
+    stop = "" if text.endswith(("?", ".")) else "."
+    return (text + stop,) if text else ()
 
 
 def describe_caveats(decision: Decision) -> tuple[str, ...]:
@@ -110,15 +110,15 @@ def list_row_warnings(decision: Decision) -> tuple[str, ...]:
     texts += describe_caveats(decision._replace(caveats=caveats._replace(offer_scope="")))
     texts += decision.words.warnings
     texts += map(_warn_of_outsiders, caveats.outsiders)
-    if unread := decision.evidence.without_facts:
-        texts.append(f"not read: {joined(shortened(unread, _LOSSES_MAX))}")
+    if unread_items := decision.evidence.without_facts:
+        texts.append(f"not read: {joined(shortened(unread_items, _LOSSES_MAX))}")
     return tuple(dict.fromkeys(texts))
 
 
 def describe_remedies(decision: Decision) -> tuple[str, ...]:
     """Return what to do or to find out about the releases."""
     caveats = decision.caveats
-    sentences = [advise_on_fixes(minor) for minor in caveats.ended_fixes]
+    sentences = [advise_on_fixes(minor_release) for minor_release in caveats.ended_fixes]
     sentences += [printable(record.remedy) for record in decision.doubts if record.obstacle is Obstacle.MENTIONED]
     if update := caveats.superseded_update:
         source = f"{update.document.title}, {update.document.address}"
@@ -184,25 +184,26 @@ def _describe_superseded(update: SupersededUpdate) -> str:
     return f"{update.installed} gets no more security updates"
 
 
-def _describe_ended_fixes(minor: EndedFixes) -> str:
-    kind = (minor.bought or "standard") if minor.offers else "all"
-    return f"{kind} updates for {minor.product} {minor.number} ended on {end_in_words(minor.day, is_planned=minor.is_planned)}"
+def _describe_ended_fixes(minor_release: EndedFixes) -> str:
+    kind = (minor_release.bought or "standard") if minor_release.offers else "all"
+    day = end_in_words(minor_release.day, is_planned=minor_release.is_planned)
+    return f"{kind} updates for {minor_release.product} {minor_release.number} ended on {day}"
 
 
-def advise_on_fixes(minor: EndedFixes) -> str:
+def advise_on_fixes(minor_release: EndedFixes) -> str:
     """Say how a minor release gets fixes again."""
-    if minor.current_fits:
-        advice = f"update to {minor.product} {minor.current}"
-    elif minor.current:
+    if minor_release.current_fits:
+        advice = f"update to {minor_release.product} {minor_release.current}"
+    elif minor_release.current:
         advice = "update to a minor release that the other products support"
     else:
         advice = "move to a release that still receives them"
-    if minor.offers:
-        one_per_day = {day: name for name, day in minor.offers}
+    if minor_release.offers:
+        one_per_day = {day: name for name, day in minor_release.offers}
         offers = [f"{name} (until {day_in_words(day)})" for day, name in one_per_day.items()]
-        advice += f", or stay on {minor.number} with {joined(offers, 'or')}"
-    if minor.offers and minor.is_in_doubt:
-        advice += f". If you have that, add its name after {minor.product} {minor.number}"
+        advice += f", or stay on {minor_release.number} with {joined(offers, 'or')}"
+    if minor_release.offers and minor_release.is_in_doubt:
+        advice += f". If you have that, add its name after {minor_release.product} {minor_release.number}"
     return f"To get security and bug fixes, {advice}."
 
 
@@ -248,7 +249,7 @@ def describe_machine(decision: Decision) -> str:
             text += f", and no end is announced for {joined(machine.without_end)}"
     else:
         text = f"{joined(machine.without_end)} {'is' if len(machine.without_end) == 1 else 'are'} in support, and no end is announced"
-    limits = [_describe_ended_fixes(minor) for minor in decision.caveats.ended_fixes]
+    limits = [_describe_ended_fixes(minor_release) for minor_release in decision.caveats.ended_fixes]
     if (expiry := decision.expiry) and expiry.kind is EndKind.STREAM:
         limits.append(f"on {day_in_words(expiry.day)} {expiry.text}")
     if limits:
@@ -260,28 +261,28 @@ def describe_machine(decision: Decision) -> str:
         text += f"; {describe_undated(shortened(undated, _LOSSES_MAX))}"
     if machine.may_be_clustered:
         unknown.append("whether it is in a cluster")
-    return f"{text}; {_call_unknown(unknown)}" if unknown else text
+    return f"{text}; {_say_not_known(unknown)}" if unknown else text
 
 
 def describe_machine_gap(decision: Decision) -> str:
     """Return what the life cycles of a machine leave open about its products."""
     if decision.machine is None:
         return ""
-    unread, software = decision.words.other_unread, decision.words.undated_software
-    if PRODUCT in decision.machine.unknown and unread:
-        return f"not checked: {joined(unread)}"
+    unread_items, software = decision.words.other_unread, decision.words.undated_software
+    if PRODUCT in decision.machine.unknown and unread_items:
+        return f"not checked: {joined(unread_items)}"
     # An application that no pack knows was given, and so is no missing fact.
     unknown = [field for field in decision.machine.unknown if not (field == PRODUCT and software)]
     if unknown:
-        return _call_unknown([_PARTS_OF_A_MACHINE[field] for field in unknown])
-    if unread:
-        return f"not recognised: {joined(unread)}"
+        return _say_not_known([_PARTS_OF_A_MACHINE[field] for field in unknown])
+    if unread_items:
+        return f"not recognised: {joined(unread_items)}"
     if unchecked := [row.product for row in decision.unchecked if row.product not in software]:
         return f"no rule covers {joined(unchecked)}"
     if update := decision.caveats.superseded_update:
         return _describe_superseded(update)
     if decision.caveats.may_lack_fixes:
-        return _call_unknown(["whether its minor release still gets fixes"])
+        return _say_not_known(["whether its minor release still gets fixes"])
     return describe_undated(software)
 
 
@@ -299,7 +300,7 @@ def describe_undated(software: Sequence[str]) -> str:
     return f"no dates for {joined(shortened(software, _UNDATED_MAX))}" if software else ""
 
 
-def _call_unknown(parts: Sequence[str]) -> str:
+def _say_not_known(parts: Sequence[str]) -> str:
     return f"{joined(parts)} {'is' if len(parts) == 1 else 'are'} not known"
 
 

@@ -1,4 +1,4 @@
-"""Words what some of the rules say, in a way that cannot be taken for support today."""
+"""Words what only some of the rules say, such as all but the life cycles, so that it cannot be mistaken for support today."""
 
 from __future__ import annotations
 
@@ -29,8 +29,8 @@ def describe_apart_from_end(result: PartialResult) -> str:
         return ""
     conditions = list_requirements(result.assumed)
     condition = f", if {conditions[0]}" if conditions else ""
-    apart = _APART if result.ended_releases == 1 else "Apart from the ends of support,"
-    return f"{apart} no problem was found{condition}"
+    opening = _APART if result.ended_releases == 1 else "Apart from the ends of support,"
+    return f"{opening} no problem was found{condition}"
 
 
 def describe_documents_result(result: PartialResult, documents: Sequence[Cited]) -> str:
@@ -72,12 +72,12 @@ def _describe_deciding_document(result: PartialResult) -> str:
         return _describe_table(table) if table.needs else ""
     question = result.questions[0].text if result.questions else ""
     if table.lists is TRUE:
-        listed = _describe_table(table) + _say_assuming(table.assumed, table.needs)
+        text = _describe_table(table) + _say_assuming(table.assumed, table.needs)
         # The table is silent on replication, and an ended system lists nothing to confirm.
-        for entry in result.assumed:
-            if entry.if_so and REPLICATION in entry.fields:
-                listed += f". Confirm that {entry.if_so}"
-        return f"{listed}. Still open: {question}" if question else listed
+        for assumption in result.assumed:
+            if assumption.if_so and REPLICATION in assumption.fields:
+                text += f". Confirm that {assumption.if_so}"
+        return f"{text}. Still open: {question}" if question else text
     if table.needs:
         return f"{name_document(table.document)} lists this combination{_say_assuming(table.assumed, table.needs)}"
     return ""
@@ -109,18 +109,18 @@ def _describe_objection(objection: Objection, table: TableResult | None) -> str:
 
 
 def _describe_table(table: TableResult) -> str:
-    lists = "lists" if table.lists is TRUE else "does not list"
+    verb = "lists" if table.lists is TRUE else "does not list"
     nearest = f" (nearest listed: {table.needs})" if table.needs and table.lists is FALSE else ""
-    what = "this combination" if table.is_for_clusters else "these releases as compatible"
-    return f"{name_document(table.document)} {lists} {what}{nearest}"
+    subject = "this combination" if table.is_for_clusters else "these releases as compatible"
+    return f"{name_document(table.document)} {verb} {subject}{nearest}"
 
 
 def _say_assuming(assumed: Sequence[Assumption], needs: str = "") -> str:
     # That the listed nodes are all the nodes goes without saying.
-    assumed = [entry for entry in assumed if entry.fields != (NODES,)]
-    conditions = list(dict.fromkeys(entry.if_so for entry in assumed if entry.if_so))
+    assumed = [assumption for assumption in assumed if assumption.fields != (NODES,)]
+    conditions = list(dict.fromkeys(assumption.if_so for assumption in assumed if assumption.if_so))
     if needs:
         conditions.append(f"it runs {needs}")
-    others = list(dict.fromkeys(entry.text for entry in assumed if not entry.if_so))
+    others = list(dict.fromkeys(assumption.text for assumption in assumed if not assumption.if_so))
     text = f", if {joined(conditions)}" if conditions else ""
     return f"{text} (assumed: {'; '.join(others)})" if others else text

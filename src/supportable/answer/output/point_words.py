@@ -1,4 +1,4 @@
-"""Writes the headline of a decision on one point, or on systems that differ."""
+"""Writes the headline of a decision that is about one point, such as an end date or a limit on nodes, or about systems that differ."""
 
 from __future__ import annotations
 
@@ -42,23 +42,23 @@ def say_yes_or_no(is_yes: bool | None) -> str:
     return "Yes. " if is_yes else "No. "
 
 
-def write_opening(direct: DirectAnswer, on_day: str) -> str:
+def write_opening(direct_answer: DirectAnswer, on_day: str) -> str:
     """Return the words before a headline. `on_day` names the date that was asked about, if any."""
-    checked = f"{_OPPOSITES[direct.opposite]}: " if direct.opposite and not direct.problems else ""
-    return say_yes_or_no(direct.is_yes) + on_day + checked
+    opposite_prefix = f"{_OPPOSITES[direct_answer.opposite]}: " if direct_answer.opposite and not direct_answer.problems else ""
+    return say_yes_or_no(direct_answer.is_yes) + on_day + opposite_prefix
 
 
-def describe_requirement(direct: DirectAnswer) -> str:
+def describe_requirement(direct_answer: DirectAnswer) -> str:
     """Return what happens to a system that lacks something required."""
-    first = direct.problems[0]
-    verdict = verdict_on([problem for problem in direct.problems if (problem.status, problem.basis) == (first.status, first.basis)])
+    first = direct_answer.problems[0]
+    verdict = verdict_on([problem for problem in direct_answer.problems if (problem.status, problem.basis) == (first.status, first.basis)])
     verb = "is " if first.status == NOT_SUPPORTED else ""
-    return f"{_OPPOSITES[direct.opposite or Opposite.WITHOUT]}, the system {verb}{verdict[0].lower()}{verdict[1:]}"
+    return f"{_OPPOSITES[direct_answer.opposite or Opposite.WITHOUT]}, the system {verb}{verdict[0].lower()}{verdict[1:]}"
 
 
-def describe_checked_system(direct: DirectAnswer) -> str:
+def describe_checked_system(direct_answer: DirectAnswer) -> str:
     """Say that the problems of such a reply are not those of the reader's system."""
-    system = "whose parts differ" if direct.opposite is Opposite.DIFFERENT else "without it"
+    system = "whose parts differ" if direct_answer.opposite is Opposite.DIFFERENT else "without it"
     return f"This was checked on an example system {system}."
 
 
@@ -81,39 +81,39 @@ def _describe_point(point: Point | None, decision: Decision) -> Headline:
             return _introduce_status(f"{joined(point.names)}:", decision)
 
 
-def describe_end(cycle: LifeCycle, as_of: str) -> str:
+def describe_end(life_cycle: LifeCycle, as_of: str) -> str:
     """Return the end of the first phase. The date stands early, so that it is in the first line."""
-    if not cycle.phases:
-        return f"No end of support is known for {cycle.release}"
-    phase = cycle.phases[0]
+    if not life_cycle.phases:
+        return f"No end of support is known for {life_cycle.release}"
+    phase = life_cycle.phases[0]
     if phase.until is None:
-        return f"{cycle.release} is in support, and no end date has been announced"
+        return f"{life_cycle.release} is in support, and no end date has been announced"
     if not phase.until:
-        return f"Support for {cycle.release} has ended; the date is not known"
+        return f"Support for {life_cycle.release} has ended; the date is not known"
     day = end_in_words(phase.until, is_planned=phase.is_planned)
     if phase.until < as_of:
-        return f"{phase.name[0].upper()}{phase.name[1:]} for {cycle.release} ended on {day}{cycle.condition}"
+        return f"{phase.name[0].upper()}{phase.name[1:]} for {life_cycle.release} ended on {day}{life_cycle.condition}"
     if phase.is_paid:
-        return f"{cycle.release} has fixes until {day}, with {phase.name}"
+        return f"{life_cycle.release} has fixes until {day}, with {phase.name}"
     state = "is in support" if phase.name == "support" else f"has {phase.name}"
-    return f"{cycle.release} {state} until {day}{cycle.condition}"
+    return f"{life_cycle.release} {state} until {day}{life_cycle.condition}"
 
 
-def _describe_other_dates(cycle: LifeCycle, decision: Decision) -> Iterator[str]:
+def _describe_other_dates(life_cycle: LifeCycle, decision: Decision) -> Iterator[str]:
     """Yield the other phases, the next release and the source, unless a fix or a next step has them."""
-    offered = {step.extension.name for step in decision.next_steps if step.extension}
-    for phase in cycle.phases[1:]:
-        if phase.name not in offered:
+    extension_names = {step.extension.name for step in decision.next_steps if step.extension}
+    for phase in life_cycle.phases[1:]:
+        if phase.name not in extension_names:
             day = phase.until or ""
             name = "regular support" if phase.name == "support" else phase.name
             name += " (paid)" if phase.is_paid else ""
             yield as_sentence(f"{name}: {'ended on' if day < decision.as_of else 'until'} {end_in_words(day, is_planned=phase.is_planned)}")
-    if cycle.part_of:
-        yield f"{cycle.part_of} contains this release, and may itself end earlier."
-    if cycle.successor and not decision.next_steps and not decision.findings:
-        yield f"Next release to move to: {cycle.successor}."
-    if cycle.source and not decision.ends and not decision.findings:
-        yield f"Source: {cycle.source}"
+    if life_cycle.part_of:
+        yield f"{life_cycle.part_of} contains this release, and may itself end earlier."
+    if life_cycle.successor and not decision.next_steps and not decision.findings:
+        yield f"Next release to move to: {life_cycle.successor}."
+    if life_cycle.source and not decision.ends and not decision.findings:
+        yield f"Source: {life_cycle.source}"
 
 
 def _introduce_status(opening: str, decision: Decision) -> Headline:
@@ -151,9 +151,9 @@ def _describe_comparison(comparison: Comparison, decision: Decision) -> Headline
     if comparison.field:
         return Headline(f"It depends on the product's release: {_list_by_status(comparison, 'for')}")
     by_name = dict(comparison.candidates)
-    cycles = [candidate.point for candidate in by_name.values() if isinstance(candidate.point, LifeCycle)]
-    if len(cycles) == len(by_name):
-        text = ". ".join(describe_end(cycle, decision.as_of) for cycle in cycles)
+    life_cycles = [candidate.point for candidate in by_name.values() if isinstance(candidate.point, LifeCycle)]
+    if len(life_cycles) == len(by_name):
+        text = ". ".join(describe_end(life_cycle, decision.as_of) for life_cycle in life_cycles)
         return Headline(text, says=InHeadline(life_cycle=True, asked_date=True))
     if all(candidate.status in _UNDECIDED for candidate in by_name.values()):
         notes = tuple(_describe_candidate(name, candidate) for name, candidate in by_name.items())
@@ -178,7 +178,7 @@ def _list_by_status(comparison: Comparison, preposition: str) -> str:
 
 
 def describe_present_system(present: Decision, upgrade_first: Sequence[str], *, is_after_move: bool) -> str:
-    """Say how the system stands before a pending move, and which products are in the way of that."""
+    """Describe the status of the system before a pending move, and which products must be upgraded first."""
     opening = "That is after the move. " if is_after_move else ""
     if present.needs_action:
         return f"{opening}What you run today has a problem: {order_problems(present).findings[0].text}"

@@ -21,21 +21,21 @@ def order_problems(decision: Decision) -> Decision:
     if len(decision.findings) < 2:
         return decision
 
-    def weigh(alike: Alike) -> tuple[bool, ...]:
-        return alike[0].text not in decision.leading_problems, *_rank(alike[0])
+    def weigh(group: Alike) -> tuple[bool, ...]:
+        return group[0].text not in decision.leading_problems, *_rank(group[0])
 
     # Among equals, an end of support comes first, because no other fix helps against it.
-    by_weight = sorted(group_alike(decision.findings), key=lambda alike: (weigh(alike), not alike[0].last_day))
+    by_weight = sorted(group_alike(decision.findings), key=lambda group: (weigh(group), not group[0].last_day))
     ordered = _put_prerequisites_first(by_weight)
     worst = by_weight[0]
     if weigh(ordered[0]) != weigh(worst):
         # The headline names the first problem, which must not be a milder one. The worst goes first, and notes how many it waits for.
-        place = ordered.index(worst)
-        del ordered[place]
-        ordered.insert(0, tuple(problem._replace(waits_for=place) for problem in worst))
+        index = ordered.index(worst)
+        del ordered[index]
+        ordered.insert(0, tuple(problem._replace(waits_for=index) for problem in worst))
 
-    problems = tuple(problem for alike in ordered for problem in alike)
-    steps = sorted(decision.next_steps, key=lambda step: _find_place(step, problems))
+    problems = tuple(problem for group in ordered for problem in group)
+    steps = sorted(decision.next_steps, key=lambda step: _find_index(step, problems))
     return decision._replace(findings=problems, next_steps=tuple(steps))
 
 
@@ -49,13 +49,13 @@ def _put_prerequisites_first(problems: Sequence[Alike]) -> list[Alike]:
     """Put a problem directly before the first one whose fix must wait for its own, by the `after` that plans use."""
     ordered: list[Alike] = []
     for problem in problems:
-        waiting = (place for place, earlier in enumerate(ordered) if _must_wait(earlier[0], problem[0]))
+        waiting = (index for index, earlier in enumerate(ordered) if _must_wait(earlier[0], problem[0]))
         ordered.insert(next(waiting, len(ordered)), problem)
     return ordered
 
 
 def _must_wait(problem: Problem, other: Problem) -> bool:
-    fields, other_fields = _list_changed(problem), _list_changed(other)
+    fields, other_fields = _list_changed_fields(problem), _list_changed_fields(other)
     if not fields or not other_fields:
         return False
     # Imported lazily for fast startup: few answers have two such fixes.
@@ -65,13 +65,13 @@ def _must_wait(problem: Problem, other: Problem) -> bool:
     return any(move is not None and not other_fields.isdisjoint(move.after) for move in moves)
 
 
-def _list_changed(problem: Problem) -> set[str]:
+def _list_changed_fields(problem: Problem) -> set[str]:
     return {field for field, _ in problem.remedy.effects.sets} if problem.remedy else set()
 
 
-def _find_place(step: NextStep, problems: Sequence[Problem]) -> int:
-    """Return the place of the problem that a step cures. An upgrade that was begun comes before all, and a coming end after them."""
-    for place, problem in enumerate(problems):
+def _find_index(step: NextStep, problems: Sequence[Problem]) -> int:
+    """Return the index of the problem that a step fixes. An upgrade that was begun comes before all, and a coming end after them."""
+    for index, problem in enumerate(problems):
         if step.is_fix_of(problem):
-            return place
+            return index
     return -1 if step.ended or step.behind is not None else len(problems)

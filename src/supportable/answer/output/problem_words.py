@@ -19,38 +19,38 @@ _DATES_SITE = "endoflife.date"
 def list_problems(answer: Answer) -> list[tuple[Problem, ...]]:
     """Return the problems as they are printed: a fix that an earlier one has is only referred to."""
     problems: list[tuple[Problem, ...]] = []
-    printed: dict[str, int] = {}
+    number_by_fix: dict[str, int] = {}
     moves = list_moves(answer.next_steps)
-    for number, (worst, *alike) in enumerate(answer.problems, 1):
+    for number, (worst, *duplicates) in enumerate(answer.problems, 1):
         is_route_printed = any(worst.second_route == earlier.second_route for earlier, *_ in problems)
         first = worst.with_second_route("") if is_route_printed else worst
         # Only a move to named releases is the same move for two products.
-        shared = first.move if first.general_fix and first.move else first.fix
-        if shared in printed and (first.general_fix or not first.move):
-            remarks = (first.fix or "").removeprefix(shared)
-            first = first._replace(fix=f"{_refer_to(printed[shared], below=number)}{remarks}")
-        elif curing := _find_move_that_cures(first, problems, moves):
+        shared_fix = first.move if first.general_fix and first.move else first.fix
+        if shared_fix in number_by_fix and (first.general_fix or not first.move):
+            remarks = (first.fix or "").removeprefix(shared_fix)
+            first = first._replace(fix=f"{_refer_to(number_by_fix[shared_fix], below=number)}{remarks}")
+        elif fixing_number := _find_fixing_move(first, problems, moves):
             # "Install Service Pack 3" cannot follow a migration to a later release.
-            first = first._replace(fix=f"{_refer_to(curing, below=number)} To fix only this one: {first.fix}")
-        elif shared:
-            printed[shared] = number
-        problems.append((_say_to_wait(first), *alike))
+            first = first._replace(fix=f"{_refer_to(fixing_number, below=number)} To fix only this one: {first.fix}")
+        elif shared_fix:
+            number_by_fix[shared_fix] = number
+        problems.append((_say_to_wait(first), *duplicates))
     return problems
 
 
-def _find_move_that_cures(problem: Problem, above: Sequence[tuple[Problem, ...]], moves: Sequence[Move]) -> int | None:
-    """Return the number of an earlier problem whose move to later releases cures this one too."""
+def _find_fixing_move(problem: Problem, above: Sequence[tuple[Problem, ...]], moves: Sequence[Move]) -> int | None:
+    """Return the number of an earlier problem whose move to later releases fixes this one too."""
     if not problem.fix or problem.general_fix:
         return None
-    curing = [step for move in moves if problem.clause in move.target.also_cures for step in move.steps]
+    fixing_steps = [step for move in moves if problem.clause in move.target.also_cures for step in move.steps]
     for number, (earlier, *_) in enumerate(above, 1):
-        if earlier.application == problem.application and any(step.is_fix_of(earlier) for step in curing):
+        if earlier.application == problem.application and any(step.is_fix_of(earlier) for step in fixing_steps):
             return number
     return None
 
 
 def _refer_to(number: int, *, below: int) -> str:
-    """Problems are printed without numbers."""
+    """Refer to the fix of an earlier problem by its position, because problems are printed without numbers."""
     if number == below - 1:
         return "The same as for the problem above."
     if number <= len(_ORDINALS):
@@ -65,18 +65,18 @@ def _say_to_wait(problem: Problem) -> Problem:
     return problem._replace(fix=f"Do this after fixing the next {others}. {problem.fix}")
 
 
-def problem_entries(alike: Sequence[Problem], *, full: bool = False) -> Iterator[Entry]:
+def problem_entries(same_problems: Sequence[Problem], *, full: bool = False) -> Iterator[Entry]:
     """Yield what is wrong, the fix, each vendor's words, and where the facts were found."""
-    first = alike[0]
+    first = same_problems[0]
     text = f"{first.text_with_unless}." if first.unless else first.text
     yield Entry("Problem", [text], "unsupported" if first.status == NOT_SUPPORTED else "limited")
-    fixed = next((problem for problem in alike if problem.fix), None)
+    with_fix = next((problem for problem in same_problems if problem.fix), None)
     # A second route is a paragraph of its own.
-    routes = (fixed.with_second_route("").fix, fixed.second_route) if fixed else ()
+    routes = (with_fix.with_second_route("").fix, with_fix.second_route) if with_fix else ()
     yield Entry("Fix", list(filter(None, routes)), form=Form.INSTRUCTIONS)
-    for problem in alike:
+    for problem in same_problems:
         yield Entry("Source", [_cite_in_full(problem) if full else _cite_briefly(problem)])
-    yield Entry("Found in", [_places(alike)])
+    yield Entry("Found in", [_describe_locations(same_problems)])
 
 
 def _cite_briefly(problem: Problem) -> str:
@@ -103,12 +103,12 @@ def _cite_in_full(problem: Problem) -> str:
     return " ".join(filter(None, (source, problem.about_the_source, link)))
 
 
-def _places(alike: Sequence[Problem]) -> str:
+def _describe_locations(same_problems: Sequence[Problem]) -> str:
     lines: dict[str, set[int]] = {}
-    for problem in alike:
-        for place in problem.where:
-            if place.file is not None:
-                lines.setdefault(place.file, set()).update([place.line] if place.line else [])
+    for problem in same_problems:
+        for location in problem.where:
+            if location.file is not None:
+                lines.setdefault(location.file, set()).update([location.line] if location.line else [])
     files = [_in_file(file, sorted(numbers)) for file, numbers in lines.items()]
     return joined(shortened(files, FILES_MAX))
 

@@ -29,19 +29,19 @@ def list_open_points(answer: Answer) -> list[OpenPoint]:
     points = [point_of(question, answer) for question in choose_questions(answer)]
     points += [OpenPoint(assumption.fields, assumption) for assumption in list_doubtful(answer) if assumption.if_so]
     points += _list_unasked(answer)
-    asked = {point.fields[0] for point in points if point.fields}
-    asked.update(question.fields[0] for question in answer.questions if question.fields)
-    return [point for point in points if not _must_wait(point, asked)]
+    asked_fields = {point.fields[0] for point in points if point.fields}
+    asked_fields.update(question.fields[0] for question in answer.questions if question.fields)
+    return [point for point in points if not _must_wait(point, asked_fields)]
 
 
-def _must_wait(point: OpenPoint, asked: set[str]) -> bool:
+def _must_wait(point: OpenPoint, asked_fields: set[str]) -> bool:
     if not point.fields:
         return False
-    return not asked.isdisjoint(_COMES_AFTER.get(point.fields[0], ()))
+    return not asked_fields.isdisjoint(_COMES_AFTER.get(point.fields[0], ()))
 
 
 def _list_unasked(answer: Answer) -> list[OpenPoint]:
-    """Return the upgrade in progress, if the answer takes it for granted and nobody stated it."""
+    """Return the point that an upgrade is in progress, if the answer takes that for granted and nobody stated it."""
     return [point_of(question, answer) for question in answer.questions if question not in list_asked(answer)]
 
 
@@ -49,8 +49,8 @@ def point_of(question: OpenQuestion, answer: Answer) -> OpenPoint:
     """Return a question with the assumption that it would confirm."""
     if question.is_disputed:
         return OpenPoint(())
-    to_confirm = (entry for entry in answer.assumed if entry.ask)
-    assumption = next((entry for entry in to_confirm if entry.fields == question.fields), None)
+    to_confirm = (candidate for candidate in answer.assumed if candidate.ask)
+    assumption = next((candidate for candidate in to_confirm if candidate.fields == question.fields), None)
     return OpenPoint(question.fields, assumption, question.suggested, question.suggested_with, question.how)
 
 
@@ -58,17 +58,17 @@ def reply_entries(answer: Answer, points: Sequence[OpenPoint], follow_up: Follow
     """Yield how to reply to some questions and points to confirm, and to a word that keeps the answer undecided."""
     additions = follow_up.list_additions([point for point in points if point not in _list_unasked(answer)])
     replaced = [addition.replaces for addition in additions]
-    unknown = [words for words in answer.not_understood if words not in (*answer.typed_words.ambiguous, *replaced)]
-    advice = follow_up.advise_on_unread(unknown) if answer.status in (OPEN, NOT_COVERED) else ()
-    if_true = list(_describe_conditional_replies(answer, follow_up))
+    unknown_words = [words for words in answer.not_understood if words not in (*answer.typed_words.ambiguous, *replaced)]
+    advice = follow_up.advise_on_unread(unknown_words) if answer.status in (OPEN, NOT_COVERED) else ()
+    conditional_replies = list(_describe_conditional_replies(answer, follow_up))
     is_ready_to_run = bool(additions) and not any(addition.has_placeholder for addition in additions)
     if follow_up.ask_without:
-        yield from offer_shorter_question(follow_up, if_true)
+        yield from offer_shorter_question(follow_up, conditional_replies)
     elif is_ready_to_run and follow_up.ask_again and not advice:
-        yield Entry("Reply", [*if_true, introduce_command(additions)], form=Form.TO_COPY)
+        yield Entry("Reply", [*conditional_replies, introduce_command(additions)], form=Form.TO_COPY)
         yield Entry("", [follow_up.ask_again(additions)], form=Form.COMMANDS)
     else:
-        yield Entry("Reply", [*if_true, *advice, follow_up.describe_reply(additions)], form=Form.TO_COPY)
+        yield Entry("Reply", [*conditional_replies, *advice, follow_up.describe_reply(additions)], form=Form.TO_COPY)
 
 
 def _describe_conditional_replies(answer: Answer, follow_up: FollowUp) -> Iterator[str]:

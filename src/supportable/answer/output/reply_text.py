@@ -25,7 +25,7 @@ _AFTER_A_PROCEDURE = "To track a case under this policy, see `supportable case o
 
 
 def shown_rules(answer: Answer) -> dict[int, Rule]:
-    """Return the rules to show, by the number that `--rule` takes. Those for other systems give way to one for the named system."""
+    """Return the rules to show, by the number that `--rule` takes. If one is for the named system, those for others are dropped."""
     numbered = list(enumerate(answer.shown_passages, 1))
     # The steps of a procedure qualify each other, so its closest ones stay together.
     if answer.kind == PROCESS:
@@ -72,18 +72,18 @@ def verdict_rule_lines(answer: Answer, width: int, paint: Paint) -> Iterator[str
     if answer.only_rule is not None and rules:
         yield from rule_lines(rules, width, paint, numbered=False)
         return
-    asked = _find_asked_check(answer)
+    asked_check = _find_asked_check(answer)
     is_not_covered = answer.status == NOT_COVERED and not answer.looked_for
-    if answer.asked_about is not None and not asked and 1 in rules:
+    if answer.asked_about is not None and not asked_check and 1 in rules:
         rules = {1: rules[1]}
         listing = _closest_rule_lines(rules[1], answer, width, paint)
     elif answer.asked_about is None and is_not_covered and rules:
         listing = ["  Related rules (not a verdict):", *rule_lines(rules, width, paint)]
     else:
         rules, listing = {}, []
-    checks = _choose_checks(answer, asked, rules.values())
-    passed = dict.fromkeys(_describe_check(check, answer) for check in checks)
-    yield from separated([listing, entry_lines(passed, width, paint)])
+    checks = _choose_checks(answer, asked_check, rules.values())
+    passed_entries = dict.fromkeys(_describe_check(check, answer) for check in checks)
+    yield from separated([listing, entry_lines(passed_entries, width, paint)])
 
 
 def _find_asked_check(answer: Answer) -> PassedCheck | None:
@@ -101,20 +101,20 @@ def _closest_rule_lines(rule: Rule, answer: Answer, width: int, paint: Paint) ->
     return ["  The closest rule to your question:", *rule_lines({1: rule}, width, paint, numbered=False)]
 
 
-def _choose_checks(answer: Answer, asked: PassedCheck | None, listed: Collection[Rule]) -> list[PassedCheck]:
-    """Return the passed checks to show below the rules that are `listed`."""
-    checks = [asked] if asked else []
+def _choose_checks(answer: Answer, asked_check: PassedCheck | None, listed_rules: Collection[Rule]) -> list[PassedCheck]:
+    """Return the passed checks to show below the rules that are `listed_rules`."""
+    checks = [asked_check] if asked_check else []
     for check in answer.other_checks:
         # Beside a problem, a rule that nobody asked about would seem to excuse it.
         if check.by_waiver or not answer.needs_action:
             checks.append(check)
     # The id of a topic's rule begins with that of its clause, whose sentence it repeats.
-    prefixes = tuple(f"{rule.clause}." for rule in listed)
+    prefixes = tuple(f"{rule.clause}." for rule in listed_rules)
     checks = [check for check in dict.fromkeys(checks) if not f"{check.clause}.".startswith(prefixes)]
     # A passed check may be what a question is about. Of a checked or described system, only a waiver is news.
     asks_about_rule = bool(answer.shown_passages) and (answer.asked_about is not None or not answer.is_only_described)
     if asks_about_rule or not answer.stack:
-        return checks[: RULES_MAX - len(listed)]
+        return checks[: RULES_MAX - len(listed_rules)]
     return [check for check in checks if check.by_waiver]
 
 

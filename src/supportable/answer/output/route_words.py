@@ -44,7 +44,7 @@ class Move(NamedTuple):
     @property
     def needs_newer_hosts(self) -> bool:
         """Whether a release of the recommended route does not fit the present hosts."""
-        on_the_route = [target for target in _list_targets(self) if _key(target) <= _key(self.target)]
+        on_the_route = [target for target in _list_targets(self) if _target_key(target) <= _target_key(self.target)]
         return any(target.needs_newer_hosts for target in (self.target, *on_the_route))
 
     def with_steps(self, steps: Sequence[NextStep]) -> Move:
@@ -56,15 +56,15 @@ def list_moves(steps: Sequence[NextStep]) -> list[Move]:
     """Return the recommended moves in the order of the steps. Each begins where those before it have ended."""
     recommended = _group_by_target(steps)
     # No second route offers a target that is recommended, or that an earlier move has already considered for its own.
-    taken = {_key(move.target) for move in recommended}
+    used_keys = {_target_key(move.target) for move in recommended}
     moves: list[Move] = []
     for move in recommended:
-        place = _find_move_that_brings(move, moves)
-        if place is not None:
-            moves[place] = moves[place].with_steps(move.steps)
+        index = _find_move_that_includes(move, moves)
+        if index is not None:
+            moves[index] = moves[index].with_steps(move.steps)
             continue
-        alternatives = {_key(target): target for target in _list_targets(move) if _key(target) not in taken}
-        taken.update(alternatives)
+        alternatives = {_target_key(target): target for target in _list_targets(move) if _target_key(target) not in used_keys}
+        used_keys.update(alternatives)
         moves.append(_continue_after_moves(moves, move, list(alternatives.values())))
     return moves
 
@@ -75,7 +75,7 @@ def _group_by_target(steps: Sequence[NextStep]) -> list[Move]:
     for step in steps:
         if step.recommended is None or step.fix:
             continue
-        key = _key(step.recommended)
+        key = _target_key(step.recommended)
         move = by_target.get(key, Move(step.recommended, steps=()))
         by_target[key] = move.with_steps([step])
     return list(by_target.values())
@@ -83,54 +83,54 @@ def _group_by_target(steps: Sequence[NextStep]) -> list[Move]:
 
 def _continue_after_moves(earlier: Sequence[Move], move: Move, alternatives: Sequence[Target]) -> Move:
     """Return a move with its second route, both without the upgrades that the earlier moves have made."""
-    done = _list_done(earlier, move.first.application)
-    second_route = [continue_after(done, target) for target in _choose_second_route(move, alternatives)]
-    return Move(continue_after(done, move.target), move.steps, instead=tuple(second_route))
+    done_legs = _list_done_legs(earlier, move.first.application)
+    second_route = [continue_after(done_legs, target) for target in _choose_second_route(move, alternatives)]
+    return Move(continue_after(done_legs, move.target), move.steps, instead=tuple(second_route))
 
 
-def _find_move_that_brings(move: Move, earlier: Sequence[Move]) -> int | None:
-    """Return the place of an earlier move that leaves nothing to do, as "SLES 15 SP7 with SPS 08" does for "SPS 08"."""
-    for place, other in enumerate(earlier):
-        done = _list_done([other], move.first.application)
-        if all(is_reached(field, move.target, done) for field in move.target.fields):
-            return place
+def _find_move_that_includes(move: Move, earlier: Sequence[Move]) -> int | None:
+    """Return the index of an earlier move that leaves nothing to do, as "SLES 15 SP7 with SPS 08" does for "SPS 08"."""
+    for index, other in enumerate(earlier):
+        done_legs = _list_done_legs([other], move.first.application)
+        if all(is_reached(field, move.target, done_legs) for field in move.target.fields):
+            return index
     return None
 
 
-def _list_done(moves: Sequence[Move], application: str) -> list[Leg]:
+def _list_done_legs(moves: Sequence[Move], application: str) -> list[Leg]:
     """Return the upgrades of some moves. Each application has its own release, in the same field."""
-    done = []
+    done_legs = []
     for move in moves:
         legs = list_legs(move.target)
         if move.first.application == application:
-            done += legs
+            done_legs += legs
         else:
-            done += [leg for leg in legs if leg.field != RELEASE]
-    return done
+            done_legs += [leg for leg in legs if leg.field != RELEASE]
+    return done_legs
 
 
 def _list_targets(move: Move) -> list[Target]:
     return [target for step in move.steps for target in step.targets]
 
 
-def _key(target: Target) -> frozenset[object]:
+def _target_key(target: Target) -> frozenset[object]:
     """Return what identifies a target: the facts that state its releases."""
     return frozenset(target.facts)
 
 
 def _choose_second_route(move: Move, others: Sequence[Target]) -> tuple[Target, ...]:
     """Return the other targets in the order of the work, unless they leave an ended release or need a new cluster twice."""
-    left = _list_left(move, others)
-    if any(step.ended for step in left):
+    remaining_steps = _list_remaining_steps(move, others)
+    if any(step.ended for step in remaining_steps):
         return ()
     builds_a_cluster = any(target.method is Method.NEW_CLUSTER for target in others)
-    if builds_a_cluster and (left or len(others) > 1):
+    if builds_a_cluster and (remaining_steps or len(others) > 1):
         return ()
     # The application goes first, because its target was tried on the present operating system.
     return tuple(sorted(others, key=lambda target: target.main_field != RELEASE))
 
 
-def _list_left(move: Move, targets: Sequence[Target]) -> list[NextStep]:
+def _list_remaining_steps(move: Move, targets: Sequence[Target]) -> list[NextStep]:
     """Return the steps of a move whose releases other targets would leave in place."""
     replaced = {field for target in targets for field in target.fields}
     # Each target of a step replaces the release that the step is about.
@@ -155,12 +155,12 @@ def describe_second_route(move: Move) -> str:
         return describe_replacing(move.first.behind or ())
     if not move.instead:
         return ""
-    ends = [target.until for target in move.instead] + [step.day for step in _list_left(move, move.instead)]
+    ends = [target.until for target in move.instead] + [step.day for step in _list_remaining_steps(move, move.instead)]
     until = min(filter(None, ends), default="")
     lasts = f"That lasts until {day_in_words(until)}." if until else "No end is announced for that."
     further_work = dict.fromkeys(work for target in move.instead for work in target.also)
-    also = " ".join(work for work in further_work if work not in move.target.also)
-    note = f"Note: {also}" if also else ""
+    other_work = " ".join(work for work in further_work if work not in move.target.also)
+    note = f"Note: {other_work}" if other_work else ""
     instruction = _add_purchases(_describe_alternative(move.instead, move.first), move.instead)
     provisos = _list_provisos(move.instead, move.first)
     return " ".join(filter(None, (f"Or {instruction}", lasts, *provisos, note)))

@@ -9,6 +9,7 @@ from supportable.evidence.names import issuer_name
 from supportable.pages.words import joined, printable, source_age_in_words, wrap_lines
 
 Paint = Callable[[str, str], str]
+"""A function that takes a text and an ANSI colour code, and returns the text to print."""
 
 STANCES = {
     "allowed": "Allowed",
@@ -49,36 +50,36 @@ def rule_lines(rules: Mapping[int, Rule], width: int, paint: Paint, *, numbered:
     """Yield each rule with its number, stance and scope, then the sources of all."""
     for number, rule in rules.items():
         label = STANCES[rule.stance].upper()
-        head, *rest = _entry(rule, number if numbered else "", f"{label}: {rule.text}", width)
+        head, *rest = _numbered_lines(rule, number if numbered else "", f"{label}: {rule.text}", width)
         yield from (head.replace(label, paint(label, _COLOURS.get(rule.stance, "36")), 1), *rest)
         vendor = issuer_name(rule.issuer)
         for detail in (f"{vendor[:1].upper()}{vendor[1:]}. {scope_of(rule)}", f"Rule {rule.clause}" if ids else ""):
             yield from wrap_lines(printable(detail), width, _INDENT, _INDENT)
         yield ""
-    yield from _sources(rules, width, numbered=numbered)
+    yield from _source_lines(rules, width, numbered=numbered)
 
 
-def procedure_lines(best: Mapping[int, Rule], width: int) -> Iterator[str]:
+def procedure_lines(rules: Mapping[int, Rule], width: int) -> Iterator[str]:
     """Yield the best-matching sentences of a procedure, then the conditions and the vendor's words for each."""
-    for number, rule in best.items():
-        yield from _entry(rule, number, rule.text, width)
+    for number, rule in rules.items():
+        yield from _numbered_lines(rule, number, rule.text, width)
     yield from ("", "  When each applies, and the vendor's words:")
-    for number, rule in best.items():
+    for number, rule in rules.items():
         conditions = rule.conditions and f"{rule.conditions[0].upper()}{rule.conditions[1:]}."
         details = filter(None, (scope_of(rule), conditions, rule.words and f'"{rule.words}"'))
-        yield from _entry(rule._replace(rows=()), number, " ".join(details) or "Always.", width)
-    yield from ("", *_sources(best, width, numbered=True))
+        yield from _numbered_lines(rule._replace(rows=()), number, " ".join(details) or "Always.", width)
+    yield from ("", *_source_lines(rules, width, numbered=True))
 
 
-def _entry(rule: Rule, number: int | str, text: str, width: int) -> list[str]:
+def _numbered_lines(rule: Rule, number: int | str, text: str, width: int) -> list[str]:
     head, *rest = wrap_lines(printable(text), width, _INDENT, _INDENT)
     rows = (line for row in rule.rows for line in wrap_lines(printable(f"- {row}"), width, _INDENT, _INDENT + 2))
     return [f"{number:>3}  {head.lstrip()}", *rest, *rows]
 
 
-def _sources(rules: Mapping[int, Rule], width: int, *, numbered: bool) -> Iterator[str]:
-    cited: dict[str, list[str]] = {}
+def _source_lines(rules: Mapping[int, Rule], width: int, *, numbered: bool) -> Iterator[str]:
+    numbers_by_source: dict[str, list[str]] = {}
     for number, rule in rules.items():
-        cited.setdefault(f"{source_of(rule)} {rule.address}", []).append(str(number))
-    for source, numbers in cited.items():
+        numbers_by_source.setdefault(f"{source_of(rule)} {rule.address}", []).append(str(number))
+    for source, numbers in numbers_by_source.items():
         yield from wrap_lines(printable(f"Source{f' of {joined(numbers)}' if numbered else ''}: {source}"), width, 2, 4)

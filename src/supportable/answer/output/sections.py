@@ -42,7 +42,7 @@ class ListSection:
 
 @dataclass(frozen=True)
 class ProblemSection:
-    """Each problem, with the findings of all vendors that have it."""
+    """Each problem, with its copies from all vendors that report it."""
 
     layout: ClassVar = "problems"
     title: str
@@ -139,17 +139,17 @@ def _order_problems_and_rules(answer: Answer) -> list[Section]:
 
 
 def _list_rules(answer: Answer) -> Iterator[Section]:
-    others = "Other rules in the document"
+    other_rules_title = "Other rules in the document"
     if answer.only_rule:
         yield RuleSection("The rule", answer.passages)
     elif answer.kind == PROCESS:
         yield RuleSection("Closest to your question", answer.passages)
-        others = "Remaining steps of the procedure"
+        other_rules_title = "Remaining steps of the procedure"
     elif answer.kind == RULES:
         yield RuleSection("Best match first", answer.passages)
     elif answer.asked_about:
         yield RuleSection("The closest rule", answer.shown_passages[:1])
-    yield list_texts(others, (rule.text for rule in answer.more_rules))
+    yield list_texts(other_rules_title, (rule.text for rule in answer.more_rules))
 
 
 def _list_related_rules(answer: Answer) -> RuleSection:
@@ -167,7 +167,7 @@ def _list_gaps(answer: Answer) -> ListSection:
 
 def _collect_entries(answer: Answer, follow_up: FollowUp) -> Iterator[Entry]:
     if not answer.stack:
-        yield Entry("Found", [answer.found], "open")
+        yield Entry("Found", [answer.found], tone="open")
     yield from entries.action_entries(answer, follow_up, full=True)
     yield entries.confirm_entry(answer)
     yield entries.unchecked_entry(answer, full=True)
@@ -175,8 +175,8 @@ def _collect_entries(answer: Answer, follow_up: FollowUp) -> Iterator[Entry]:
     yield Entry("In a case", list(entries.merge_case_notes(answer.third_party)))
     yield entries.assumed_entry(answer)
     # Each question has its reply in the list of questions.
-    asked = {question.fields for question in entries.list_asked(answer)}
-    others = [point for point in list_open_points(answer) if point.fields not in asked]
+    asked_fields = {question.fields for question in entries.list_asked(answer)}
+    others = [point for point in list_open_points(answer) if point.fields not in asked_fields]
     yield from reply_entries(answer, others, follow_up)
 
 

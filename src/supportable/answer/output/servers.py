@@ -24,13 +24,13 @@ class Servers(NamedTuple):
 def servers_of(deployment: Deployment) -> Servers | None:
     """Return the table of servers, `None` where no fact is known to differ."""
     nodes = deployment.nodes
-    stated = dict.fromkeys(field for node in nodes for field in node.values)
-    differing = [field for field in stated if _differs(field, nodes)]
-    if not differing:
+    stated_fields = dict.fromkeys(field for node in nodes for field in node.values)
+    differing_fields = [field for field in stated_fields if _differs(field, nodes)]
+    if not differing_fields:
         return None
     # The operating system comes first, even if all nodes have the same.
-    columns = [SYSTEM] if SYSTEM in stated else []
-    columns += [field for field in differing if field != SYSTEM]
+    columns = [SYSTEM] if SYSTEM in stated_fields else []
+    columns += [field for field in differing_fields if field != SYSTEM]
     columns = columns[:COLUMNS_MAX]
     rows = []
     for node in nodes:

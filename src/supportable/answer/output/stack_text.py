@@ -1,4 +1,4 @@
-"""Renders the stack as columns of text."""
+"""Renders the stack, which is the table of a system's products with their statuses, as columns of text."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _GAP = "  "
 
 def stack_paragraph(rows: Sequence[RowText], width: int) -> list[str]:
     """Return the rows without colour after an empty line, for the reports that begin with an answer; nothing if there are none."""
-    return ["", *stack_lines(rows, width, painter(False))] if rows else []
+    return ["", *stack_lines(rows, width, painter(colour=False))] if rows else []
 
 
 def fits_in_columns(rows: Sequence[RowText], width: int) -> bool:

@@ -1,4 +1,4 @@
-"""Puts the rows of the stack into words, the same in every format."""
+"""Words the rows of the stack, which is the table of a system's products with their statuses, the same in every format."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -62,10 +62,23 @@ def _describe_row(row: StackRow, answer: Answer) -> RowText:
         product += " (assumed)"
     if answer.half_upgraded and answer.in_headline.upgrade and row.status is RowStatus.OPEN:
         if not set(row.clauses).isdisjoint(answer.half_upgraded.allowed_by):
-            return RowText(_layer(row), product, row.vendor or "", "only during the upgrade", _choose_tone(row), _found(row))
-        meanwhile = answer.half_upgraded.rows_meanwhile
-        row = next((other for other in meanwhile if (other.layer, other.product, other.nodes) == (row.layer, row.product, row.nodes)), row)
-    return RowText(_layer(row), product, row.vendor or "", _status(row, answer), _choose_tone(row), _found(row), _condition(row))
+            return RowText(
+                _name_layer(row), product, row.vendor or "", "only during the upgrade", _choose_tone(row), _describe_where_found(row)
+            )
+        rows_during_upgrade = answer.half_upgraded.rows_meanwhile
+        row = next(
+            (other for other in rows_during_upgrade if (other.layer, other.product, other.nodes) == (row.layer, row.product, row.nodes)),
+            row,
+        )
+    return RowText(
+        _name_layer(row),
+        product,
+        row.vendor or "",
+        _describe_status(row, answer),
+        _choose_tone(row),
+        _describe_where_found(row),
+        _describe_condition(row),
+    )
 
 
 def describe_short_stack(answer: Answer, *, merge: bool = True) -> list[RowText]:
@@ -98,7 +111,7 @@ def describe_row_briefly(row: StackRow, answer: Answer) -> RowText:
     return text._replace(tone=Group.ENDS_SOON.tone) if is_soon(row.first_end, answer.as_of) else text
 
 
-def _condition(row: StackRow) -> str:
+def _describe_condition(row: StackRow) -> str:
     """Return what follows the first date of a row."""
     if not row.earlier_end or not row.until:
         return KEEP_UPDATING if row.needs_updates else ""
@@ -106,7 +119,7 @@ def _condition(row: StackRow) -> str:
     return f"or {later} {KEEP_UPDATING}" if row.needs_updates else f"or {later} in other setups"
 
 
-def _layer(row: StackRow) -> str:
+def _name_layer(row: StackRow) -> str:
     if row.layer is Layer.COMPONENT:
         return next((kind.noun for kind in component_kinds() if kind.id == row.kind and kind.noun != row.product), "component")
     return "system" if row.layer is Layer.OPERATING_SYSTEM else row.layer.value
@@ -121,7 +134,7 @@ def product_on_nodes(row: StackRow) -> str:
     return f"{row.product} (installed)" if is_installed else row.product
 
 
-def _found(row: StackRow) -> str:
+def _describe_where_found(row: StackRow) -> str:
     if row.loaded is None or not row.where or row.where[0].file is None:
         return ""
     first = row.where[0]
@@ -137,7 +150,7 @@ def _choose_tone(row: StackRow) -> str:
     return Group.UNKNOWN.tone if _depends_on_version(row) else TONES.get(row.status, "silent")
 
 
-def _status(row: StackRow, answer: Answer) -> str:
+def _describe_status(row: StackRow, answer: Answer) -> str:
     if _depends_on_version(row):
         return "version not given"
     if row.is_only_mentioned:
@@ -148,11 +161,11 @@ def _status(row: StackRow, answer: Answer) -> str:
         return "not checked: vendor left out" if row.is_left_out else "not checked: no rule here"
     if row.status is RowStatus.SUPPORTED:
         return _describe_support(row, answer)
-    findings = [finding for finding in answer.findings if finding.clause in row.clauses]
+    problems = [problem for problem in answer.findings if problem.clause in row.clauses]
     if row.status is RowStatus.OPEN:
-        return _describe_open_row(row, findings, answer)
-    label = label_of(row.status, findings).lower()
-    is_a_grade = any(finding.basis is Basis.GRADE and finding.status == LIMITED for finding in findings)
+        return _describe_open_row(row, problems, answer)
+    label = label_of(row.status, problems).lower()
+    is_a_grade = any(problem.basis is Basis.GRADE and problem.status == LIMITED for problem in problems)
     return f"{label} until {day_in_words(row.until)}" if row.until and is_a_grade else label
 
 
@@ -164,7 +177,7 @@ def _describe_mention(row: StackRow) -> str:
 
 def _describe_support(row: StackRow, answer: Answer) -> str:
     until = f" until {day_in_words(row.first_end)}" if row.first_end else ""
-    if condition := _condition(row):
+    if condition := _describe_condition(row):
         until += f", {condition}"
     if row.by:
         # Another vendor supports its own product beside this one, and promises no help with this one itself.
@@ -173,9 +186,9 @@ def _describe_support(row: StackRow, answer: Answer) -> str:
     return f"supported by waiver{until}" if waived else f"supported{until}"
 
 
-def _describe_open_row(row: StackRow, findings: Sequence[Problem], answer: Answer) -> str:
-    if any(finding.unless for finding in findings):
+def _describe_open_row(row: StackRow, problems: Sequence[Problem], answer: Answer) -> str:
+    if any(problem.unless for problem in problems):
         return "depends on your support contract"
     is_moot = answer.status == NOT_SUPPORTED and not answer.questions
-    label = "not checked further" if is_moot else label_of(row.status, findings).lower()
+    label = "not checked further" if is_moot else label_of(row.status, problems).lower()
     return f"{label}; at best until {day_in_words(row.until)}" if row.until else label

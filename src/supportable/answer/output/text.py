@@ -30,42 +30,45 @@ def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool 
         body = []
     elif answer.kind == VERDICT:
         heading += indented([entries.describe_expiry(answer), *entries.explain_limited_support(answer)], width)
-        body = _verdict(answer, width, paint, follow_up)
+        body = _verdict_sections(answer, width, paint, follow_up)
     else:
         body = [reply_lines(answer, width, paint), release_lines(answer, width, paint)]
         body.append(entry_lines([entries.unchecked_entry(answer), *offer_shorter_question(follow_up)], width, paint))
     return "\n".join(separated([heading, *body, indented([entries.closing(answer)], width)])) + "\n"
 
 
-def _verdict(answer: Answer, width: int, paint: Paint, follow_up: FollowUp) -> list[Iterable[str]]:
+def _verdict_sections(answer: Answer, width: int, paint: Paint, follow_up: FollowUp) -> list[Iterable[str]]:
     rows = [] if answer.in_headline.asked_date else describe_short_stack(answer)
     if not fits_in_columns(rows, width):
         rows = describe_short_stack(answer, merge=False)
     stack = stack_lines(rows, width, paint)
     rules = [] if answer.in_headline.asked_date else list(verdict_rule_lines(answer, width, paint))
-    asked, related = (rules, []) if answer.asked_about or answer.only_rule else ([], rules)
+    asked_rules, related_rules = (rules, []) if answer.asked_about or answer.only_rule else ([], rules)
     urgent = list(entry_lines(entries.urgent_entries(answer), width, paint))
     said = "" if urgent and not _is_now_about_the_problem(answer) else answer.in_headline.problem
     problems = problem_lines(answer, width, paint, said=said)
-    others = entry_lines(_entries(answer, follow_up), width, paint)
+    others = entry_lines(_list_entries(answer, follow_up), width, paint)
     if entries.has_several_problems(answer):
-        return [asked, stack, urgent, problems, others, related]
-    return [asked, stack, [*urgent, *problems, *others], related]
+        return [asked_rules, stack, urgent, problems, others, related_rules]
+    return [asked_rules, stack, [*urgent, *problems, *others], related_rules]
 
 
 def _is_now_about_the_problem(answer: Answer) -> bool:
-    """Return whether the fix can follow the entry "Now" directly. That of the hosts cannot stand between two entries on Windows."""
+    """Return whether the problem's fix can follow the entry "Now" directly, because both are about the same release.
+
+    A fix for the hosts must not stand between two entries that are about Windows.
+    """
     if entries.has_several_problems(answer):
         return False
     if not describe_due(answer):
         return True  # The fix replaces the extended release too.
-    extended = list_urgently_extended(answer)
+    extended_fields = list_urgently_extended(answer)
     # A rule on the hosts may read the guest's release too.
-    read = {field for problem in answer.findings if not problem.is_end_of_hosts for field in problem.fields}
-    return not extended.isdisjoint(read)
+    problem_fields = {field for problem in answer.findings if not problem.is_end_of_hosts for field in problem.fields}
+    return not extended_fields.isdisjoint(problem_fields)
 
 
-def _entries(answer: Answer, follow_up: FollowUp) -> Iterator[entries.Entry]:
+def _list_entries(answer: Answer, follow_up: FollowUp) -> Iterator[entries.Entry]:
     yield from entries.gap_entries(answer)
     yield from entries.action_entries(answer, follow_up)
     yield entries.advice_entry(answer)

@@ -22,33 +22,33 @@ _HEADLINE_ROOM = 100
 
 
 def mention_not_checked(decision: Decision) -> Iterator[str]:
-    """Count what the user accepted. A yes quotes the rest."""
-    words = decision.words
-    if accepted := sum(item.accepted for item in words.not_checked):
+    """Yield the headline's remarks: how many items the user accepted and, if it says "supported", the unread clauses."""
+    typed_words = decision.words
+    if accepted := sum(item.accepted for item in typed_words.not_checked):
         yield f"{counted(accepted, 'item')} accepted unchecked"
-    if words.quoted and decision.status == SUPPORTED:
-        shown = _fit_headline(words.quoted)
-        more = len(words.quoted) - len(shown)
+    if typed_words.quoted and decision.status == SUPPORTED:
+        shown = _fit_headline(typed_words.quoted)
+        more = len(typed_words.quoted) - len(shown)
         rest = [f"{more} more"] if more else []
-        checked = "checked in full" if words.is_partly_read else "checked"
+        checked = "checked in full" if typed_words.is_partly_read else "checked"
         yield f"not {checked}: {joined([*_quote(shown), *rest])}"
 
 
-def list_in_headline(decision: Decision, said: InHeadline) -> tuple[str, ...]:
+def list_in_headline(decision: Decision, already_said: InHeadline) -> tuple[str, ...]:
     """Return the unread clauses that a headline quotes."""
     quoted = decision.words.quoted
-    return tuple(_fit_headline(quoted) if decision.status == SUPPORTED else find_clauses(said.words, quoted))
+    return tuple(_fit_headline(quoted) if decision.status == SUPPORTED else find_clauses(already_said.words, quoted))
 
 
-def name_unchecked(decision: Decision, said: Collection[str], skipped: Iterable[str]) -> tuple[str, ...]:
-    """Return all that was not read or not checked, each once, without the words that were `said` above or have a row."""
-    words = decision.words
-    clauses = [clause for clause in words.quoted if not _caused_a_problem(clause, decision)]
-    typed = [*find_clauses(words.not_understood, clauses), *clauses, *skipped, *decision.caveats.keys.unread]
+def name_unchecked(decision: Decision, already_said: Collection[str], skipped: Iterable[str]) -> tuple[str, ...]:
+    """Return all that was not read or not checked, each once, without the words that were `already_said` above or have a row."""
+    typed_words = decision.words
+    clauses = [clause for clause in typed_words.quoted if not _caused_a_problem(clause, decision)]
+    typed = [*find_clauses(typed_words.not_understood, clauses), *clauses, *skipped, *decision.caveats.keys.unread]
     products = {row.product for row in decision.stack}
-    shown_elsewhere = {*said, *products}
+    shown_elsewhere = {*already_said, *products}
     items = _quote(text for text in typed if text not in shown_elsewhere)
-    accepted = _quote(item.words for item in words.not_checked if item.accepted)
+    accepted = _quote(item.words for item in typed_words.not_checked if item.accepted)
     if accepted:
         items.append(f"{joined(accepted)} (accepted)")
     items += [product_on_nodes(row) for row in decision.stack if is_unchecked_component(row)]
@@ -63,7 +63,7 @@ def _caused_a_problem(clause: str, decision: Decision) -> bool:
     for problem in decision.findings:
         if problem.unless:
             continue
-        causes = [place.words for place in problem.where if place.words]
+        causes = [location.words for location in problem.where if location.words]
         if any(f" {words} " in f" {clause} " for words in causes):
             return True
     return False
@@ -72,10 +72,10 @@ def _caused_a_problem(clause: str, decision: Decision) -> bool:
 def _name_facts_without_rule(decision: Decision) -> Iterator[str]:
     """Yield the stated facts that no rule reads, in the user's words where those say nothing else."""
     fields = decision.details.not_judged
-    warnings = [problem for alike in decision.forbidden_elsewhere for problem in alike]
-    warned = {field for problem in warnings for field in problem.fields}
+    warnings = [problem for group in decision.forbidden_elsewhere for problem in group]
+    warned_fields = {field for problem in warnings for field in problem.fields}
     for field in fields:
-        if field in warned:
+        if field in warned_fields:
             continue
         if field.startswith(OF_THE_SYSTEM):
             continue  # An edition or a minor release comes with the name of a system, which has its row.
@@ -83,13 +83,13 @@ def _name_facts_without_rule(decision: Decision) -> Iterator[str]:
             continue  # The headline names the application that a database serves.
         phrases = [phrase for phrase in decision.words.understood if field in phrase.fields]
         if field == ORDINARY_PARTS:
-            whole = [phrase.words for phrase in phrases]
+            typed_texts = [phrase.words for phrase in phrases]
         else:
-            whole = [phrase.words for phrase in phrases if phrase.fields.keys() <= set(fields)]
+            typed_texts = [phrase.words for phrase in phrases if phrase.fields.keys() <= set(fields)]
         # Storage Spaces Direct, which was checked, brings shared volumes with it.
         comes_with_another = field not in TOPICS and any(phrase.fields[field] is True for phrase in phrases)
-        if whole:
-            yield from _quote(whole)
+        if typed_texts:
+            yield from _quote(typed_texts)
         elif not comes_with_another:
             value = decision.details.unjudged_values.get(field)
             yield f"{label(field)} ({printable(value)})" if value else label(field)
@@ -108,11 +108,11 @@ def find_clauses(unknown: Iterable[str], clauses: Iterable[str]) -> list[str]:
     ['backed up by moss', 'fern']
     """
     short = [clause for clause in clauses if len(clause) <= _HEADLINE_ROOM]
-    found = []
+    texts = []
     for text in unknown:
-        around = (clause for clause in short if text in clause)
-        found.append(next(around, text))
-    return list(dict.fromkeys(found))
+        containing = (clause for clause in short if text in clause)
+        texts.append(next(containing, text))
+    return list(dict.fromkeys(texts))
 
 
 def _fit_headline(clauses: tuple[str, ...]) -> list[str]:

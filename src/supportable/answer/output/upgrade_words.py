@@ -12,7 +12,7 @@ from supportable.upgrades.parts import Method, State
 
 
 def summarise_upgrade(upgrade: Upgrade) -> str:
-    """Return the two releases and the way between them."""
+    """Return the two releases and the upgrade path between them."""
     return f"{upgrade.old} to {upgrade.new}: {_summarise(upgrade.route)}"
 
 
@@ -28,17 +28,17 @@ def list_upgrade_notes(upgrade: Upgrade) -> Iterator[str]:
 
 
 def _summarise(route: Route) -> str:
-    way = route.way
+    path = route.way
     if route.stops:
         return f"not directly, but by way of {joined(route.stops)}"
-    if way.procedure is None:
+    if path.procedure is None:
         return f"the policies here have no upgrade procedure for {'this cluster' if route.is_cluster else 'a single server'}"
     method = _describe_method(route)
-    if way.procedure.not_in_place:
+    if path.procedure.not_in_place:
         return f"not in place, only {method}"
-    if way.method is Method.NEW_CLUSTER:
+    if path.method is Method.NEW_CLUSTER:
         return f"the only way known here is {method}"
-    if any(prerequisite.state is State.CONTRADICTED for prerequisite in way.prerequisites):
+    if any(prerequisite.state is State.CONTRADICTED for prerequisite in path.prerequisites):
         return f"not yet; {method} once the prerequisites are met"
     return method
 
@@ -53,13 +53,13 @@ def _describe_method(route: Route) -> str:
 
 def _list_details(route: Route) -> Iterator[str]:
     """Yield the reasons for the stops, the instructions in the order of the work, and their sources."""
-    way = route.way
-    reasons = {hop.path.why: hop.path.source for hop in way.through if hop.path}
+    path = route.way
+    reasons = {hop.path.why: hop.path.source for hop in path.through if hop.path}
     yield from reasons
-    if route.skips and way.procedure and not reasons and way.method is not Method.NEW_CLUSTER:
+    if route.skips and path.procedure and not reasons and path.method is not Method.NEW_CLUSTER:
         yield "Other releases lie between these two. Check in the source that they may be skipped."
-    outline = make_outline(way.procedure, list_notes_for_last_hop(way), is_cluster=route.is_cluster)
-    if way.procedure or way.prerequisites:
+    outline = make_outline(path.procedure, list_notes_for_last_hop(path), is_cluster=route.is_cluster)
+    if path.procedure or path.prerequisites:
         for title, lines in outline.sections:
             yield f"{title}:"
             yield from (f"- {line}" for line in lines)
