@@ -2,8 +2,8 @@
 
 Code that treats only some kinds of node uses `walk` to read a tree and `fold` to rewrite it.
 
-A condition tests the facts of a deployment or, under `Every` and `Some`, of one item of a listing. The digests in stored waivers hash the
-`repr` of these classes, so their names and fields must not change.
+A condition tests the facts of a deployment or, under `Every` and `Some`, of one item of a listing. The digests in stored waivers depend
+on the order of the fields of these classes (`policy/engine/digests.py`).
 """
 
 from collections.abc import Callable, Iterator, Mapping

@@ -23,7 +23,8 @@ class Override(NamedTuple):
 
 def read_overrides() -> list[Override]:
     """Return the overrides of all products."""
-    return [Override(**entry) for entry in _read_table("overrides")]
+    entries = _read_table("overrides")
+    return [Override(entry["product"], entry["release"], entry["date"], entry["instead_of"], entry["source"]) for entry in entries]
 
 
 def is_correction(file: str, *, before: str, after: str) -> bool:

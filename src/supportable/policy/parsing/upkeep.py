@@ -183,7 +183,7 @@ def _parse_clause_ids(entry: Table, pack: Pack, problems: Problems) -> tuple[str
 
 
 def _parse_reviewed(entry: Table, pack: Pack, problems: Problems) -> Reviewed:
-    known_keys(entry, Reviewed._fields, problems)
+    known_keys(entry, ("clauses", "values", "why"), problems)
     clauses, values = (tuple(texts_of(entry, key, problems)) for key in ("clauses", "values"))
     if not clauses:
         problems.add("an entry of `reviewed` needs `clauses`", entry.place, "write `clauses: [ID]`")
