@@ -18,7 +18,10 @@ from supportable.policy.tables.release_dates import DatedRelease
 
 
 def load_with_displaced_fields(name: str, load: Callable[[], Pack]) -> Pack:
-    """Load a pack. If it is a built-in one, or a revision of one, its rules follow the fields that a user's pack has displaced."""
+    """Load a pack. If it is a built-in one, or a revision of one, rename the displaced fields in its rules.
+
+    A built-in field is *displaced*, and gets another name, if a user's pack defines a conflicting field.
+    """
     displaced = displaced_names()
     if not displaced or not (SHIPPED / name).is_dir():
         return load()

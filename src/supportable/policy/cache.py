@@ -1,7 +1,7 @@
 """Caches parsed and compiled packs between runs, so that most runs need neither YAML nor the parser.
 
 A pack's *calendar* says which of its clauses are in force on a date. A *form* is the pack compiled with one such set of clauses.
-Its *head* is a few conditions that can show, without loading the pack, that none of its clauses applies (`engine/relevance.py`).
+Its *precheck* is a few conditions that can show, without loading the pack, that none of its clauses applies (`engine/relevance.py`).
 """
 
 from __future__ import annotations
@@ -28,9 +28,9 @@ from supportable.policy.engine.topics import StoredRules, UnloadedRules
 from supportable.policy.folders.pack_files import SHIPPED
 
 _FOLDERS = ("", "/clauses", "/matrices", "/topics")
-_OF_HEADS = ("", "/clauses")
-"""On a given date, a head depends on no table and no topic rule. A user's pack counts whole, so that its mistakes are reported."""
-_IN_SHIPPED = f"{SHIPPED}{os.sep}"
+_PRECHECK_FOLDERS = ("", "/clauses")
+"""The subfolders of a built-in pack that its precheck depends on. For a user's pack all count, so that its mistakes are reported."""
+_SHIPPED_PREFIX = f"{SHIPPED}{os.sep}"
 _PYTHON = (sys.implementation.cache_tag, *sys.version_info[3:])
 """Interpreters that have this in common read each other's marshalled code."""
 
@@ -45,22 +45,22 @@ class _SortedSet:
         return frozenset, (self.members,)
 
 
-def _save_compiled(entries: Entries, name: str, compiled: Compiled, rest: object) -> None:
+def _save_compiled(entries: Entries, name: str, compiled: Compiled, extra: object) -> None:
     """Store a compiled pack without its topic rules. Marshalled code is specific to a Python version, so the source is stored too."""
     constants = {key: _SortedSet(value) if isinstance(value, frozenset) else value for key, value in compiled.constants.items()}
     entries.save(f"{name}-source", compiled.source)
-    entries.save(name, (compiled.pack._replace(topic_rules=()), constants, _PYTHON, marshal.dumps(compiled.code), rest))
+    entries.save(name, (compiled.pack._replace(topic_rules=()), constants, _PYTHON, marshal.dumps(compiled.code), extra))
 
 
 def _load_compiled(entries: Entries, name: str) -> tuple[Compiled, Anything] | None:
     """Return an entry's compiled pack and its extra data, or `None`."""
     try:
-        pack, constants, python, dumped, rest = entries.load(name)
+        pack, constants, python, marshalled, extra = entries.load(name)
         if python != _PYTHON:
-            dumped = marshal.dumps(code_of(entries.load(f"{name}-source")))
-            entries.save(name, (pack, constants, _PYTHON, dumped, rest))
-        code = marshal.loads(dumped)  # noqa: S302 - only from a trusted file
-        return Compiled(pack=pack, code=code, constants=constants, run=load(code, constants)), rest
+            marshalled = marshal.dumps(code_of(entries.load(f"{name}-source")))
+            entries.save(name, (pack, constants, _PYTHON, marshalled, extra))
+        code = marshal.loads(marshalled)  # noqa: S302 - only from a trusted file
+        return Compiled(pack=pack, code=code, constants=constants, run=load(code, constants)), extra
     except Exception:  # a missing or damaged entry can raise anything, and is simply rebuilt
         return None
 
@@ -91,8 +91,8 @@ def _with_topic_rules(pack: Pack, count: int, entries: Entries, folder: Path) ->
 class Cache:
     """Packs on disk: for each, the whole pack, its calendar, its topic rules, and a compiled form per set of clauses in force.
 
-    A compiled form has the rows of all dates, so it serves every date with the same clauses. The heads of packs that were used together
-    are stored too. An instance checks a pack's files only once, and keeps the forms that it has loaded.
+    A compiled form has the rows of all dates, so it serves every date with the same clauses. The prechecks of packs that were used
+    together are stored too. An instance checks a pack's files only once, and keeps the forms that it has loaded.
     """
 
     def __init__(self, folder: Path | None) -> None:
@@ -169,31 +169,31 @@ class Cache:
         return Calendar(documents=(), clauses=(), as_of=tuple(sorted(as_of)), known=tuple(sorted(known)))
 
     def heads(self, folders: Sequence[Path], as_of: str, known: str) -> Heads | None:
-        """Return the stored heads of these packs in folder order, or `None` if they were not used together before."""
-        entries = self.entries(folders, shipped_parts=_OF_HEADS)
+        """Return the stored prechecks of these packs in folder order, or `None` if they were not used together before."""
+        entries = self.entries(folders, shipped_parts=_PRECHECK_FOLDERS)
         days = entries.load("heads")
         cached = _load_compiled(entries, _heads_name(days, as_of, known)) if isinstance(days, Calendar) else None
         if cached is None:
             return None
         questions, (heads, calendars) = cached
         # The reasons why clauses are set aside name the date, so they are written anew for it.
-        for place, calendar in calendars.items():
+        for index, calendar in calendars.items():
             _, set_aside = calendar.in_force((), as_of, known)
-            head = heads[place]
-            heads[place] = head._replace(pack=head.pack._replace(set_aside=set_aside))
+            head = heads[index]
+            heads[index] = head._replace(pack=head.pack._replace(set_aside=set_aside))
         return Heads(tuple(heads), questions)
 
     def save_heads(self, folders: Sequence[Path], as_of: str, known: str) -> None:
-        """Store the heads of packs for these dates."""
+        """Store the prechecks of packs for these dates."""
         if self.folder is None:
             return
-        entries, days = self.entries(folders, shipped_parts=_OF_HEADS), self.calendar(folders)
+        entries, days = self.entries(folders, shipped_parts=_PRECHECK_FOLDERS), self.calendar(folders)
         selected = [self.compiled(folder, (), as_of, known).pack for folder in folders]
         calendars = {}
-        for place, pack in enumerate(selected):
+        for index, pack in enumerate(selected):
             if pack.set_aside:
-                calendar, _ = self._calendar(folders[place])
-                calendars[place] = calendar.left_out(as_of, known)
+                calendar, _ = self._calendar(folders[index])
+                calendars[index] = calendar.left_out(as_of, known)
         heads, questions = heads_of(selected)
         entries.save("heads", days)
         _save_compiled(entries, _heads_name(days, as_of, known), questions, (list(heads), calendars))
@@ -203,14 +203,14 @@ class Cache:
         vocabularies = [loaded.digest for loaded in vocabulary.all_vocabularies()] if built_from else []
         # Added values can change how a pack compiles, so runs with and without them have entries of their own.
         variant = tuple(dict.fromkeys(added.pack for added in vocabulary.added_vocabularies()))
-        also = (_catalogue_stamp(), *vocabularies)
-        key = (*map(str, folders), *built_from, shipped_parts, variant, also)
+        extra_inputs = (_catalogue_stamp(), *vocabularies)
+        key = (*map(str, folders), *built_from, shipped_parts, variant, extra_inputs)
         if key not in self._entries:
             pack_paths = []
             for folder in map(str, map(Path.absolute, folders)):
-                pack_paths += [folder + part for part in (shipped_parts if folder.startswith(_IN_SHIPPED) else _FOLDERS)]
+                pack_paths += [folder + part for part in (shipped_parts if folder.startswith(_SHIPPED_PREFIX) else _FOLDERS)]
             sources = [*PARSER, *pack_paths, *map(str, built_from)]
-            self._entries[key] = Entries(self.folder, sources, also, variant=variant, seen=self._seen)
+            self._entries[key] = Entries(self.folder, sources, extra_inputs, variant=variant, seen=self._seen)
         return self._entries[key]
 
     def _calendar(self, folder: Path) -> tuple[Calendar, Pack | None]:
@@ -246,5 +246,7 @@ def _catalogue_stamp() -> str:
     """Return a fingerprint of the parts of the catalogue that affect compilation."""
     fields = (*FIELDS.values(), *(topic for topic in TOPICS.values() if topic.kind != "boolean"))
     # A table can take its rows from the releases in any vocabulary.
-    dating = [loaded.digest for loaded in vocabulary.all_vocabularies() if vocabulary.RELEASE_DATES in dict(loaded.tables)]
-    return fingerprint([dating, *displaced_names(), *((field.name, field.kind, field.families, field.none_is) for field in fields)])
+    dated_vocabularies = [loaded.digest for loaded in vocabulary.all_vocabularies() if vocabulary.RELEASE_DATES in dict(loaded.tables)]
+    return fingerprint(
+        [dated_vocabularies, *displaced_names(), *((field.name, field.kind, field.families, field.none_is) for field in fields)]
+    )

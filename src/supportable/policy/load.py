@@ -27,7 +27,7 @@ from supportable.policy.vocabularies import load_vocabularies
 if TYPE_CHECKING:
     from datetime import date
 
-_Named = TypeVar("_Named")
+_PackId = TypeVar("_PackId")
 _Loaded = TypeVar("_Loaded")
 
 
@@ -45,7 +45,7 @@ def _folders(extra: Sequence[Path | str]) -> list[Path]:
     return pack_folders(tuple(Path(path) for path in extra))
 
 
-def of_each(packs: Iterable[_Named], load: Callable[[_Named], _Loaded]) -> list[_Loaded]:
+def of_each(packs: Iterable[_PackId], load: Callable[[_PackId], _Loaded]) -> list[_Loaded]:
     """Apply `load` to each pack, named by its folder or number; raise `PackError` with the problems of all packs."""
     loaded: list[_Loaded] = []
     problems: list[ErrorDetail] = []
@@ -80,7 +80,7 @@ def compiled_packs(question: PolicyQuery, about: Deployment | None = None, cache
     documents, as_of, known = question.documents, question.as_of, question.known
     folders = _folders(question.packs)
     cache = cache or Cache(question.cache)
-    # A pack's *head* is a few of its conditions, which can show that none of its clauses applies without loading it.
+    # A pack's *precheck* is a few of its conditions, which can show that none of its clauses applies without loading it.
     heads = None
     can_skip = [False] * len(folders)
     should_save_heads = False

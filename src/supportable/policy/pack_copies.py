@@ -15,26 +15,28 @@ from supportable.policy.folders.installed_dates import files_in_use
 from supportable.policy.folders.pack_files import SHIPPED, is_vocabulary
 from supportable.policy.packs import parse_files
 
-_FORM = "supportable/pack/1"
+_FORMAT = "supportable/pack/1"
 
 
 def copy_pack(folder: Path) -> bytes:
     """Serialise the files of a pack."""
     files = [[name, data.decode("utf-8", "surrogateescape")] for name, data in files_in_use(folder)]
-    return json.dumps([_FORM, folder.name, files], ensure_ascii=True, separators=(",", ":")).encode()
+    return json.dumps([_FORMAT, folder.name, files], ensure_ascii=True, separators=(",", ":")).encode()
 
 
 def load_copy(data: bytes) -> Pack:
     """Load a pack from the output of `copy_pack`."""
     try:
-        form, name, files = json.loads(data)
-        known = [(str(file), str(text).encode("utf-8", "surrogateescape")) for file, text in files] if form == _FORM else None
+        format_name, name, files = json.loads(data)
+        decoded_files = (
+            [(str(file), str(text).encode("utf-8", "surrogateescape")) for file, text in files] if format_name == _FORMAT else None
+        )
     except ValueError:
-        known = None
-    if known is None:
+        decoded_files = None
+    if decoded_files is None:
         raise StoreError("the policy that this case was opened under is stored in a format that this version does not support")
     if (SHIPPED / name).is_dir():
         # The catalogue only grows, so the built-in vocabulary suffices unless the copy is of a newer or edited pack.
         with suppress(PackError):
-            return parse_files([file for file in known if not is_vocabulary(file[0])], name, examples=False)
-    return parse_files(known, name, examples=False)
+            return parse_files([file for file in decoded_files if not is_vocabulary(file[0])], name, examples=False)
+    return parse_files(decoded_files, name, examples=False)

@@ -65,7 +65,7 @@ def load_upkeep(folder: Path, pack: Pack) -> Upkeep:
     try:
         tree, yaml_problems = read_marked(text_of(file, path.read_bytes()), file)
     except OSError as error:
-        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", None, "fix or remove the file") from None
+        raise SupportableError(f"`{path}` cannot be read: {reason_of(error)}", hint="fix or remove the file") from None
     problems = Problems(yaml_problems)
     upkeep = parse_upkeep(tree, pack, problems) if tree is not None else Upkeep()
     if problems:
@@ -79,7 +79,7 @@ _EXAMPLE_QUESTIONS = re.compile(r"^( +)asked: *\n((?:\1[ -][^\n]*\n|[ ]*(?:#[^\n
 
 def _blank_out(block: re.Pattern[str], text: str) -> str:
     """Return a file without some blocks. Their lines stay, empty, so that every line number is still right."""
-    return block.sub(lambda found: "\n" * found[0].count("\n"), text)
+    return block.sub(lambda match: "\n" * match[0].count("\n"), text)
 
 
 def parse_files(files: list[tuple[str, bytes]], name: str, examples: bool = True, *, asked: bool = False) -> Pack:

@@ -83,14 +83,14 @@ def _open_cache(folders: Sequence[str], also: object = None) -> Entries:
 def load_vocabularies(extra: Sequence[Path | str]) -> None:
     """Add the vocabularies of some packs to the catalogue. Do so before evidence is read, which may name their fields and values."""
     folders = [folder.absolute() for folder in pack_folders_in([Path(path) for path in extra])]
-    own_folders = _with_vocabulary([str(folder) for folder in folders if folder.parent != SHIPPED])
-    if not own_folders:
+    user_folders = _with_vocabulary([str(folder) for folder in folders if folder.parent != SHIPPED])
+    if not user_folders:
         return
-    entries = _open_cache(own_folders, [shipped.digest for shipped in vocabulary.SHIPPED])
+    entries = _open_cache(user_folders, [shipped.digest for shipped in vocabulary.SHIPPED])
     with vocabulary.LOCK:
         vocabularies = entries.load("vocabulary")
         if vocabularies is None:
-            vocabularies = _parse(_read_files(own_folders), beside=vocabulary.own_vocabularies())
+            vocabularies = _parse(_read_files(user_folders), beside=vocabulary.own_vocabularies())
             entries.save("vocabulary", vocabularies)
         vocabulary.add(vocabularies)
 
@@ -138,12 +138,12 @@ def _parse(packs: Sequence[Files], *, words: bool = True, beside: Sequence[Vocab
         parsed = parse_vocabularies(packs, words=words, beside=beside)
     except PackError as error:
         faulty_packs = {_pack_of(problem.place.file) for problem in error.problems if problem.place}
-        newer: list[ErrorDetail] = []
+        upgrade_hints: list[ErrorDetail] = []
         for files in packs:
             first_file, _ = files[0]
             if _pack_of(first_file) in faulty_packs:
-                newer += newer_than_shipped(files, _pack_of(first_file))
-        raise PackError([*newer, *error.problems]) from None
+                upgrade_hints += newer_than_shipped(files, _pack_of(first_file))
+        raise PackError([*upgrade_hints, *error.problems]) from None
     return [loaded._replace(digest=_digest(files)) for loaded, files in zip(parsed, packs, strict=True)]
 
 

@@ -79,16 +79,16 @@ def read_both_ways(clauses: Iterable[Clause], matrices: tuple[Matrix, ...], ambi
     """Sort requirements into those that read the same either way, and the two readings of the others."""
     tables = {matrix.id: matrix for matrix in matrices}
     lenient_reading, strict_reading = _Reading(tables, ambiguous, lenient=True), _Reading(tables, ambiguous, lenient=False)
-    alike, lenient, strict = [], [], []
+    unambiguous, lenient, strict = [], [], []
     for clause in clauses:
         lenient_clause, strict_clause = lenient_reading.clause(clause), strict_reading.clause(clause)
         if lenient_clause == strict_clause:
-            alike.append(clause)
+            unambiguous.append(clause)
         else:
             lenient.append(lenient_clause)
             strict.append(strict_clause)
     all_matrices = (*matrices, *lenient_reading.new_tables.values(), *strict_reading.new_tables.values())
-    return Readings(tuple(alike), tuple(lenient), tuple(strict), all_matrices)
+    return Readings(tuple(unambiguous), tuple(lenient), tuple(strict), all_matrices)
 
 
 class _Reading:
@@ -128,7 +128,7 @@ class _Reading:
     def _in_matrix(self, table: Matrix, assumed: bool) -> Condition:
         if self._compares_unordered_value(table):
             # A cell is one condition on one field, and cannot take the exception for that value.
-            return self.condition(_write_out(table), assumed)
+            return self.condition(_as_plain_condition(table), assumed)
         if table.unlisted is not Truth.UNKNOWN:
             return InMatrix(table.id)
         name = f"{table.id}, {'open' if assumed else 'closed'}"
@@ -140,7 +140,7 @@ class _Reading:
         return any(isinstance(cell, Order) and cell.field in self.ambiguous.unordered for cell in cells)
 
 
-def _write_out(table: Matrix) -> Condition:
+def _as_plain_condition(table: Matrix) -> Condition:
     """Return a table as a plain condition: a row lists the deployment, or the default for unlisted ones holds, and no row excludes it."""
     listing_rows, excluding_rows = [], []
     for row in table.rows:

@@ -24,9 +24,9 @@ def merged_ends(parts: Sequence[tuple[Pack, Outcomes]]) -> Bounds | None:
         applies = applies or outcomes.applies
     best = worst = None
     for pack, outcomes in parts:
-        high, low = pack.tiers[outcomes.best], pack.tiers[outcomes.worst if applies else outcomes.worst_literal]
-        best = high if best is None or high.level < best.level else best
-        worst = low if worst is None or low.level < worst.level else worst
+        pack_best, pack_worst = pack.tiers[outcomes.best], pack.tiers[outcomes.worst if applies else outcomes.worst_literal]
+        best = pack_best if best is None or pack_best.level < best.level else best
+        worst = pack_worst if worst is None or pack_worst.level < worst.level else worst
     assert best is not None and worst is not None
     if not applies and all(outcomes.worst_literal == 0 for _, outcomes in parts):
         return None

@@ -34,12 +34,12 @@ def list_contradictions(pack: Pack, deployment: Deployment) -> list[Contradictio
             # `select` put the clause's own condition first and "the other does not apply" behind it.
             as_written = clause.applies.parts[0]  # type: ignore[union-attr]
             truths = [evaluate(condition, deployment, matrices).truth for condition in (as_written, prevailing.applies)]
-            if all(truth is Truth.TRUE for truth in truths) and not _alike(clause, prevailing, deployment, matrices):
+            if all(truth is Truth.TRUE for truth in truths) and not _do_agree(clause, prevailing, deployment, matrices):
                 pairs.append(Contradiction(prevailing=prevailing, yielding=clause, rule=other.rule, why=other.why))
     return pairs
 
 
-def _alike(clause: Clause, other: Clause, deployment: Deployment, matrices: Mapping[str, Matrix]) -> bool:
+def _do_agree(clause: Clause, other: Clause, deployment: Deployment, matrices: Mapping[str, Matrix]) -> bool:
     """Return whether two requirements agree: both pass, or both fail with the same tier. Newer revisions often repeat older ones."""
     if clause.requires is None or other.requires is None:
         return False

@@ -1,6 +1,6 @@
 """The unknown facts that decide a verdict, and the values to try for each. `deciding_search.py` finds a smallest set of them.
 
-A slot is the place of one unknown fact, such as the operating system of one node. Few of its values need trying: if the only clause asks
+A `FactRef` names one unknown fact, such as the operating system of one node. Few of its values need trying: if the only clause asks
 for at least service pack 2, one value that passes and one that fails stand for all others.
 """
 
@@ -39,7 +39,7 @@ class DecidingFacts(NamedTuple):
 def domains(
     clauses: Iterable[tuple[Clause, tuple[Matrix, ...]]], deployment: Deployment
 ) -> Callable[[FactRef], tuple[Value | Absence, ...]]:
-    """Return, for a slot, one value of each class that these clauses (with the matrices of their packs) can tell apart."""
+    """Return a function that gives the values to try for a fact: one of each class that these clauses and their matrices tell apart."""
     tests_by_field: dict[str, list[Is | Order | Present]] = {}
     must_be_same: set[str] = set()
     for condition in dict.fromkeys(condition for clause, matrices in clauses for condition in conditions_read(clause, matrices)):
@@ -49,8 +49,8 @@ def domains(
             tests_by_field.setdefault(condition.field, []).append(condition)
     values_by_field: dict[str, tuple[Value | Absence, ...]] = {}
 
-    def domain(slot: FactRef) -> tuple[Value | Absence, ...]:
-        name, _ = slot
+    def domain(fact_ref: FactRef) -> tuple[Value | Absence, ...]:
+        name, _ = fact_ref
         if name in LISTINGS:
             return (True,)  # All that can be learnt is that the listing is complete.
         if name not in values_by_field:
@@ -80,34 +80,34 @@ def candidate_values(name: str, atoms: list[Is | Order | Present]) -> list[Value
     [0, 1, 2, 3]
     """
     field = FIELDS[name]
-    named = _list_named_values(atoms)
+    named_values = _list_named_values(atoms)
     candidates: list[Value | Absence] = []
     if field.kind == "name":
         candidates = list(field.values)
     elif field.kind == "boolean":
         candidates = [True, False]
     elif field.kind == "integer":
-        numbers = {int(value) + offset for value in named for offset in (-1, 0, 1)}
+        numbers = {int(value) + offset for value in named_values for offset in (-1, 0, 1)}
         candidates = [0, *sorted(number for number in numbers if number > 0)]
     elif field.kind == "date":
         # Imported here because few fields are dates, and the command must start fast.
         from datetime import date, timedelta
 
-        days = {(date.fromisoformat(str(value)) + timedelta(offset)).isoformat() for value in named for offset in (-1, 0, 1)}
+        days = {(date.fromisoformat(str(value)) + timedelta(offset)).isoformat() for value in named_values for offset in (-1, 0, 1)}
         candidates = [*sorted(days | {"2000-01-01"})]
     elif field.kind == "version":
-        candidates = ["0.0.1", *(near for value in named for near in (value, f"{value}.0.1")), "999999"]
+        candidates = ["0.0.1", *(near for value in named_values for near in (value, f"{value}.0.1")), "999999"]
     else:
-        candidates = [*named, *OTHER_TEXTS]
+        candidates = [*named_values, *OTHER_TEXTS]
     return candidates if field.none_is is not None else [*candidates, ABSENT]
 
 
 def _list_named_values(tests: list[Is | Order | Present]) -> list[Value]:
-    named: list[Value] = []
+    named_values: list[Value] = []
     for test in tests:
         if isinstance(test, Is):
-            named += [value for value in test.values if value is not ABSENT]
-    return named + [test.bound for test in tests if isinstance(test, Order)]
+            named_values += [value for value in test.values if value is not ABSENT]
+    return named_values + [test.bound for test in tests if isinstance(test, Order)]
 
 
 def _one_of_each_class(values: list[Value | Absence], tests: list[Is | Order | Present]) -> tuple[Value | Absence, ...]:
@@ -120,7 +120,7 @@ def _one_of_each_class(values: list[Value | Absence], tests: list[Is | Order | P
 
 
 def assigned(deployment: Deployment, assignment: Assignment) -> tuple[Values, dict[str, tuple[tuple[Values, ...], bool]]]:
-    """Return the values and listings of the deployment with the slots filled in, in the form that compiled packs read."""
+    """Return the values and listings of the deployment with the assigned facts filled in, in the form that compiled packs read."""
     # The facts of the deployment itself are under `None`.
     values_by_item: dict[str | None, Values] = {}
     for (name, item_name), value in assignment.items():

@@ -1,9 +1,9 @@
 """Finds a smallest set of facts that decides an undecided verdict, whatever their values turn out to be.
 
-A slot is the place of one unknown fact, and a probe judges the deployment with trial values in some slots. The search repeats two steps:
+A *probe* judges the deployment with trial values for some of its unknown facts. The search repeats two steps:
 
-1. Choose the fewest slots that include one of each group found so far. If all their values decide the verdict, they are the result.
-2. Otherwise some values leave it undecided. Fill in further slots for as long as it stays so. The slots that remain are a new group, of
+1. Choose the fewest facts that include one of each group found so far. If all their values decide the verdict, they are the result.
+2. Otherwise some values leave it undecided. Fill in further facts for as long as it stays so. The facts that remain are a new group, of
    which at least one is needed.
 
 This is an implicit hitting set problem (Reiter 1987; Chandrasekaran et al. 2011).
@@ -40,9 +40,9 @@ class _OutOfBudget(Exception):
 
 
 class Search:
-    """Searches for a smallest set of `unknown` slots that decides the verdict for every choice of values.
+    """Searches for a smallest set of `unknown` facts that decides the verdict for every choice of values.
 
-    `domain` returns the values to try for a slot, and `readers` the numbers of the clauses that read it. `look` makes a probe. It must be
+    `domain` returns the values to try for a fact, and `readers` the numbers of the clauses that read it. `look` makes a probe. It must be
     monotone (assigning more never makes a decided verdict undecided) and decided once everything is assigned. `may_be_open` are the ids of
     the ambiguous clauses.
 
@@ -59,15 +59,15 @@ class Search:
     ) -> None:
         self.unknown = unknown
         self.domain = domain
-        self.given_look = look
-        self.readers = {slot: readers(slot) for slot in unknown}
+        self._make_probe = look
+        self.readers = {fact_ref: readers(fact_ref) for fact_ref in unknown}
         self.may_be_open = may_be_open
         self.tests = 0
         self.tests_at_most = TESTS_MAX
         self.left_open: set[str] = set()
 
     def run(self) -> DecidingFacts:
-        """Return a smallest set of deciding slots, or all unknown slots if the budget runs out."""
+        """Return a smallest set of deciding facts, or all unknown facts if the budget runs out."""
         groups: list[frozenset[FactRef]] = []
         try:
             while True:
@@ -80,7 +80,7 @@ class Search:
                 remaining, extended = self._extend(undecided)
                 groups.append(frozenset(remaining))
                 if len(groups) == 1:
-                    groups += [frozenset({slot}) for slot in self._find_indispensable(extended, remaining)]
+                    groups += [frozenset({fact_ref}) for fact_ref in self._find_indispensable(extended, remaining)]
         except _OutOfBudget:
             return DecidingFacts(self.unknown, smallest=False, left_open=self._find_left_open())
         # Every unknown fact is needed; only the ambiguous clauses remain to be found.
@@ -104,90 +104,92 @@ class Search:
 
         A listing stands for knowing that it is complete.
         """
-        slots = tuple(slot for slot in self.unknown if slot[0] == field)
-        return bool(slots) and self.decides(slots)
+        fact_refs = tuple(fact_ref for fact_ref in self.unknown if fact_ref[0] == field)
+        return bool(fact_refs) and self.decides(fact_refs)
 
-    def decides(self, slots: tuple[FactRef, ...]) -> bool:
-        """Return whether every choice of values for these slots decides the verdict; `False` where that takes too long to find out."""
+    def decides(self, fact_refs: tuple[FactRef, ...]) -> bool:
+        """Return whether every choice of values for these facts decides the verdict; `False` where that takes too long to find out."""
         self.tests = 0
         try:
-            return self._find_undecided(slots) is None
+            return self._find_undecided(fact_refs) is None
         except _OutOfBudget:
             return False
 
     def _find_indispensable(self, assignment: Assignment, remaining: list[FactRef]) -> list[FactRef]:
-        """Complete an assignment, and return each slot without which it leaves the verdict undecided. These must be in every set."""
-        full = assignment | {slot: self._find_undeciding_value(slot) for slot in remaining}
+        """Complete an assignment, and return each fact without which it leaves the verdict undecided. These must be in every set."""
+        full = assignment | {fact_ref: self._find_undeciding_value(fact_ref) for fact_ref in remaining}
         indispensable = []
-        for slot in self.unknown:
-            without_slot = {other: value for other, value in full.items() if other != slot}
-            if not self._probe(without_slot).decided:
-                indispensable.append(slot)
+        for fact_ref in self.unknown:
+            without_fact = {other: value for other, value in full.items() if other != fact_ref}
+            if not self._probe(without_fact).decided:
+                indispensable.append(fact_ref)
         return indispensable
 
-    def _find_undeciding_value(self, slot: FactRef) -> Value | Absence:
+    def _find_undeciding_value(self, fact_ref: FactRef) -> Value | Absence:
         """Return a value that does not decide the verdict by itself, if there is one."""
-        values = self.domain(slot)
-        return next((value for value in values if not self._probe({slot: value}).decided), values[0])
+        values = self.domain(fact_ref)
+        return next((value for value in values if not self._probe({fact_ref: value}).decided), values[0])
 
     def _probe(self, assignment: Assignment) -> Probe:
         self.tests += 1
         if self.tests > self.tests_at_most:
             raise _OutOfBudget
-        probe = self.given_look(assignment)
+        probe = self._make_probe(assignment)
         self.left_open.update(probe.left_open)
         return probe
 
-    def _find_undecided(self, slots: tuple[FactRef, ...]) -> Assignment | None:
-        """Return values for `slots` that leave the verdict undecided, `None` when there are none."""
-        return self._search(slots, {}, self._probe({}), set())
+    def _find_undecided(self, fact_refs: tuple[FactRef, ...]) -> Assignment | None:
+        """Return values for `fact_refs` that leave the verdict undecided, `None` when there are none."""
+        return self._search(fact_refs, {}, self._probe({}), set())
 
-    def _search(self, slots: tuple[FactRef, ...], so_far: Assignment, probe: Probe, tried: set[object]) -> Assignment | None:
-        """Assign `slots` depth first. `probe` is the result of `so_far`, and `tried` collects the states that were searched."""
+    def _search(self, fact_refs: tuple[FactRef, ...], so_far: Assignment, probe: Probe, tried: set[object]) -> Assignment | None:
+        """Assign `fact_refs` depth first. `probe` is the result of `so_far`, and `tried` collects the states that were searched."""
         if probe.decided:
             return None
-        if not slots:
+        if not fact_refs:
             return so_far
-        # An earlier value still matters only if an undecided clause reads it together with a slot that is yet to be assigned.
-        pending_clauses = frozenset[int]().union(*(self.readers[slot] for slot in slots)) & probe.unknown
-        relevant_values = tuple((slot, value) for slot, value in so_far.items() if not self.readers[slot].isdisjoint(pending_clauses))
-        state = (slots, probe, relevant_values)
+        # An earlier value still matters only if an undecided clause reads it together with a fact that is yet to be assigned.
+        pending_clauses = frozenset[int]().union(*(self.readers[fact_ref] for fact_ref in fact_refs)) & probe.unknown
+        relevant_values = tuple(
+            (fact_ref, value) for fact_ref, value in so_far.items() if not self.readers[fact_ref].isdisjoint(pending_clauses)
+        )
+        state = (fact_refs, probe, relevant_values)
         if state in tried:
             return None
         tried.add(state)
 
-        next_slot, later_slots = slots[0], slots[1:]
-        extensions = [{**so_far, next_slot: value} for value in self.domain(next_slot)]
+        next_fact, later_facts = fact_refs[0], fact_refs[1:]
+        extensions = [{**so_far, next_fact: value} for value in self.domain(next_fact)]
         trials = [(self._probe(extension), extension) for extension in extensions]
         # What leaves most clauses unknown is most likely to leave the verdict undecided.
         trials.sort(key=lambda trial: -len(trial[0].unknown))
         for next_probe, extension in trials:
-            assignment = self._search(later_slots, extension, next_probe, tried)
+            assignment = self._search(later_facts, extension, next_probe, tried)
             if assignment is not None:
                 return assignment
         return None
 
     def _extend(self, assignment: Assignment) -> tuple[list[FactRef], Assignment]:
-        """Assign further slots while the verdict stays undecided. Return the slots that always decide it, and the longer assignment."""
+        """Assign further facts while the verdict stays undecided. Return the facts that always decide it, and the longer assignment."""
         remaining = []
-        for slot in self.unknown:
-            if slot in assignment:
+        for fact_ref in self.unknown:
+            if fact_ref in assignment:
                 continue
-            for value in self.domain(slot):
-                longer = {**assignment, slot: value}
+            for value in self.domain(fact_ref):
+                longer = {**assignment, fact_ref: value}
                 if not self._probe(longer).decided:
                     assignment = longer
                     break
             else:
-                remaining.append(slot)
+                remaining.append(fact_ref)
         return remaining, assignment
 
     def _choose_fewest(self, groups: list[frozenset[FactRef]]) -> tuple[FactRef, ...]:
-        """Return the fewest slots that include one of each group, in the order of `unknown`."""
+        """Return the fewest facts that include one of each group, in the order of `unknown`."""
         forced = frozenset[FactRef]().union(*(group for group in groups if len(group) == 1))
         open_groups = [group for group in groups if group.isdisjoint(forced)]
         in_open_groups = frozenset[FactRef]().union(*open_groups)
-        candidates = [slot for slot in self.unknown if slot in in_open_groups]
+        candidates = [fact_ref for fact_ref in self.unknown if fact_ref in in_open_groups]
         tried = 0
         for size in range(len(candidates) + 1):
             for chosen in combinations(candidates, size):
@@ -196,5 +198,5 @@ class Search:
                     raise _OutOfBudget
                 if all(not group.isdisjoint(chosen) for group in open_groups):
                     needed = forced.union(chosen)
-                    return tuple(slot for slot in self.unknown if slot in needed)
+                    return tuple(fact_ref for fact_ref in self.unknown if fact_ref in needed)
         raise AssertionError("the whole of `unknown` hits every set taken from it")

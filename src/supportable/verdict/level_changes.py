@@ -15,13 +15,11 @@ from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOW
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.dated_events import Event, list_events
 from supportable.verdict.expired_rows import rows_consulted as rows_consulted
-from supportable.verdict.judge import Verdict
+from supportable.verdict.judge import OUTCOME_BY_CODE, Verdict
 from supportable.verdict.moments import Moment
 
 NO_CAP = 3
 """One more than the best level: the cap of a clause that does not count against a deployment."""
-
-_OUTCOMES = {CODE_FALSE: "false", CODE_UNKNOWN: "unknown", UNKNOWN_BUT_HARMLESS: "unknown", NOT_APPLICABLE: "not-applicable"}
 
 _ClauseKey = tuple[str, str]
 """The ids of a pack and of one of its clauses."""
@@ -30,7 +28,7 @@ _ClauseKey = tuple[str, str]
 class Cause(NamedTuple):
     """A clause behind a change: its outcome before and after, and what happened to it.
 
-    An outcome is that of a finding, or `not there`. `left` and `leaves` are the tiers that remain on failure, before and after.
+    An outcome is that of a finding, or `not there` if the clause is not in force. Each tier is the one that applies if the clause fails.
     """
 
     clause: Clause
@@ -57,7 +55,7 @@ class _Cap(NamedTuple):
 
 def causes(before: Moment, after: Moment, deployment: Deployment) -> tuple[Cause, ...]:
     """Return the clauses behind a change, in the order of the packs."""
-    found = []
+    all_causes = []
     responsible = _find_responsible(before, after)
     for old_state, new_state in zip(before.packs, after.packs, strict=True):
         pack = new_state.whole
@@ -68,8 +66,8 @@ def causes(before: Moment, after: Moment, deployment: Deployment) -> tuple[Cause
             old_outcome, old_tier = _outcome_and_tier(clause, old_requirements)
             new_outcome, new_tier = _outcome_and_tier(clause, new_requirements)
             events = list_events(clause, pack, before, after, deployment)
-            found.append(Cause(clause, pack, before=old_outcome, left=old_tier, after=new_outcome, leaves=new_tier, events=events))
-    return tuple(found)
+            all_causes.append(Cause(clause, pack, before=old_outcome, left=old_tier, after=new_outcome, leaves=new_tier, events=events))
+    return tuple(all_causes)
 
 
 def _outcome_and_tier(clause: Clause, requirements: dict[str, tuple[Clause, int]]) -> tuple[str, str]:
@@ -77,7 +75,7 @@ def _outcome_and_tier(clause: Clause, requirements: dict[str, tuple[Clause, int]
         return "not there", clause.caps or ""
     # A waiver may have given the clause a milder tier on that date.
     in_effect, code = requirements[clause.id]
-    return _OUTCOMES.get(code, "true"), in_effect.caps or ""
+    return OUTCOME_BY_CODE[code], in_effect.caps or ""
 
 
 def _find_responsible(before: Moment, after: Moment) -> set[_ClauseKey]:

@@ -20,20 +20,20 @@ ROWS_MAX = 2
 """The maximum number of rows shown per table and item."""
 _SIMILARITY_MIN = 0.6
 
+_Cell = Is | Order | Present
+
 
 class NearRow(NamedTuple):
     """A row of a table, the cell in which it differs, the fact that does not match it, and the item it was asked about."""
 
     matrix: str
     row: str
-    cell: Condition
+    cell: _Cell
     fact: Fact
     item: str | None
 
     @property
     def field(self) -> str:
-        """The field of the cell."""
-        assert isinstance(self.cell, Is | Order | Present)
         return self.cell.field
 
 
@@ -42,7 +42,7 @@ def near_rows(clause: Clause, matrices: tuple[Matrix, ...], deployment: Deployme
     if clause.requires is None:
         return ()
     by_id = {matrix.id: matrix for matrix in matrices}
-    return tuple(dict.fromkeys(_find_near_rows(clause.requires, by_id, deployment, None)))
+    return tuple(dict.fromkeys(_find_near_rows(clause.requires, by_id, deployment, item=None)))
 
 
 def _find_near_rows(condition: Condition, matrices: dict[str, Matrix], deployment: Deployment, item: Item | None) -> Iterator[NearRow]:
@@ -56,40 +56,37 @@ def _find_near_rows(condition: Condition, matrices: dict[str, Matrix], deploymen
                     yield from _find_near_rows(part, matrices, deployment, member)
         case InMatrix(name):
             if evaluate(condition, deployment, matrices, item).truth is FALSE:
-                yield from _nearest(matrices[name], deployment, matrices, item)
+                yield from _find_nearest_in_table(matrices[name], deployment, matrices, item)
         case _:
             pass
 
 
-def _nearest(matrix: Matrix, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> list[NearRow]:
+def _find_nearest_in_table(matrix: Matrix, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> list[NearRow]:
     by_distance: list[tuple[float, NearRow]] = []
     for row in (*matrix.rows, *matrix.ended):
-        differs = _one_difference(row, deployment, matrices, item)
-        if row.over and differs == ():
+        mismatches = _find_single_mismatch(row, deployment, matrices, item)
+        if row.over and mismatches == ():
             return []  # The deployment was listed until this row ended, which explains the failure.
-        if row.over or not row.listed or not differs:
+        if row.over or not row.listed or not mismatches:
             continue
-        (cell,) = differs
-        near = NearRow(
-            matrix=matrix.id, row=row.id, cell=cell, fact=_fact_of(cell, deployment, item), item=item.name if item is not None else None
-        )
+        (cell,) = mismatches
+        near = NearRow(matrix.id, row.id, cell, _fact_of(cell, deployment, item), item.name if item is not None else None)
         distance = _distance(near)
         if distance <= 1 - _SIMILARITY_MIN or FIELDS[near.field].kind != "text":
             by_distance.append((distance, near))
     return [near for _, near in sorted(by_distance, key=lambda pair: pair[0])[:ROWS_MAX]]
 
 
-def _one_difference(row: Row, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> tuple[Condition, ...] | None:
+def _find_single_mismatch(row: Row, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> tuple[_Cell, ...] | None:
     """Return the mismatching cell, or no cell if all match; `None` if several differ, one is unknown, or none matches."""
     truths = [(cell, evaluate(cell, deployment, matrices, item).truth) for cell in row.cells if cell is not None]
-    differs = tuple(cell for cell, truth in truths if truth is not TRUE)
-    if len(differs) > 1 or len(differs) == len(truths) or any(truth not in (TRUE, FALSE) for _, truth in truths):
+    mismatches = tuple(cell for cell, truth in truths if truth is not TRUE)
+    if len(mismatches) > 1 or len(mismatches) == len(truths) or any(truth not in (TRUE, FALSE) for _, truth in truths):
         return None
-    return differs
+    return mismatches
 
 
-def _fact_of(cell: Condition, deployment: Deployment, item: Item | None) -> Fact:
-    assert isinstance(cell, Is | Order | Present)
+def _fact_of(cell: _Cell, deployment: Deployment, item: Item | None) -> Fact:
     if item is not None and FIELDS[cell.field].listing is not None:
         return item.fact(cell.field)
     return deployment.fact(cell.field)

@@ -30,7 +30,6 @@ from supportable.policy.engine.compile import (
     ends_of,
     with_matrices,
 )
-from supportable.policy.engine.documents import Document
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.expired_rows import rows_consulted
 
@@ -70,9 +69,9 @@ class PackDays:
         return {clause.id: set(self._days_of(clause)) for clause in self._changing_clauses}
 
     def _days_of(self, clause: Clause) -> Iterator[str]:
-        """Yield the days on which a clause, its document or one of its rows about the deployment begins or is over."""
+        """Yield the days on which a clause, its document or one of its matching rows starts or stops counting."""
         document = self._documents[clause.citation.document]
-        for dates in (_dates_of(document), clause.dates, *self._dates_of_rows(clause)):
+        for dates in (document.period, clause.dates, *self._dates_of_rows(clause)):
             if self.known != EACH_DAY and not dates.known_on(self.known):
                 continue
             if dates.since:
@@ -109,7 +108,7 @@ class PackDays:
 
     def ever_in_force(self, first: str, last: str | None) -> Iterator[Clause]:
         """Yield the clauses that are in force on any day from `first` to `last`."""
-        dates_by_document = {name: _dates_of(document) for name, document in self._documents.items()}
+        dates_by_document = {name: document.period for name, document in self._documents.items()}
         for clause in self.whole.clauses:
             document_dates = dates_by_document[clause.citation.document]
             published = document_dates.published if self.known == EACH_DAY else None
@@ -154,21 +153,21 @@ class PackDays:
         The result runs only these, but its `pack` has all clauses of that date. Unchanged clauses are the very objects of the base.
         """
         in_force = {clause.id: clause for clause in self._loaded_base.pack.clauses}
-        written = {clause.id: clause for clause in self.whole.clauses}
+        by_id = {clause.id: clause for clause in self.whole.clauses}
         added = []
         for clause in self._changing_clauses:
             if not self._is_in_force(clause, day):
                 in_force.pop(clause.id, None)
                 continue
             # A clause does not apply where one that takes precedence over it does.
-            prevailing = [written[precedence.clause] for precedence in clause.yields_to if precedence.clause in written]
+            prevailing = [by_id[precedence.clause] for precedence in clause.yields_to if precedence.clause in by_id]
             exceptions = [Not(other.applies) for other in prevailing if self._is_in_force(other, day)]
             applies = All((clause.applies, *exceptions)) if exceptions else clause.applies
             in_base = in_force.get(clause.id)
             if in_base is None or in_base.applies != applies:
                 in_force[clause.id] = clause._replace(applies=applies)
                 added.append(in_force[clause.id])
-        clauses = tuple(in_force[name] for name in written if name in in_force)
+        clauses = tuple(in_force[name] for name in by_id if name in in_force)
         additions = compile_pack(self.whole._replace(clauses=tuple(added)))
         return additions._replace(pack=self.whole._replace(clauses=clauses))
 
@@ -176,40 +175,40 @@ class PackDays:
 def _combine(base: Compiled, additions: Compiled) -> Compiled:
     """Return a compiled form of `additions.pack` that takes each clause's outcome from the base or from the additions."""
     pack = additions.pack
-    places = _locate_outcomes(pack, base.pack)
-    base_places = set(range(len(base.pack.clauses)))
-    if set(places) == base_places:
+    indexes = _locate_outcomes(pack, base.pack)
+    base_indexes = set(range(len(base.pack.clauses)))
+    if set(indexes) == base_indexes:
         return base._replace(pack=pack)
-    dropped_places = base_places.difference(places)
+    dropped_indexes = base_indexes.difference(indexes)
     compile_in_full = cache(lambda: compile_pack(pack))
 
     def run(values: Mapping[str, Any], listings: Listings) -> Outcomes:
-        of_base, of_additions = base.run(values, listings), additions.run(values, listings)
-        all_codes = of_base.outcomes + of_additions.outcomes
-        codes = [all_codes[place] for place in places]
-        if of_base.applies and not of_additions.applies:
-            # A dropped clause may have been the only requirement that surely applies. Then `of_base.applies` no longer holds.
-            dropped_may_apply = any(all_codes[place] != NOT_APPLICABLE for place in dropped_places)
+        base_result, added_result = base.run(values, listings), additions.run(values, listings)
+        all_codes = base_result.outcomes + added_result.outcomes
+        codes = [all_codes[index] for index in indexes]
+        if base_result.applies and not added_result.applies:
+            # A dropped clause may have been the only requirement that surely applies. Then `base_result.applies` no longer holds.
+            dropped_may_apply = any(all_codes[index] != NOT_APPLICABLE for index in dropped_indexes)
             if dropped_may_apply and not _has_decided_requirement(pack, codes):
                 return compile_in_full().run(values, listings)
-        return ends_of(pack, codes, of_base.applies or of_additions.applies)
+        return ends_of(pack, codes, base_result.applies or added_result.applies)
 
     return Compiled(pack=pack, code=run.__code__, constants={}, run=run)
 
 
 def _locate_outcomes(pack: Pack, base: Pack) -> list[int]:
     """Return the index of each clause's outcome, in a list with the outcomes of the base followed by those of the added clauses."""
-    base_places = {clause.id: place for place, clause in enumerate(base.clauses)}
+    base_indexes = {clause.id: index for index, clause in enumerate(base.clauses)}
     next_added = len(base.clauses)
-    places = []
+    indexes = []
     for clause in pack.clauses:
-        place = base_places.get(clause.id)
-        if place is not None and base.clauses[place] is clause:
-            places.append(place)
+        index = base_indexes.get(clause.id)
+        if index is not None and base.clauses[index] is clause:
+            indexes.append(index)
         else:
-            places.append(next_added)
+            indexes.append(next_added)
             next_added += 1
-    return places
+    return indexes
 
 
 def _has_decided_requirement(pack: Pack, codes: list[int]) -> bool:
@@ -224,9 +223,3 @@ def _may_apply(clause: Clause, deployment: Deployment) -> bool:
         if not reads_table and evaluate(part, deployment, {}).truth is Truth.FALSE:
             return False
     return True
-
-
-def _dates_of(document: Document) -> Dates:
-    since = document.published or document.not_before
-    # A document of which only the month or the year is known counts from its first day.
-    return Dates(document.effective_from, document.effective_until, since + "-01" * (2 - since.count("-")) if since else None)

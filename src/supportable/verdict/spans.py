@@ -1,7 +1,7 @@
 """Computes each issuer's verdict on a deployment over time, and the cause of each change.
 
 An issuer, such as Microsoft, publishes support rules (clauses), which come in packs. If support for a release ends on 30 June, the issuer
-has one span until that day, a turn on 1 July, and a second span from then on.
+has one span until that day, a change on 1 July, and a second span from then on.
 
 The dates judged are those on which a relevant document, clause, table row, waiver or contract starts, ends, is published or is withdrawn;
 nothing changes between them. Nothing is known after the last date, which does not mean that nothing changes.
@@ -66,7 +66,7 @@ class Turn(NamedTuple):
 
 
 class Course(NamedTuple):
-    """One issuer's verdicts over time, with a turn between each two spans.
+    """One issuer's verdicts over time, with a change between each two spans.
 
     `first` and `last` are the first and last relevant dates within the range, or `None` if there
     are none. `clauses` and `documents` count those in force on any day of the range.
@@ -112,7 +112,7 @@ class Timeline(NamedTuple):
 
 
 def timeline(deployment: Deployment, packs: Sequence[Pack], scope: DateScope, waivers: Sequence[Waiver] = ()) -> Timeline:
-    """Return the verdicts on a deployment over time, one course per issuer, in pack order."""
+    """Return the verdicts on a deployment over time, one history per issuer, in pack order."""
     known = scope.known_on(scope.as_of)
     dated_packs = []
     for pack in packs:
@@ -122,7 +122,7 @@ def timeline(deployment: Deployment, packs: Sequence[Pack], scope: DateScope, wa
 
 
 def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DateScope, waivers: Sequence[Waiver]) -> Timeline:
-    """Return the same timeline by packs that are compiled already."""
+    """Return the verdicts on a deployment over time, using packs that are already compiled."""
     packs_by_issuer: dict[str, list[PackDays]] = {}
     for pack in packs:
         packs_by_issuer.setdefault(pack.whole.issuer, []).append(pack)

@@ -53,11 +53,11 @@ class _Remainder(NamedTuple):
     def run(self, values: Mapping[str, Value | Absence], listings: Listings) -> _Run:
         """Run the undecided clauses on some facts."""
         runs = [part.run(values, listings) for part in self.parts if part.pack.clauses]
-        shared = _joined(self.settled, runs[0]) if self.parts.unambiguous.pack.clauses else self.settled
+        shared = _merge_bounds(self.settled, runs[0]) if self.parts.unambiguous.pack.clauses else self.settled
         if not self.parts.lenient.pack.clauses:
             return _Run(self.pack, runs, lenient=shared, strict=shared)
         lenient, strict = runs[-2:]
-        return _Run(self.pack, runs, _joined(shared, lenient), _joined(shared, strict))
+        return _Run(self.pack, runs, _merge_bounds(shared, lenient), _merge_bounds(shared, strict))
 
 
 class _Runner:
@@ -66,15 +66,15 @@ class _Runner:
     def __init__(self, remainders: Sequence[_Remainder], deployment: Deployment, missing: Sequence[FactRef]) -> None:
         self._remainders = remainders
         self._deployment = deployment
-        self._slots_read = [_list_slots_read(remainder, missing) for remainder in remainders]
+        self._facts_read = [_list_facts_read(remainder, missing) for remainder in remainders]
         self._known_runs: dict[object, _Run] = {}
 
     def run(self, assignment: Assignment) -> list[_Run]:
         """Return the run of each pack, with these values for missing facts."""
         facts = None
         runs = []
-        for number, slots in enumerate(self._slots_read):
-            key = (number, *map(assignment.get, slots))
+        for number, fact_refs in enumerate(self._facts_read):
+            key = (number, *map(assignment.get, fact_refs))
             run = self._known_runs.get(key)
             if run is None:
                 facts = facts or assigned(self._deployment, assignment)
@@ -83,12 +83,12 @@ class _Runner:
         return runs
 
 
-def _list_slots_read(remainder: _Remainder, slots: Sequence[FactRef]) -> list[FactRef]:
+def _list_facts_read(remainder: _Remainder, fact_refs: Sequence[FactRef]) -> list[FactRef]:
     fields = _index_clauses_by_field([remainder])
-    return [(field, item) for field, item in slots if field in fields]
+    return [(field, item) for field, item in fact_refs if field in fields]
 
 
-def _joined(first: Outcomes, other: Outcomes) -> Outcomes:
+def _merge_bounds(first: Outcomes, other: Outcomes) -> Outcomes:
     """Return the bounds of two sets of clauses together. A higher number is a worse tier."""
     _, applies, best, worst, literal = other
     return Outcomes(
@@ -101,10 +101,10 @@ def _joined(first: Outcomes, other: Outcomes) -> Outcomes:
 
 
 Remainders = dict[tuple[object, ...], _Parts]
-"""The packs of unknown clauses that were compiled for searches, by pack, clauses and ambiguous facts: deployments of a fleet share them."""
+"""A cache of compiled undecided clauses, by pack, clauses and ambiguous facts. The deployments of a fleet share it."""
 
 
-def _remainder(compiled: Compiled, deployment: Deployment, cache: Remainders) -> _Remainder:
+def _find_remainder(compiled: Compiled, deployment: Deployment, cache: Remainders) -> _Remainder:
     """Run a pack, and compile the requirements that stay undecided."""
     pack = compiled.pack
     settled = compiled.run(deployment.values, listings_of(deployment))
@@ -113,8 +113,8 @@ def _remainder(compiled: Compiled, deployment: Deployment, cache: Remainders) ->
     ambiguous = ambiguous_facts_of(deployment, unknown, pack.matrices)
     key = (pack.id, *(clause.id for clause in unknown), *ambiguous.unordered.items(), ambiguous.empty)
     if key not in cache:
-        read = read_both_ways(unknown, pack.matrices, ambiguous)
-        parts = (pack._replace(clauses=part, matrices=read.matrices) for part in (read.alike, read.lenient, read.strict))
+        readings = read_both_ways(unknown, pack.matrices, ambiguous)
+        parts = (pack._replace(clauses=part, matrices=readings.matrices) for part in (readings.alike, readings.lenient, readings.strict))
         cache[key] = _Parts(*map(compile_pack, parts))
     return _Remainder(
         pack=pack,
@@ -137,7 +137,7 @@ def search_for(deployment: Deployment, packs: list[Compiled], cache: Remainders 
     """
     cache = {} if cache is None else cache
     padded = with_placeholders(deployment)
-    remainders = [_remainder(compiled, padded, cache) for compiled in packs]
+    remainders = [_find_remainder(compiled, padded, cache) for compiled in packs]
     missing = _list_missing_facts(remainders, padded)
     undecided = [(clause, remainder.pack.matrices) for remainder in remainders for clause in remainder.unknown]
     ambiguous = tuple(clause.id for remainder in remainders for clause in remainder.parts.lenient.pack.clauses)
@@ -147,8 +147,8 @@ def search_for(deployment: Deployment, packs: list[Compiled], cache: Remainders 
     def probe(assignment: Assignment) -> Probe:
         return _judge_runs(remainders, runner.run(assignment), has_two_readings=bool(ambiguous))
 
-    def find_clauses_reading(slot: FactRef) -> frozenset[int]:
-        field, _ = slot
+    def find_clauses_reading(fact_ref: FactRef) -> frozenset[int]:
+        field, _ = fact_ref
         return frozenset(clauses_by_field.get(field, ()))
 
     search = Search(missing, domains(undecided, padded), probe, find_clauses_reading, ambiguous)
@@ -158,13 +158,13 @@ def search_for(deployment: Deployment, packs: list[Compiled], cache: Remainders 
 
 def _list_missing_facts(remainders: Sequence[_Remainder], deployment: Deployment) -> tuple[FactRef, ...]:
     """Return the field and item of each fact that an undecided clause lacks, each once."""
-    slots: list[FactRef] = []
+    fact_refs: list[FactRef] = []
     for remainder in remainders:
         explainer = Explainer(deployment, remainder.pack.matrices)
         for clause in remainder.unknown:
             applies, requires = explainer.evaluate_clause(clause)
-            slots += [(read.field, read.item) for read in (*applies.missing, *requires.missing)]
-    return tuple(dict.fromkeys(slots))
+            fact_refs += [(read.field, read.item) for read in (*applies.missing, *requires.missing)]
+    return tuple(dict.fromkeys(fact_refs))
 
 
 def _index_clauses_by_field(remainders: Sequence[_Remainder]) -> dict[str, set[int]]:

@@ -30,20 +30,22 @@ def status_of(waivers: Collection[Waiver], packs: Sequence[Pack], deployment: st
     """Return the status of each waiver for the deployment with this name."""
     if not waivers:
         return ()
-    known = {clause.id: (pack, clause) for pack in packs for clause in pack.clauses}
+    clauses = {clause.id: (pack, clause) for pack in packs for clause in pack.clauses}
     set_aside = dict(entry for pack in packs for entry in pack.set_aside)
-    return tuple(_status(waiver, known.get(waiver.clause), set_aside.get(waiver.clause), deployment, question) for waiver in waivers)
+    return tuple(
+        _check_waiver(waiver, clauses.get(waiver.clause), set_aside.get(waiver.clause), deployment, question) for waiver in waivers
+    )
 
 
-def _status(
-    waiver: Waiver, found: tuple[Pack, Clause] | None, set_aside: str | None, deployment: str, question: PolicyQuery
+def _check_waiver(
+    waiver: Waiver, pack_and_clause: tuple[Pack, Clause] | None, set_aside: str | None, deployment: str, question: PolicyQuery
 ) -> WaiverStatus:
-    if found is None and set_aside is not None:
+    if pack_and_clause is None and set_aside is not None:
         return _refuse(waiver, f"the rule is not checked: {set_aside}")
-    if found is None:
+    if pack_and_clause is None:
         reason = f"no rule `{waiver.clause}` is checked for this system"
         return _refuse(waiver, "no rule with this id is checked", reason)
-    pack, clause = found
+    pack, clause = pack_and_clause
     vendor = issuer_name(pack.issuer)
     if waiver.issuer != pack.issuer:
         why = f"{waiver.issuer} cannot waive a rule of {pack.issuer}"
@@ -89,19 +91,19 @@ def accepted_digests(clause: Clause, pack: Pack) -> tuple[str, ...]:
 def waive(compiled: Compiled, waiver_statuses: Iterable[WaiverStatus]) -> Compiled:
     """Return the pack with each validly waived clause capped no lower than its waiver's tier."""
     pack = compiled.pack
-    granted = {status.waiver.clause: status.waiver.leaves or pack.tiers[0].id for status in waiver_statuses if status.counts}
-    if not granted or not any(clause.id in granted for clause in pack.clauses):
+    granted_tiers = {status.waiver.clause: status.waiver.leaves or pack.tiers[0].id for status in waiver_statuses if status.counts}
+    if not granted_tiers or not any(clause.id in granted_tiers for clause in pack.clauses):
         return compiled
-    changed = pack._replace(clauses=tuple(_leaving(clause, granted.get(clause.id), pack) for clause in pack.clauses))
+    waived_pack = pack._replace(clauses=tuple(_with_milder_cap(clause, granted_tiers.get(clause.id), pack) for clause in pack.clauses))
 
     def run(values: Mapping[str, Value | Absence], listings: Listings) -> Outcomes:
         outcomes = compiled.run(values, listings)
-        return ends_of(changed, outcomes.outcomes, outcomes.applies)
+        return ends_of(waived_pack, outcomes.outcomes, outcomes.applies)
 
-    return compiled._replace(pack=changed, run=run)
+    return compiled._replace(pack=waived_pack, run=run)
 
 
-def _leaving(clause: Clause, tier: str | None, pack: Pack) -> Clause:
+def _with_milder_cap(clause: Clause, tier: str | None, pack: Pack) -> Clause:
     if tier is None or clause.caps is None or pack.tier_rank(tier) >= pack.tier_rank(clause.caps):
         return clause
     return clause._replace(caps=tier)

@@ -40,12 +40,9 @@ def named(read: Read) -> str:
 
 
 def dated(document: Document) -> str:
-    """Return how a document is dated."""
-    revision = (
-        f"revision {document.revision}"
-        if document.revision[:1].isdigit() and document.revision != document.published
-        else document.revision
-    )
+    """Describe a document's revision, its date of publication, and the last day on which it was current."""
+    is_bare_number = document.revision[:1].isdigit() and document.revision != document.published
+    revision = f"revision {document.revision}" if is_bare_number else document.revision
     if document.published is not None and document.published not in revision:
         revision = f"{revision}, {document.published}"
     return revision if document.current_on in revision else f"{revision}, as of {document.current_on}"
@@ -76,17 +73,17 @@ def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, 
         return ()
     arguments = finding.clause, finding.pack.matrices, finding.explainer.deployment
     rows = [(f"row {row.row} of the table {row.matrix} ended on {row.until}", row.item) for row in endings(*arguments)]
-    rows += [] if if_it_applies else [(_near(row), row.item) for row in near_rows(*arguments)]
+    rows += [] if if_it_applies else [(_describe_near_row(row), row.item) for row in near_rows(*arguments)]
     items: dict[str, list[str]] = {}
     for text, item in rows:
         items.setdefault(text, []).extend([item] if item is not None else [])
     return tuple(text + (f" ({', '.join(map(printable, names))})" if names else "") for text, names in items.items())
 
 
-def _near(near_row: NearRow) -> str:
+def _describe_near_row(near_row: NearRow) -> str:
     """Describe the cell in which a nearly matching row differs."""
-    (arguments,) = condition_lines(near_row.cell)
-    return f"closest match: row {near_row.row} of the table {near_row.matrix} requires that {arguments}; it is {shown(near_row.fact)}"
+    (requirement,) = condition_lines(near_row.cell)
+    return f"closest match: row {near_row.row} of the table {near_row.matrix} requires that {requirement}; it is {shown(near_row.fact)}"
 
 
 class Duty(NamedTuple):
@@ -124,11 +121,11 @@ def answer(verdict: Verdict) -> str:
 
 
 def answer_for_programs(verdict: Verdict) -> str:
-    """Return the value of `answer` in JSON, SARIF and JUnit; programs compare it, so its words stay."""
-    return _answer(verdict) + (" BY WAIVER" if verdict.without_waivers is not None else "")
+    """Return the value of `answer` in JSON, SARIF and JUnit; programs compare it, so its wording must not change."""
+    return _answer_without_waiver_note(verdict) + (" BY WAIVER" if verdict.without_waivers is not None else "")
 
 
-def _answer(verdict: Verdict) -> str:
+def _answer_without_waiver_note(verdict: Verdict) -> str:
     if not verdict.applies:
         return "SAYS NOTHING"
     if verdict.level is not None:
@@ -144,7 +141,7 @@ REQUIREMENTS_NOT_MET = "requirements not met"
 
 
 def tier_in_words(tier: Tier) -> str:
-    """Return the status that a tier leaves. "Limited support" is only for a grade that the vendor describes."""
+    """Return the status for a tier. "Limited support" is only for a grade that the vendor describes."""
     return REQUIREMENTS_NOT_MET if tier.basis is Basis.REQUIREMENT else _LEVELS_IN_WORDS[tier.level.word]
 
 
@@ -162,18 +159,18 @@ def describe_status(verdict: Verdict) -> str:
 
 def without_waivers(verdict: Verdict) -> str:
     """Return what the verdict is without the waivers that changed it, in words; empty where none did."""
-    plain = verdict.without_waivers
-    if plain is None:
+    unwaived = verdict.without_waivers
+    if unwaived is None:
         return ""
-    return f"without waivers {describe_status(plain)} ({plain.label})"
+    return f"without waivers {describe_status(unwaived)} ({unwaived.label})"
 
 
 def waiver_needed(waiver_status: WaiverStatus, verdicts: Iterable[Verdict]) -> str:
     """Describe a waiver's status: valid and needed, not needed, or why it is not valid."""
     if not waiver_status.counts:
         return f"does not count: {waiver_status.why}"
-    codes = [finding.outcome for verdict in verdicts for finding in verdict.findings if finding.clause.id == waiver_status.waiver.clause]
-    needed = any(code in ("false", "unknown") for code in codes)
+    outcomes = [finding.outcome for verdict in verdicts for finding in verdict.findings if finding.clause.id == waiver_status.waiver.clause]
+    needed = any(code in ("false", "unknown") for code in outcomes)
     return "counts" if needed else "not needed now: the rule is met or does not apply"
 
 

@@ -106,7 +106,7 @@ def classes_of(field: str, atoms: Iterable[Atom]) -> Classes:
         unordered = other = _register_class(numbers, map(_truth_for_other_text, distinct_atoms))
         named = {value: number for value, number in named.items() if number != other}
 
-    truths = {atom: tuple(of_class[place] for of_class in numbers) for place, atom in enumerate(distinct_atoms)}
+    truths = {atom: tuple(class_truths[index] for class_truths in numbers) for index, atom in enumerate(distinct_atoms)}
     return Classes(
         field=field, size=len(numbers), absent=absent, named=named, unordered=unordered, below=tuple(below), other=other, truths=truths
     )
@@ -161,7 +161,7 @@ def _register_ranges(numbers: _ClassNumbers, field: str, atoms: tuple[Atom, ...]
     if equates_by_key:
         mentioned += _list_equated_values(atoms)
     points: list[Any] = sorted({point for point in map(order_key, mentioned) if point is not None})
-    rank_of_point: dict[Any, int] = {point: 2 * place + 1 for place, point in enumerate(points)}
+    rank_of_point: dict[Any, int] = {point: 2 * index + 1 for index, point in enumerate(points)}
     ranks = range(2 * len(points) + 1)
 
     def list_truths_by_rank(atom: Atom) -> list[int]:
@@ -179,7 +179,7 @@ def _register_ranges(numbers: _ClassNumbers, field: str, atoms: tuple[Atom, ...]
                 return [_TRUE if compare(operator, rank, bound_rank) else _FALSE for rank in ranks]
 
     truths = [list_truths_by_rank(atom) for atom in atoms]
-    classes = [_register_class(numbers, (of_atom[rank] for of_atom in truths)) for rank in ranks]
+    classes = [_register_class(numbers, (atom_truths[rank] for atom_truths in truths)) for rank in ranks]
     below = []
     for rank in ranks[:-1]:
         if classes[rank] != classes[rank + 1]:

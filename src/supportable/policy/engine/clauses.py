@@ -1,8 +1,8 @@
 """The contents of a pack, and `select`, which narrows a pack to some documents and dates.
 
 A *pack* has the rules of one vendor, its *issuer*. A *clause* is one cited rule of a *document*. A *tier* is a grade of support, and a
-*matrix* a table that conditions look up. Two dates select what is in force: `as_of` is the day that is asked about, and `known` the day
-up to which publications count.
+*matrix* a table that conditions look up. A *topic* is something that a system uses, such as BitLocker. Two dates select what is in force:
+`as_of` is the day that is asked about, and `known` the day up to which publications count.
 """
 
 from bisect import bisect_right
@@ -37,7 +37,7 @@ from supportable.policy.engine.looked_for import LookedFor
 
 
 class Level(IntEnum):
-    """The common scale. It is shown next to the issuer's own label, never instead of it."""
+    """The scale of support that all vendors share. It is shown next to the issuer's own label, never instead of it."""
 
     UNSUPPORTED = 0
     LIMITED = 1
@@ -129,7 +129,7 @@ class Offer(NamedTuple):
 
 
 class Checked(NamedTuple):
-    """The topic rule whose `provided` a clause evaluates. With `partly`, the condition still needs confirming when the clause holds."""
+    """Says that a clause tests the `provided` text of a topic `rule`. With `partly`, the test covers only a part of that text."""
 
     rule: str
     partly: bool
@@ -196,7 +196,7 @@ class Clause(NamedTuple):
     move: str = ""
     """The beginning of `fix`, if it only says to move to another release."""
     effects: Effects = NOT_STATED
-    """Those of `fix`."""
+    """What `fix` changes and interrupts."""
     in_short: str = ""
     """A shorter `says` of a duty, for the table of rulings."""
 
@@ -350,8 +350,8 @@ class PackSelector:
                 active[clause.id] = clause
         ids = tuple(active)
         if ids not in self._clauses:
-            objects: dict[Condition, Condition] = {}
-            self._clauses[ids] = tuple(_with_shared_conditions(_with_precedence(clause, active), objects) for clause in active.values())
+            interned: dict[Condition, Condition] = {}
+            self._clauses[ids] = tuple(_with_shared_conditions(_with_precedence(clause, active), interned) for clause in active.values())
         matrices = tuple(matrix.on(as_of, known) for matrix in pack.matrices)
         return pack._replace(clauses=self._clauses[ids], set_aside=set_aside, matrices=matrices)
 
@@ -359,7 +359,7 @@ class PackSelector:
 class Calendar(NamedTuple):
     """The dated parts of a pack, and the dates on which it changes.
 
-    `clauses` has the id, document and dates of each dated clause, and `asking` the id and document of each that uses a dated table.
+    `clauses` has the id, document and dates of each dated clause; the last field, the id and document of each that uses a dated table.
     `as_of` are the dates on which something starts or ends, and `known` those on which something is published or withdrawn, both sorted.
     """
 
@@ -371,10 +371,10 @@ class Calendar(NamedTuple):
 
     def in_force(self, document_ids: Sequence[str], as_of: str, known: str) -> tuple[tuple[str, ...], tuple[tuple[str, str], ...]]:
         """Return which of the asked documents (all when empty) are in force, and the other documents and clauses with the reason."""
-        asked = self.documents
+        selected = self.documents
         if document_ids:
-            asked = tuple(document for document in asked if document.id in document_ids)
-        reasons = [(document.id, document.set_aside(as_of, known)) for document in asked]
+            selected = tuple(document for document in selected if document.id in document_ids)
+        reasons = [(document.id, document.set_aside(as_of, known)) for document in selected]
         in_force = tuple(name for name, reason in reasons if reason is None)
         reasons += [(clause, _explain_not_in_force(dates, as_of)) for clause, document, dates in self.clauses if document in in_force]
         if as_of == NO_DATE:
@@ -414,7 +414,7 @@ def calendar_of(pack: Pack) -> Calendar:
     clauses = tuple((clause.id, clause.citation.document, clause.dates) for clause in pack.clauses if clause.dates != UNDATED)
     periods = [dates for _, _, dates in clauses]
     periods += [row.dates for matrix in pack.matrices for row in matrix.rows]
-    periods += [_dates_of_document(document) for document in pack.documents]
+    periods += [document.period for document in pack.documents]
     as_of: set[str] = set()
     known: set[str] = set()
     for dates in periods:
@@ -428,17 +428,9 @@ def calendar_of(pack: Pack) -> Calendar:
     return Calendar(documents=pack.documents, clauses=clauses, as_of=tuple(sorted(as_of)), known=tuple(sorted(known)), asking=asking)
 
 
-def _dates_of_document(document: Document) -> Dates:
-    published = document.published or document.not_before or None
-    if published:
-        # A document of which only the month or the year is known counts from its first day.
-        published += "-01" * (2 - published.count("-"))
-    return Dates(document.effective_from, document.effective_until, published)
-
-
-def _with_shared_conditions(clause: Clause, objects: dict[Condition, Condition]) -> Clause:
-    requires = shared(clause.requires, objects) if clause.requires is not None else None
-    return clause._replace(applies=shared(clause.applies, objects), requires=requires)
+def _with_shared_conditions(clause: Clause, interned: dict[Condition, Condition]) -> Clause:
+    requires = shared(clause.requires, interned) if clause.requires is not None else None
+    return clause._replace(applies=shared(clause.applies, interned), requires=requires)
 
 
 def _with_precedence(clause: Clause, active: dict[str, Clause]) -> Clause:
@@ -449,18 +441,18 @@ def _with_precedence(clause: Clause, active: dict[str, Clause]) -> Clause:
 def matrices_read(clause: Clause) -> list[str]:
     """Return the tables that a clause uses, each once."""
     matrix_ids: list[str] = []
-    for whole in (clause.applies, clause.requires):
-        if whole is not None:
-            matrix_ids += [condition.matrix for condition in walk(whole) if isinstance(condition, InMatrix)]
+    for root in (clause.applies, clause.requires):
+        if root is not None:
+            matrix_ids += [condition.matrix for condition in walk(root) if isinstance(condition, InMatrix)]
     return list(dict.fromkeys(matrix_ids))
 
 
 def conditions_read(clause: Clause, matrices: tuple[Matrix, ...]) -> Iterator[Condition]:
     """Yield all conditions of a clause recursively, and the cells of the matrices that they use."""
-    for whole in (clause.applies, clause.requires):
-        if whole is None:
+    for root in (clause.applies, clause.requires):
+        if root is None:
             continue
-        for condition in walk(whole):
+        for condition in walk(root):
             yield condition
             if isinstance(condition, InMatrix):
                 matrix = next(matrix for matrix in matrices if matrix.id == condition.matrix)

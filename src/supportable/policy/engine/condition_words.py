@@ -30,7 +30,7 @@ def condition_lines(condition: Condition, indent: str = "") -> list[str]:
         case All(parts):
             return [line for part in parts for line in condition_lines(part, indent)]
         case Any(parts):
-            return [f"{indent}at least one of:", *(line for part in parts for line in _alternative(part, indent + "  "))]
+            return [f"{indent}at least one of:", *(line for part in parts for line in _format_alternative(part, indent + "  "))]
         case Every(listing, part, if_empty):
             outcome = "holds" if if_empty is TRUE else "fails"
             empty = f" (an empty list {outcome})" if if_empty.name != "UNKNOWN" else ""
@@ -56,6 +56,6 @@ def comparison_words(comparison: Order | Count | Same) -> tuple[str, str]:
             return field, "the same everywhere"
 
 
-def _alternative(part: Condition, indent: str) -> list[str]:
+def _format_alternative(part: Condition, indent: str) -> list[str]:
     lines = condition_lines(part, indent + "  ")
     return [f"{indent}- {lines[0].strip()}", *lines[1:]]

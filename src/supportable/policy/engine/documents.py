@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
+from supportable.facts.dates import Dates
 
 DATES_UPDATED = "; dates updated from endoflife.date, "
 """In a `revision`, this separates the text that was read from the last import of its dates."""
@@ -58,6 +59,14 @@ class Document(NamedTuple):
     def last_current(self) -> str:
         """The last day, month or year in which the text is known to have been current; empty if it is undated."""
         return max(self.current_on, self.published or "")
+
+    @property
+    def period(self) -> Dates:
+        """When it is in force and known. If only the month or the year of its publication is known, it counts from the first day."""
+        published = self.published or self.not_before or None
+        if published:
+            published += "-01" * (2 - published.count("-"))
+        return Dates(self.effective_from, self.effective_until, published)
 
     def set_aside(self, as_of: str, known: str) -> str | None:
         """Return why the document is not in force on these dates, or `None` if it is."""

@@ -62,11 +62,11 @@ def evaluate(
         case Always(truth):
             return Evaluation(truth, ())
         case Is() | Order() | Present():
-            return _atom(condition, deployment, item)
+            return _evaluate_atom(condition, deployment, item)
         case All(parts):
-            return _joined(all_of, [evaluate_part(part, item) for part in parts])
+            return _join(all_of, [evaluate_part(part, item) for part in parts])
         case Any(parts):
-            return _joined(any_of, [evaluate_part(part, item) for part in parts])
+            return _join(any_of, [evaluate_part(part, item) for part in parts])
         case Not(part):
             inner = evaluate_part(part, item)
             return Evaluation(negate(inner.truth), inner.reads)
@@ -75,20 +75,20 @@ def evaluate(
             if listed.complete and not listed.items:
                 return Evaluation(if_empty, (Read(listing, None, Known(0, listed.sources)),))
             results = [evaluate_part(part, member) for member in listed.items]
-            return _joined(all_of, [*results, completeness(listing, listed, TRUE)])
+            return _join(all_of, [*results, completeness(listing, listed, TRUE)])
         case Some(listing, part):
             listed = deployment.listing(listing)
             results = [evaluate_part(part, member) for member in listed.items]
-            return _joined(any_of, [*results, completeness(listing, listed, FALSE)])
+            return _join(any_of, [*results, completeness(listing, listed, FALSE)])
         case Same(name):
-            return _same(name, deployment)
+            return _evaluate_same(name, deployment)
         case Count(listing, operator, bound):
-            return _count(listing, operator, bound, deployment.listing(listing))
+            return _evaluate_count(listing, operator, bound, deployment.listing(listing))
         case InMatrix(name):
-            return _in_matrix(matrices[name], deployment, item)
+            return _evaluate_matrix(matrices[name], deployment, item)
 
 
-def _atom(atom: Is | Order | Present, deployment: Deployment, item: Item | None) -> Evaluation:
+def _evaluate_atom(atom: Is | Order | Present, deployment: Deployment, item: Item | None) -> Evaluation:
     """Evaluate a test of one field. That of a listing, such as `nodes.os.release`, is read from the current item."""
     if item is not None and FIELDS[atom.field].listing is not None:
         read = Read(atom.field, item.name, item.fact(atom.field))
@@ -103,24 +103,21 @@ def _atom(atom: Is | Order | Present, deployment: Deployment, item: Item | None)
             return Evaluation(UNKNOWN, (read,))
 
 
-def _joined(join: Callable[[Iterable[Truth]], Truth], parts: list[Evaluation]) -> Evaluation:
-    """Join the parts; the result rests on the parts that have its truth (on all of them for an empty join)."""
+def _join(join: Callable[[Iterable[Truth]], Truth], parts: list[Evaluation]) -> Evaluation:
+    """Join the parts. The result has the facts of those parts whose truth equals its own."""
     truth = join(part.truth for part in parts)
-    return Evaluation(truth, _distinct(read for part in parts if part.truth is truth for read in part.reads))
+    reads = (read for part in parts if part.truth is truth for read in part.reads)
+    return Evaluation(truth, tuple(dict.fromkeys(reads)))
 
 
-def _distinct(reads: Iterable[Read]) -> tuple[Read, ...]:
-    return tuple(dict.fromkeys(reads))
-
-
-def completeness(listing: str, found: Listing, neutral: Truth) -> Evaluation:
+def completeness(listing: str, listed: Listing, neutral: Truth) -> Evaluation:
     """Return the contribution of unlisted items: `neutral` if the list is complete, otherwise unknown."""
-    if found.complete:
-        return Evaluation(neutral, (Read(listing, None, Known(len(found.items), found.sources)),))
-    return Evaluation(UNKNOWN, (Read(listing, None, Unknown(f"the list of {listing} is not complete: {found.reason}", found.sources)),))
+    if listed.complete:
+        return Evaluation(neutral, (Read(listing, None, Known(len(listed.items), listed.sources)),))
+    return Evaluation(UNKNOWN, (Read(listing, None, Unknown(f"the list of {listing} is not complete: {listed.reason}", listed.sources)),))
 
 
-def _same(name: str, deployment: Deployment) -> Evaluation:
+def _evaluate_same(name: str, deployment: Deployment) -> Evaluation:
     """Evaluate whether all items have the same value in the field `name`."""
     listing = FIELDS[name].listing or ""
     listed = deployment.listing(listing)
@@ -132,15 +129,15 @@ def _same(name: str, deployment: Deployment) -> Evaluation:
     if len({_same_key(name, read.fact) for read in known}) > 1:
         return Evaluation(FALSE, tuple(known))
     # An item that is not listed might differ.
-    whole = completeness(listing, listed, TRUE)
-    if whole.truth is UNKNOWN:
-        return Evaluation(UNKNOWN, (*unknown, *whole.reads))
+    unlisted_items = completeness(listing, listed, TRUE)
+    if unlisted_items.truth is UNKNOWN:
+        return Evaluation(UNKNOWN, (*unknown, *unlisted_items.reads))
     # A single item has nothing to differ from, even if its value is unknown.
     if len(listed.items) < 2:
-        return Evaluation(TRUE, (*whole.reads, *known))
+        return Evaluation(TRUE, (*unlisted_items.reads, *known))
     if unknown:
         return Evaluation(UNKNOWN, tuple(unknown))
-    return Evaluation(TRUE, (*known, *whole.reads))
+    return Evaluation(TRUE, (*known, *unlisted_items.reads))
 
 
 def _same_key(name: str, fact: Fact) -> object:
@@ -149,27 +146,27 @@ def _same_key(name: str, fact: Fact) -> object:
     return ABSENT
 
 
-def _count(listing: str, operator: str, bound: int, found: Listing) -> Evaluation:
-    whole = completeness(listing, found, TRUE)
-    truth = count_holds(operator, bound, len(found.items), found.complete)
-    if found.complete or truth is UNKNOWN:
-        return Evaluation(truth, whole.reads)
+def _evaluate_count(listing: str, operator: str, bound: int, listed: Listing) -> Evaluation:
+    unlisted_items = completeness(listing, listed, TRUE)
+    truth = count_holds(operator, bound, len(listed.items), listed.complete)
+    if listed.complete or truth is UNKNOWN:
+        return Evaluation(truth, unlisted_items.reads)
     # A partial list can only grow, so its length may decide already: three nodes are "at least two".
-    return Evaluation(truth, (Read(listing, None, Known(len(found.items), found.sources)),))
+    return Evaluation(truth, (Read(listing, None, Known(len(listed.items), listed.sources)),))
 
 
-def _in_matrix(matrix: Matrix, deployment: Deployment, item: Item | None) -> Evaluation:
+def _evaluate_matrix(matrix: Matrix, deployment: Deployment, item: Item | None) -> Evaluation:
     """Evaluate whether a vendor's table allows the combination, and none of its rows rules it out."""
     allowing: list[Evaluation] = []
     excluding: list[Evaluation] = []
     for row in matrix.rows:
-        cells = [_atom(cell, deployment, item) for cell in row.cells if cell is not None]
-        matches = _joined(all_of, cells)
+        cells = [_evaluate_atom(cell, deployment, item) for cell in row.cells if cell is not None]
+        matches = _join(all_of, cells)
         if row.listed:
             allowing.append(matches)
         else:
             excluding.append(matches)
     # `unlisted` is the truth for a combination without a row: FALSE if the vendor calls the table complete.
-    allowed = _joined(any_of, [*allowing, Evaluation(matrix.unlisted, ())])
-    excluded = _joined(any_of, excluding)
-    return _joined(all_of, [allowed, Evaluation(negate(excluded.truth), excluded.reads)])
+    allowed = _join(any_of, [*allowing, Evaluation(matrix.unlisted, ())])
+    excluded = _join(any_of, excluding)
+    return _join(all_of, [allowed, Evaluation(negate(excluded.truth), excluded.reads)])

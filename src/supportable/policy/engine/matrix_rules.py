@@ -66,33 +66,33 @@ def cells_of(matrix: Matrix, column: str) -> list[Cell]:
     return [_read_cell(row, row.cells[matrix.columns.index(column)]) for row in matrix.rows]
 
 
-def _read_cell(row: Row, written: Condition | None) -> Cell:
+def _read_cell(row: Row, condition: Condition | None) -> Cell:
     key = row.cells[0]
     assert isinstance(key, Is)
-    limit = written.bound if isinstance(written, Order) and isinstance(written.bound, int) else None
-    return Cell(row.id, key, allowed=not isinstance(written, Is), limit=limit)
+    limit = condition.bound if isinstance(condition, Order) and isinstance(condition.bound, int) else None
+    return Cell(row.id, key, allowed=not isinstance(condition, Is), limit=limit)
 
 
-def rule_for(written: TopicRule, column: str, cells: Sequence[Cell]) -> TopicRule:
-    """Return a written rule with the conditions, texts and examples that some cells of a column give it.
+def rule_for(template: TopicRule, column: str, cells: Sequence[Cell]) -> TopicRule:
+    """Complete a rule as written in the pack with the conditions, texts and examples that follow from some cells of a column.
 
     A rule with `caps` fails where the cells do not allow the topic. One with `provided` instead applies only there, and allows the
     topic on that condition.
     """
-    topic = written.uses[0]
+    topic = template.uses[0]
     restrictions = [cell for cell in cells if cell.restricts]
-    rule = _fill_texts(written, column, restrictions)
+    rule = _fill_texts(template, column, restrictions)
     if not restrictions:
         return rule._replace(requires=None, caps=None, failed="", fix="", provided="")
-    is_in_rows = (*_written_conditions(written), _match_rows(cells))
+    is_in_rows = (*_written_conditions(template), _match_rows(cells))
     is_allowed = _match_allowed_use(topic, cells)
-    example_beyond = _make_example(written, restrictions[0], "fails" if written.caps else "holds", beyond=True)
-    if written.caps is None:
+    example_beyond = _make_example(template, restrictions[0], "fails" if template.caps else "holds", beyond=True)
+    if template.caps is None:
         applies = All((topic_test(topic), All((*is_in_rows, Not(is_allowed)))))
-        return rule._replace(applies=applies, examples=(example_beyond, *written.examples))
+        return rule._replace(applies=applies, examples=(example_beyond, *template.examples))
     applies = All((topic_test(topic), All(is_in_rows)))
-    examples_within = [_make_example(written, cell, "holds", beyond=False) for cell in cells if cell.allowed]
-    return rule._replace(applies=applies, requires=is_allowed, examples=(*examples_within[:1], example_beyond, *written.examples))
+    examples_within = [_make_example(template, cell, "holds", beyond=False) for cell in cells if cell.allowed]
+    return rule._replace(applies=applies, requires=is_allowed, examples=(*examples_within[:1], example_beyond, *template.examples))
 
 
 def without_copied_matrices(pack: Pack) -> Pack:
@@ -120,11 +120,11 @@ def _match_allowed_use(topic: str, cells: Sequence[Cell]) -> Condition:
     if len(cells) == 1 and cells[0].limit is not None:
         return Order(topic, "at_most", cells[0].limit)
     unlimited = [cell for cell in cells if not cell.restricts]
-    ways: list[Condition] = [_match_rows(unlimited)] if unlimited else []
-    ways += [All((cell.key, Order(topic, "at_most", cell.limit))) for cell in cells if cell.limit is not None]
-    if not ways:
+    alternatives: list[Condition] = [_match_rows(unlimited)] if unlimited else []
+    alternatives += [All((cell.key, Order(topic, "at_most", cell.limit))) for cell in cells if cell.limit is not None]
+    if not alternatives:
         return Always(FALSE)
-    return ways[0] if len(ways) == 1 else Any(tuple(ways))
+    return alternatives[0] if len(alternatives) == 1 else Any(tuple(alternatives))
 
 
 def _fill_texts(rule: TopicRule, column: str, restrictions: Sequence[Cell]) -> TopicRule:

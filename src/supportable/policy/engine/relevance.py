@@ -1,7 +1,7 @@
-"""Builds the heads of packs: a few conditions that show, without loading a pack, that none of its clauses applies.
+"""Builds the prechecks of packs: a few conditions that show, without loading a pack, that none of its clauses applies.
 
-All conditions are compiled into one pack, so shared ones are evaluated once. A head can only prove that no clause applies, never that
-one does.
+The conditions of all packs are compiled together, so shared ones are evaluated once. A precheck can only prove that no clause applies,
+never that one does.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -18,7 +18,7 @@ from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, Listings
 class Head(NamedTuple):
     """A pack without its clauses, with their number, their documents, and the index range of its conditions.
 
-    `questions` is `None` if a clause may apply to anything.
+    The range is `None` if a clause may apply to anything, so that the pack cannot be skipped.
     """
 
     pack: Pack
@@ -29,7 +29,7 @@ class Head(NamedTuple):
 
 
 class Heads(NamedTuple):
-    """The heads of packs in order, and their compiled conditions."""
+    """The prechecks of packs in order, and their compiled conditions."""
 
     heads: tuple[Head, ...]
     questions: Compiled
@@ -55,19 +55,19 @@ def facts_for_selection(deployment: Deployment) -> tuple[Mapping[str, Anything],
 def reopened(packs: Iterable[Compiled], deployment: Deployment) -> list[Compiled]:
     """Return the packs that were selected for one deployment, after loading those that may apply to another."""
     selected = []
-    silent: Sequence[bool] = ()
+    can_skip: Sequence[bool] = ()
     for compiled in packs:
         skipped = compiled.skipped
         if skipped is None or skipped.silent is None:
             selected.append(compiled)
             continue
-        silent = silent or skipped.silent(*facts_for_selection(deployment))
-        selected.append(compiled if silent[skipped.number] else skipped.open())
+        can_skip = can_skip or skipped.silent(*facts_for_selection(deployment))
+        selected.append(compiled if can_skip[skipped.number] else skipped.open())
     return selected
 
 
 def read_on_of(pack: Pack) -> str:
-    """Return the last day on which a document of a pack was read or confirmed. New dates of life cycles renew no rule, and do not count."""
+    """Return the last day on which a document of the pack was read or confirmed. Imported life-cycle dates do not count."""
     if pack.life_cycle and any(document.current_on for document in pack.documents):
         return ""
     return max((max(document.retrieved, document.current_on) for document in pack.documents), default="")
@@ -78,46 +78,38 @@ def _no_outcomes(_values: Mapping[str, Anything], _listings: Listings) -> Outcom
 
 
 def heads_of(packs: Sequence[Pack]) -> Heads:
-    """Return the heads of packs."""
-    questions: list[Clause] = []
+    """Return the prechecks of packs."""
+    clauses: list[Clause] = []
     heads = []
     for pack in packs:
-        begin = len(questions)
-        conditions_by_key = list(_questions(pack))
-        questions += conditions_by_key
+        begin = len(clauses)
+        clauses += _make_precheck_clauses(pack)
         emptied = pack._replace(documents=(), clauses=(), matrices=(), matrix_citations=(), row_sentences=(), no_rules=(), topic_rules=())
         emptied = emptied._replace(rewritten=(), tested=frozenset(), release_pages=())
         documents = tuple(dict.fromkeys(clause.citation.document for clause in pack.clauses))
-        known = bool(conditions_by_key) or not pack.clauses
-        heads.append(
-            Head(
-                pack=emptied,
-                clauses=len(pack.clauses),
-                documents=documents,
-                questions=(begin, len(questions)) if known else None,
-                read_on=read_on_of(pack),
-            )
-        )
+        may_be_skipped = len(clauses) > begin or not pack.clauses
+        index_range = (begin, len(clauses)) if may_be_skipped else None
+        heads.append(Head(emptied, len(pack.clauses), documents, index_range, read_on_of(pack)))
     empty = Pack(id="heads", issuer="", subject="", revision="", tiers=(), documents=(), clauses=())
     # Only the function is needed; its clauses would be most of what each run loads.
-    return Heads(tuple(heads), compile_pack(empty._replace(clauses=tuple(questions)))._replace(pack=empty))
+    return Heads(tuple(heads), compile_pack(empty._replace(clauses=tuple(clauses)))._replace(pack=empty))
 
 
-def _questions(pack: Pack) -> Iterator[Clause]:
+def _make_precheck_clauses(pack: Pack) -> Iterator[Clause]:
     """Yield clauses that apply wherever a clause of the pack does; none where one may apply to anything."""
-    questions: dict[frozenset[Condition], tuple[Condition, ...]] = {}
+    scopes: dict[frozenset[Condition], tuple[Condition, ...]] = {}
     for clause in pack.clauses:
         # Dropping parts of a conjunction is safe: the rest is FALSE only if the whole is.
-        parts = tuple(part for part in conjuncts(clause.applies) if _is_small(part))
+        parts = tuple(part for part in conjuncts(clause.applies) if _needs_no_table(part))
         if not parts:
             return
-        questions.setdefault(frozenset(parts), parts)
+        scopes.setdefault(frozenset(parts), parts)
     # A clause with a superset of another's conditions adds nothing.
-    least: Iterable[Condition] = [All(parts) for needed, parts in questions.items() if not any(other < needed for other in questions)]
-    for condition, clause in zip(least, pack.clauses, strict=False):
+    minimal_scopes: Iterable[Condition] = [All(parts) for scope, parts in scopes.items() if not any(other < scope for other in scopes)]
+    for condition, clause in zip(minimal_scopes, pack.clauses, strict=False):
         yield clause._replace(kind="statement", applies=condition, requires=None, caps=None)
 
 
-def _is_small(condition: Condition) -> bool:
+def _needs_no_table(condition: Condition) -> bool:
     """Whether a condition can be evaluated without its pack's tables."""
     return not any(isinstance(part, InMatrix) for part in walk(condition))

@@ -15,7 +15,7 @@ from supportable.facts.fields import FIELDS
 PLACEHOLDERS = ("nodes", "end", "issuer", "listed")
 """The placeholders that are not fields: the failing nodes, the end date, the issuer, and the nearest rows of a table."""
 
-_PLACE = re.compile(r"\{([^{}]+)\}")
+_PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
 _OPTIONAL = re.compile(r"\[([^\[\]]*\{[^\[\]]*)\]")
 _RANGE = re.compile(r"\{([^{}]+)\} to \{([^{}]+)\}")
 _NAME = re.compile(r"[a-z_]+(?:\.[a-z0-9_]+)*|uses\.[a-z0-9-]+")
@@ -28,20 +28,20 @@ def placeholders_of(text: str) -> list[str]:
     ['nodes', 'nodes.os.release', 'end']
     """
     names: list[str] = []
-    for place in _PLACE.findall(text):
-        names += [alternative for alternative in place.split("|") if _is_name(alternative, place)]
+    for placeholder in _PLACEHOLDER.findall(text):
+        names += [alternative for alternative in placeholder.split("|") if _is_name(alternative, placeholder)]
     return names
 
 
-def _is_name(alternative: str, place: str) -> bool:
-    """Whether an alternative of the placeholder `place` names a value, rather than being fallback text.
+def _is_name(alternative: str, placeholder: str) -> bool:
+    """Whether an alternative of the placeholder `placeholder` names a value, rather than being fallback text.
 
     >>> _is_name("it", "workload.release|it"), _is_name("it", "it")
     (False, True)
     """
     if not _NAME.fullmatch(alternative):
         return False
-    is_only_alternative = "|" not in place
+    is_only_alternative = "|" not in placeholder
     return is_only_alternative or "." in alternative or alternative in PLACEHOLDERS
 
 
@@ -60,25 +60,25 @@ def render_template(text: str, value: Callable[[str], str | None], *, capital: b
     """
     missing = False
 
-    def look_up(place: str) -> str | None:
-        values = (value(alternative) if _is_name(alternative, place) else alternative for alternative in place.split("|"))
+    def look_up(placeholder: str) -> str | None:
+        values = (value(alternative) if _is_name(alternative, placeholder) else alternative for alternative in placeholder.split("|"))
         return next((alternative for alternative in values if alternative is not None), None)
 
-    def keep_if_complete(found: re.Match[str]) -> str:
-        return "" if any(look_up(place) is None for place in _PLACE.findall(found[1])) else found[1]
+    def keep_if_complete(match: re.Match[str]) -> str:
+        return "" if any(look_up(placeholder) is None for placeholder in _PLACEHOLDER.findall(match[1])) else match[1]
 
-    def fill(found: re.Match[str]) -> str:
+    def fill(match: re.Match[str]) -> str:
         nonlocal missing
-        known = look_up(found[1])
-        missing = missing or known is None
-        return known or ""
+        text_found = look_up(match[1])
+        missing = missing or text_found is None
+        return text_found or ""
 
-    def shorten_range(found: re.Match[str]) -> str:
-        return f"{{{found[1]}}}" if look_up(found[1]) == look_up(found[2]) else found[0]
+    def shorten_range(match: re.Match[str]) -> str:
+        return f"{{{match[1]}}}" if look_up(match[1]) == look_up(match[2]) else match[0]
 
     text = _RANGE.sub(shorten_range, text)
     text = _OPTIONAL.sub(keep_if_complete, text)
-    text = _PLACE.sub(fill, text)
+    text = _PLACEHOLDER.sub(fill, text)
     if missing:
         return None
     return text[:1].upper() + text[1:] if capital else text

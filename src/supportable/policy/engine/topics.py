@@ -26,7 +26,7 @@ _COMBINATIONS_MAX = 64
 
 
 UnloadedRules = Sequence[tuple[tuple[str, ...], Callable[[], TopicRule]]]
-"""The topics of each rule, and what loads it."""
+"""For each rule, its topics and a function that loads it."""
 
 
 class StoredRules(Sequence[TopicRule]):
@@ -53,8 +53,8 @@ class StoredRules(Sequence[TopicRule]):
     def __iter__(self) -> Iterator[TopicRule]:
         return iter(self._rules)
 
-    def __getitem__(self, place: Anything) -> Anything:
-        return self._rules[place]
+    def __getitem__(self, index: Anything) -> Anything:
+        return self._rules[index]
 
     def __eq__(self, other: object) -> bool:
         return other is self or (isinstance(other, Sequence) and self._rules == tuple(other))
@@ -93,7 +93,7 @@ def topic_clauses(pack: Pack, stated: Collection[str]) -> tuple[Clause, ...]:
 
 def all_topic_clauses(pack: Pack) -> tuple[Clause, ...]:
     """Return every clause about a topic, with its conditions as they are written."""
-    return tuple(_make_clauses(pack, pack.topic_rules, None))
+    return tuple(_make_clauses(pack, pack.topic_rules, stated=None))
 
 
 def with_topics(pack: Pack, stated: Collection[str]) -> Pack:
@@ -169,7 +169,7 @@ def _make_clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str
             caps=rule.caps,
             says=parent.says,
             why=parent.why,
-            citation=_citation(rule, parent),
+            citation=_make_citation(rule, parent),
             confidence=parent.confidence,
             place=rule.place,
             yields_to=parent.yields_to,
@@ -187,7 +187,7 @@ def _make_clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str
         )
 
 
-def _citation(rule: TopicRule, parent: Clause) -> Citation:
+def _make_citation(rule: TopicRule, parent: Clause) -> Citation:
     # Square brackets mark a paraphrase, which is not shown as the words of the vendor.
     shared_words = f"[{parent.says}]" if rule.unquoted else parent.citation.words
     return Citation(parent.citation.document, rule.section or parent.citation.section, rule.words or shared_words)

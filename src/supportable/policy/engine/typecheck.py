@@ -70,10 +70,10 @@ def _check_clause(clause: Clause, pack: Pack, examples: bool) -> Iterator[ErrorD
     place = clause.place
     tiers = [tier.id for tier in pack.tiers]
     if clause.caps is not None and clause.caps not in tiers:
-        yield ErrorDetail(f"unknown tier `{clause.caps}`", place, _near(clause.caps, tiers))
+        yield ErrorDetail(f"unknown tier `{clause.caps}`", place, _suggest(clause.caps, tiers))
     documents = [document.id for document in pack.documents]
     if clause.cannot_work is not None and clause.cannot_work.document not in documents:
-        yield ErrorDetail(f"unknown document `{clause.cannot_work.document}`", place, _near(clause.cannot_work.document, documents))
+        yield ErrorDetail(f"unknown document `{clause.cannot_work.document}`", place, _suggest(clause.cannot_work.document, documents))
     yield from _check_precedence(clause, pack)
     if clause.caps is not None and pack.tiers and clause.caps == pack.tiers[0].id:
         yield ErrorDetail(f"`{clause.id}` caps at the best tier", place, "specify the tier that applies if the requirement does not hold")
@@ -83,10 +83,12 @@ def _check_clause(clause: Clause, pack: Pack, examples: bool) -> Iterator[ErrorD
         requirements = [other.id for other in pack.clauses if other.kind == "requirement"]
         for lifted in clause.offer.lifts:
             if lifted not in requirements:
-                yield ErrorDetail(f"`offer` lifts `{lifted}`, which is not a requirement of this pack", place, _near(lifted, requirements))
+                yield ErrorDetail(
+                    f"`offer` lifts `{lifted}`, which is not a requirement of this pack", place, _suggest(lifted, requirements)
+                )
     for condition in (clause.applies, clause.requires, clause.offer and clause.offer.bought):
         if condition is not None:
-            yield from _check_condition(condition, None, pack, place)
+            yield from _check_condition(condition, listing=None, pack=pack, place=place)
 
 
 def _check_precedence(clause: Clause, pack: Pack) -> Iterator[ErrorDetail]:
@@ -96,15 +98,15 @@ def _check_precedence(clause: Clause, pack: Pack) -> Iterator[ErrorDetail]:
         yielded_to = [back.clause for candidate in prevailing for back in candidate.yields_to]
         if not prevailing:
             known = [candidate.id for candidate in pack.clauses]
-            yield ErrorDetail(f"unknown clause `{other.clause}`", place, _near(other.clause, known))
+            yield ErrorDetail(f"unknown clause `{other.clause}`", place, _suggest(other.clause, known))
         elif clause.id in yielded_to:
             yield ErrorDetail(f"`{clause.id}` and `{other.clause}` yield to each other", place, "only one of them can take precedence")
 
 
 def _check_examples(clause: Clause, pack: Pack, *, needs_all_kinds: bool) -> Iterator[ErrorDetail]:
     if needs_all_kinds:
-        written = {example.kind for example in clause.examples}
-        missing = [kind for kind in _EXAMPLE_KINDS if kind not in written]
+        present_kinds = {example.kind for example in clause.examples}
+        missing = [kind for kind in _EXAMPLE_KINDS if kind not in present_kinds]
         missing = [kind for kind in missing if not _is_impossible_example(clause, kind, pack)]
         if missing:
             message = f"`{clause.id}` has no example for {', '.join(missing)}"
@@ -118,12 +120,12 @@ def _check_examples(clause: Clause, pack: Pack, *, needs_all_kinds: bool) -> Ite
 
 def _check_documents(pack: Pack, place: Place) -> Iterator[ErrorDetail]:
     for document in pack.documents:
-        named = [("complete_for", kind) for kind in document.complete_for]
-        named += [("lab", kind) for need in document.lab for kind in need.components]
-        kinds = [kind.id for kind in component_kinds()] if named else []
-        for key, kind in named:
+        kinds_by_key = [("complete_for", kind) for kind in document.complete_for]
+        kinds_by_key += [("lab", kind) for need in document.lab for kind in need.components]
+        kinds = [kind.id for kind in component_kinds()] if kinds_by_key else []
+        for key, kind in kinds_by_key:
             if kind not in kinds:
-                yield ErrorDetail(f"unknown kind of component `{kind}` in `{key}` of `{document.id}`", place, _near(kind, kinds))
+                yield ErrorDetail(f"unknown kind of component `{kind}` in `{key}` of `{document.id}`", place, _suggest(kind, kinds))
 
 
 def _check_component(clause: Clause) -> Iterator[ErrorDetail]:
@@ -131,7 +133,7 @@ def _check_component(clause: Clause) -> Iterator[ErrorDetail]:
         kinds = [kind.id for kind in component_kinds()] + [product.id for product in products()]
         for kind in clause.components:
             if kind not in kinds:
-                yield ErrorDetail(f"unknown kind of component `{kind}`", clause.place, _near(kind, kinds))
+                yield ErrorDetail(f"unknown kind of component `{kind}`", clause.place, _suggest(kind, kinds))
     for key, text in (("brief", clause.brief), ("in_short", clause.in_short)):
         if not {"{", "}"}.isdisjoint(CLUSTER_SERVICE.fill(text)):
             yield ErrorDetail(f"the `{key}` of `{clause.id}` has an unknown placeholder", clause.place, "use {component} and {maker}")
@@ -177,7 +179,7 @@ def _check_condition(condition: Condition, listing: str | None, pack: Pack, plac
         case InMatrix(name):
             matrix = next((matrix for matrix in pack.matrices if matrix.id == name), None)
             if matrix is None:
-                yield ErrorDetail(f"unknown matrix `{name}`", place, _near(name, [matrix.id for matrix in pack.matrices]))
+                yield ErrorDetail(f"unknown matrix `{name}`", place, _suggest(name, [matrix.id for matrix in pack.matrices]))
             else:
                 for column in matrix.columns:
                     if column in FIELDS:
@@ -192,18 +194,15 @@ def _check_condition(condition: Condition, listing: str | None, pack: Pack, plac
 def _check_scope(field: str, listing: str | None, place: Place) -> Iterator[ErrorDetail]:
     field_listing = FIELDS[field].listing
     if field_listing is not None and field_listing != listing:
-        yield ErrorDetail(
-            f"`{field}` belongs to each of the {field_listing}",
-            place,
-            f"wrap it in `every: {{{field_listing}: ...}}` or `some: {{{field_listing}: ...}}`",
-        )
+        hint = f"wrap it in `every: {{{field_listing}: ...}}` or `some: {{{field_listing}: ...}}`"
+        yield ErrorDetail(f"`{field}` belongs to each of the {field_listing}", place, hint)
 
 
 def _check_matrices(pack: Pack, place: Place) -> Iterator[ErrorDetail]:
     for matrix in pack.matrices:
         for column in matrix.columns:
             if column not in FIELDS:
-                yield ErrorDetail(f"matrix `{matrix.id}` has an unknown column `{column}`", place, _near(column, list(FIELDS)))
+                yield ErrorDetail(f"matrix `{matrix.id}` has an unknown column `{column}`", place, _suggest(column, list(FIELDS)))
         if len({FIELDS[column].listing for column in matrix.columns if column in FIELDS} - {None}) > 1:
             yield ErrorDetail(f"matrix `{matrix.id}` has columns of two listings", place, f"listings: {', '.join(LISTINGS)}")
         yield from _check_rows(matrix, place)
@@ -215,17 +214,14 @@ def _check_rows(matrix: Matrix, place: Place) -> Iterator[ErrorDetail]:
     for row in matrix.rows:
         for cell in row.cells:
             if isinstance(cell, Order) and not FIELDS[cell.field].comparable:
-                yield ErrorDetail(
-                    f"the values of `{cell.field}` are not ordered (row `{row.id}` of matrix `{matrix.id}`)",
-                    place,
-                    "write a value or a list of values",
-                )
+                message = f"the values of `{cell.field}` are not ordered (row `{row.id}` of matrix `{matrix.id}`)"
+                yield ErrorDetail(message, place, "write a value or a list of values")
 
 
 def _find_duplicates(ids: list[str]) -> list[str]:
     return list(dict.fromkeys(name for name in ids if ids.count(name) > 1))
 
 
-def _near(text: str, candidates: list[str]) -> str:
+def _suggest(text: str, candidates: list[str]) -> str:
     near = nearest(text, candidates)
     return f"did you mean `{near}`?" if near else f"known: {', '.join(candidates) or 'none'}"

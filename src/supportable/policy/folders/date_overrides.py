@@ -45,7 +45,7 @@ def copy_corrections(shipped_text: str, installed_text: str) -> str:
 
 
 def _add_short_term(shipped: EntryFile, installed: EntryFile) -> None:
-    """An installed file from before the mark does not say which of its new releases are short-term, so their dates decide."""
+    """Mark the short-term releases in a file that an older version installed. For releases that are not shipped, the dates decide."""
     not_installed = {entry["id"]: entry for entry in shipped.entries}
     for entry in installed.entries:
         original = not_installed.pop(entry["id"], None)

@@ -22,27 +22,27 @@ class EntryFile:
         top = _by_key(yaml.compose(text, LOADER))
         if "numbered_releases" in top:
             groups = top["numbered_releases"].value
-            self.field: str = _plain(groups[-1])["field"]
+            self.field: str = _to_python(groups[-1])["field"]
         else:
             self.field, families = next(iter(_by_key(top["values"]).items()))
             groups = families.value
-        self.family: str = _plain(groups[-1]).get("family", "")
+        self.family: str = _to_python(groups[-1]).get("family", "")
         """Empty for numbered releases."""
         self._source_node = top["dates_from"]
         self._nodes = [node for group in groups for node in _by_key(group)["releases"].value]
-        self.source: Entry = _plain(self._source_node)
-        self.entries: list[Entry] = [_plain(node) for node in self._nodes]
+        self.source: Entry = _to_python(self._source_node)
+        self.entries: list[Entry] = [_to_python(node) for node in self._nodes]
 
     @property
     def text(self) -> str:
         """The file with the changes."""
         last = self._nodes[-1]
         indent = " " * (last.start_mark.column - len("- "))
-        added = "".join(f"\n{indent}- {_written(entry)}" for entry in self.entries[len(self._nodes) :])
+        added = "".join(f"\n{indent}- {_to_yaml(entry)}" for entry in self.entries[len(self._nodes) :])
         edits = [(last.end_mark.index, last.end_mark.index, added)]
         for node, entry in ((self._source_node, self.source), *zip(self._nodes, self.entries, strict=False)):
-            if entry != _plain(node):
-                edits.append((node.start_mark.index, node.end_mark.index, _written(entry)))
+            if entry != _to_python(node):
+                edits.append((node.start_mark.index, node.end_mark.index, _to_yaml(entry)))
         text = self._text
         for start, end, replacement in sorted(edits, reverse=True):
             text = text[:start] + replacement + text[end:]
@@ -64,8 +64,8 @@ def set_end(entry: Entry, end: str, until: str | None, published: str) -> None:
 
 
 def _history(entry: Entry, end: str) -> list[dict[str, str]]:
-    written = entry.get("ends", {}).get(end, [])
-    items = written if isinstance(written, list) else [written]
+    dates = entry.get("ends", {}).get(end, [])
+    items = dates if isinstance(dates, list) else [dates]
     return [{"until": item} if isinstance(item, str) else item for item in items]
 
 
@@ -73,17 +73,17 @@ def _by_key(node: yaml.Node | None) -> dict[str, Any]:
     return {key.value: value for key, value in node.value} if isinstance(node, yaml.MappingNode) else {}
 
 
-def _plain(node: yaml.Node) -> Any:
+def _to_python(node: yaml.Node) -> Any:
     if isinstance(node, yaml.MappingNode):
-        return {key: _plain(value) for key, value in _by_key(node).items()}
+        return {key: _to_python(value) for key, value in _by_key(node).items()}
     if isinstance(node, yaml.SequenceNode):
-        return [_plain(item) for item in node.value]
+        return [_to_python(item) for item in node.value]
     return node.value
 
 
-def _written(value: object) -> str:
+def _to_yaml(value: object) -> str:
     if isinstance(value, dict):
-        return "{" + ", ".join(f"{key}: {_written(inner)}" for key, inner in value.items()) + "}"
+        return "{" + ", ".join(f"{key}: {_to_yaml(inner)}" for key, inner in value.items()) + "}"
     if isinstance(value, list):
-        return "[" + ", ".join(map(_written, value)) + "]"
+        return "[" + ", ".join(map(_to_yaml, value)) + "]"
     return str(value) if value in ("none", "true") else json.dumps(value)

@@ -18,11 +18,14 @@ from supportable.policy.folders.updates import updates_folder
 
 DATES_VARIABLE = "SUPPORTABLE_DATES"
 PROGRAMS = "program_dates/cycles.yaml"
-_FORM = "supportable/dates/1"
+_FORMAT = "supportable/dates/1"
 
 
 class Replacement(NamedTuple):
-    """The texts by file name that are used while `file` has the fingerprint `made_from`: its own, and the rules of new releases."""
+    """New `texts`, by file name, for a file of releases and for the rules of its new releases.
+
+    They are used only while `file` has the fingerprint `made_from`.
+    """
 
     file: str
     made_from: str
@@ -46,7 +49,7 @@ def serialised(replacements: Iterable[Replacement]) -> str:
     import json
 
     entries = [list(replacement) for replacement in replacements]
-    return json.dumps([_FORM, fingerprint(entries), entries])
+    return json.dumps([_FORMAT, fingerprint(entries), entries])
 
 
 def read_replacements(file: Path | None) -> tuple[Replacement, ...]:
@@ -58,10 +61,10 @@ def read_replacements(file: Path | None) -> tuple[Replacement, ...]:
         # Imported lazily for fast startup: few machines have this file.
         import json
 
-        form, checksum, entries = json.loads(data)
+        format_name, checksum, entries = json.loads(data)
     except (OSError, ValueError, TypeError):
         return ()
-    if form != _FORM or checksum != fingerprint(entries):
+    if format_name != _FORMAT or checksum != fingerprint(entries):
         return ()
     return tuple(Replacement(*entry) for entry in entries)
 
@@ -97,7 +100,7 @@ def _correct(replacement: Replacement) -> Replacement:
 
 @cache
 def _replacements_in_use() -> tuple[Replacement, ...]:
-    """The uncorrected ones stay, because an update may still have the earlier file."""
+    """Return the replacements with and without corrections, because an updated pack may still have the uncorrected file."""
     return (*installed_dates(), *apply_corrections(installed_dates()))
 
 

@@ -28,18 +28,18 @@ def pack_folders(extra: tuple[Path, ...] = ()) -> list[Path]:
 
     A folder in `extra` replaces a built-in pack with the same name, so that a newer one can be used before it is released.
     """
-    more = pack_folders_in(extra)
-    names = {_name(folder) for folder in more}
-    return [*(folder for folder in _shipped() if folder.name not in names), *more]
+    extra_folders = pack_folders_in(extra)
+    names = {_real_name(folder) for folder in extra_folders}
+    return [*(folder for folder in _list_built_in() if folder.name not in names), *extra_folders]
 
 
 @cache
-def _shipped() -> list[Path]:
+def _list_built_in() -> list[Path]:
     is_file = os.path.isfile  # a `Path` for each `pack.yaml` would slow every start
     return [SHIPPED / name for name in sorted(os.listdir(SHIPPED)) if is_file(f"{SHIPPED}/{name}/pack.yaml")]  # noqa: PTH208
 
 
-def _name(folder: Path) -> str:
+def _real_name(folder: Path) -> str:
     # Resolving a path is slow, and changes the last name only in these two cases.
     return folder.resolve().name if folder.name in ("", "..") or folder.is_symlink() else folder.name
 
@@ -51,10 +51,10 @@ def pack_folders_in(paths: Sequence[Path]) -> list[Path]:
         if (path / "pack.yaml").is_file():
             folders.append(path)
             continue
-        below = sorted(entry for entry in path.iterdir() if (entry / "pack.yaml").is_file()) if path.is_dir() else []
-        if not below:
-            raise UsageError(f"`{path}` is not a pack", None, "a pack is a folder with a `pack.yaml`")
-        folders.extend(below)
+        subfolders = sorted(entry for entry in path.iterdir() if (entry / "pack.yaml").is_file()) if path.is_dir() else []
+        if not subfolders:
+            raise UsageError(f"`{path}` is not a pack", hint="a pack is a folder with a `pack.yaml`")
+        folders.extend(subfolders)
     return folders
 
 
@@ -94,12 +94,12 @@ _ISSUER = re.compile(rb"^issuer: *[\"']?([\w.-]*)", re.M)
 
 
 def revision_of(folder: Path) -> str:
-    """Return the revision of a pack without reading all of it; nothing where there is no pack."""
+    """Return the revision of a pack without parsing it, or an empty text if there is no pack."""
     return revision_in(_read_head(folder))
 
 
 def issuer_of(folder: Path) -> bytes:
-    """Return the issuer of a pack in the same way."""
+    """Return the issuer of a pack without parsing it."""
     match = _ISSUER.search(_read_head(folder))
     return match[1] if match else b""
 
@@ -119,10 +119,12 @@ def revision_in(head: bytes) -> str:
 
 def newer_than_shipped(files: Sequence[tuple[str, bytes]], name: str) -> list[ErrorDetail]:
     """For an invalid pack that is newer than its built-in counterpart, return the advice to upgrade the program."""
-    ours = revision_of(SHIPPED / name)
-    theirs = next((revision_in(data) for file, data in files if file.endswith("/pack.yaml")), "")
-    if not ours or theirs <= ours:
+    built_in_revision = revision_of(SHIPPED / name)
+    revision = next((revision_in(data) for file, data in files if file.endswith("/pack.yaml")), "")
+    if not built_in_revision or revision <= built_in_revision:
         return []
     hint = "install a newer version of supportable, or remove the pack (`supportable policy update --undo` if an update installed it)"
-    what = f"this version of supportable cannot load revision {theirs} of the pack `{name}`; its built-in revision is {ours}"
-    return [ErrorDetail(what, Place(f"{name}/pack.yaml"), hint)]
+    message = (
+        f"this version of supportable cannot load revision {revision} of the pack `{name}`; its built-in revision is {built_in_revision}"
+    )
+    return [ErrorDetail(message, Place(f"{name}/pack.yaml"), hint)]

@@ -18,22 +18,22 @@ from supportable.policy.folders.updates import set_aside
 def write_folder(folder: Path, files: Mapping[str, str | bytes], replace: bool = False) -> None:
     """Write the files into a new folder; with `replace`, in place of an existing one."""
     if not replace and (folder.exists() or folder.is_symlink()):
-        raise UsageError(f"`{folder}` already exists", None, "specify a folder that does not exist; nothing is ever overwritten")
-    fresh, old = folder.with_name(f".{folder.name}.new.{os.getpid()}"), set_aside(folder)
+        raise UsageError(f"`{folder}` already exists", hint="specify a folder that does not exist; nothing is ever overwritten")
+    new, old = folder.with_name(f".{folder.name}.new.{os.getpid()}"), set_aside(folder)
     try:
-        shutil.rmtree(fresh, ignore_errors=True)
+        shutil.rmtree(new, ignore_errors=True)
         for name, content in files.items():
-            _write(fresh / name, content.encode() if isinstance(content, str) else content)
+            _write(new / name, content.encode() if isinstance(content, str) else content)
         if folder.exists():
             shutil.rmtree(old, ignore_errors=True)
             folder.rename(old)
-        fresh.rename(folder)
+        new.rename(folder)
     except OSError as error:
         if old.exists() and not folder.exists():
             old.rename(folder)
-        raise SupportableError(f"`{folder}` cannot be written: {reason_of(error)}", None, "nothing was changed") from None
+        raise SupportableError(f"`{folder}` cannot be written: {reason_of(error)}", hint="nothing was changed") from None
     finally:
-        shutil.rmtree(fresh, ignore_errors=True)
+        shutil.rmtree(new, ignore_errors=True)
     shutil.rmtree(old, ignore_errors=True)
 
 

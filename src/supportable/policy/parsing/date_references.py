@@ -25,34 +25,34 @@ def reference_to(document: str, row: str, end: str, *, day_after: bool = False) 
     return f"@{document}/{row}/{end}{'+1' if day_after else ''}"
 
 
-def with_dates(text: str, file: str, own: Sequence[DatedRelease], problems: Problems) -> str:
+def with_dates(text: str, file: str, own_releases: Sequence[DatedRelease], problems: Problems) -> str:
     """Return a file with its references replaced: by YYYY-MM-DD if one stands alone in quotes, and in a sentence by words."""
 
-    def replacement(found: re.Match[str]) -> str:
-        document, name = found["document"], found["name"]
-        releases = releases_by_row(document, own)
+    def replacement(match: re.Match[str]) -> str:
+        document, name = match["document"], match["name"]
+        releases = releases_by_row(document, own_releases)
         if not releases:
             # Ordinary text, such as an address. Where a date is required, the parser reports it.
-            return found[0]
+            return match[0]
         if name == NEXT:
             return next_number([release.row for release in releases])
         ends = {f"{release.row}/{end}": history[-1].until for release in releases for end, history in release.ends.items()}
         if name not in ends:
-            place = Place(file, text.count("\n", 0, found.start()) + 1)
+            place = Place(file, text.count("\n", 0, match.start()) + 1)
             problems.add(f"`{document}` has no date `{name}`", place, near(name, ends, "write @DOCUMENT/ROW/END"))
         day = ends.get(name) or NO_DATE
-        if found["day_after"]:
+        if match["day_after"]:
             day = next_date(day)
-        around = text[found.start() - 1 : found.start()] + text[found.end() : found.end() + 1]
-        return day if around in _QUOTES else day_in_words(day)
+        enclosing_characters = text[match.start() - 1 : match.start()] + text[match.end() : match.end() + 1]
+        return day if enclosing_characters in _QUOTES else day_in_words(day)
 
-    return _NEWEST_UPDATE.sub(_newest_update, _REFERENCE.sub(replacement, text))
+    return _NEWEST_UPDATE.sub(_resolve_newest_update, _REFERENCE.sub(replacement, text))
 
 
-def _newest_update(found: re.Match[str]) -> str:
+def _resolve_newest_update(match: re.Match[str]) -> str:
     """Return the number for `@RELEASE/newest-update`. The parser reports a reference that stays where a number is required."""
-    table = builds_by_release().get(found["release"])
+    table = builds_by_release().get(match["release"])
     if table is None:
-        return found[0]
+        return match[0]
     newest = table.first_with_newest(CUMULATIVE_UPDATE).named_level(CUMULATIVE_UPDATE) or 0
-    return str(newest + int(found["margin"] or 0))
+    return str(newest + int(match["margin"] or 0))

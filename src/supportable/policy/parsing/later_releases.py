@@ -46,19 +46,19 @@ def _find_recent_releases() -> dict[str, str]:
     return days
 
 
-def _open_requirement(requires: Condition | None, cited: Clause, pack: Pack) -> Condition | None:
-    """Return a requirement that is unknown for the releases that came after the document of the clause `cited`."""
-    if requires is None or cited.life_cycle:
+def _open_requirement(requires: Condition | None, cited_clause: Clause, pack: Pack) -> Condition | None:
+    """Return a requirement that is unknown for the releases that came after the document of the clause `cited_clause`."""
+    if requires is None or cited_clause.life_cycle:
         return requires
     tests = list(_list_positive_tests(requires))
-    later = _list_later(cited.citation.document, pack, walk(requires))
+    later = _list_later_releases(cited_clause.citation.document, pack, walk(requires))
     # If the requirement also has "at least Acme 9", that range decides on Acme 11. A list beside it only singles out some releases.
     families_with_range = {(test.field, family_of(test.bound, test.field)) for test in tests if _is_open_range(test)}
     # For each test, the condition under which it becomes unknown instead of false.
     additions: dict[Condition, Condition] = {}
     for test in tests:
         if isinstance(test, Is):
-            releases = _list_continuing(test, later)
+            releases = _list_later_of_same_product(test, later)
             undecided = [release for release in releases if (test.field, family_of(release, test.field)) not in families_with_range]
             if undecided:
                 additions[test] = Is(test.field, tuple(undecided))
@@ -81,17 +81,17 @@ def _is_open_range(test: Condition) -> TypeGuard[Order]:
     return isinstance(test, Order) and test.operator in ("at_least", "above") and FIELDS[test.field].kind == "name"
 
 
-def _list_later(document_id: str, pack: Pack, tests: Iterable[Condition | None]) -> list[str]:
+def _list_later_releases(document_id: str, pack: Pack, tests: Iterable[Condition | None]) -> list[str]:
     """Return the releases that came after a document, except those that its `tests` name in advance."""
     document = pack.document(document_id)
     last_day = document.last_current or document.retrieved
     value_lists = [test.values for test in tests if isinstance(test, Is)]
-    named = {value for values in value_lists for value in values}
+    named_values = {value for values in value_lists for value in values}
     later = [release for release, out in _find_recent_releases().items() if out > last_day]
-    return [release for release in later if release not in named]
+    return [release for release in later if release not in named_values]
 
 
-def _list_continuing(test: Is, later: Sequence[str]) -> list[str]:
+def _list_later_of_same_product(test: Is, later: Sequence[str]) -> list[str]:
     """Return the later releases of the products that a list has."""
     releases_of_products: set[str] = set()
     for family in FIELDS[test.field].families:
@@ -105,7 +105,7 @@ def _match_later_rows(table: Matrix, pack: Pack) -> Condition | None:
     if table.unlisted is not FALSE:
         return None
     document = dict(pack.matrix_citations)[table.id].document
-    later = _list_later(document, pack, (cell for row in table.rows for cell in row.cells))
+    later = _list_later_releases(document, pack, (cell for row in table.rows for cell in row.cells))
     widened_rows: list[Condition] = []
     exclusions = []
     for row in table.rows:
@@ -116,8 +116,8 @@ def _match_later_rows(table: Matrix, pack: Pack) -> Condition | None:
             exclusions.append(Not(All(tuple(filter(None, row.cells)))))
     if not widened_rows:
         return None
-    fitting = Any(tuple(dict.fromkeys(widened_rows)))
-    return All((fitting, *exclusions)) if exclusions else fitting
+    fits_a_row = Any(tuple(dict.fromkeys(widened_rows)))
+    return All((fits_a_row, *exclusions)) if exclusions else fits_a_row
 
 
 def _widen_row(row: Row, later: Sequence[str]) -> Iterator[Condition]:
@@ -128,7 +128,7 @@ def _widen_row(row: Row, later: Sequence[str]) -> Iterator[Condition]:
         if cell is None:
             continue
         widened[cell.field] = cell
-        if isinstance(cell, Is) and (releases := _list_continuing(cell, later)):
+        if isinstance(cell, Is) and (releases := _list_later_of_same_product(cell, later)):
             widened[cell.field] = Is(cell.field, (*cell.values, *releases))
             only_later.append(Is(cell.field, tuple(releases)))
     for test in only_later:

@@ -44,6 +44,7 @@ from supportable.policy.parsing.parse_values import (
     tables_of,
     text_of,
     text_or_empty,
+    text_pairs_of,
     texts_of,
 )
 from supportable.policy.parsing.shapes import (
@@ -174,21 +175,14 @@ def parse_pack(
         row_sentences=tables.sentences,
         no_rules=tuple(no_rules),
         life_cycle=is_life_cycle_pack,
-        release_pages=_parse_release_pages(head, problems),
+        release_pages=text_pairs_of(head, "release_pages", problems),
     )
-
-
-def _parse_release_pages(head: Table, problems: Problems) -> tuple[tuple[str, str], ...]:
-    pages = mapping_of(head, "release_pages", problems)
-    if pages is None:
-        return ()
-    return tuple((key.text, text_of(pages, key.text, problems)) for key, _ in pages.pairs)
 
 
 def _is_life_cycle(head: Table, problems: Problems) -> bool:
     if head.get("life_cycle") is None:
         # Packs that were written before the key existed say so in their subject.
-        return "life cycle" in (text_or_empty(head, "subject")).casefold()
+        return "life cycle" in text_or_empty(head, "subject").casefold()
     return flag_of(head, "life_cycle", problems)
 
 
@@ -298,40 +292,40 @@ def short_quotation(entry: Table, key: str, words: str, problems: Problems) -> s
 
 def _parse_cannot_work(entry: Table, document: str, problems: Problems) -> Citation | None:
     """Parse `cannot_work: {document, section, words}`; the document defaults to the clause's own."""
-    written = mapping_of(entry, "cannot_work", problems)
-    if written is None:
+    passage = mapping_of(entry, "cannot_work", problems)
+    if passage is None:
         return None
-    known_keys(written, _PASSAGE, problems)
-    words = short_quotation(written, "words", text_of(written, "words", problems), problems)
-    return Citation(optional_text(written, "document") or document, text_of(written, "section", problems), words)
+    known_keys(passage, _PASSAGE, problems)
+    words = short_quotation(passage, "words", text_of(passage, "words", problems), problems)
+    return Citation(optional_text(passage, "document") or document, text_of(passage, "section", problems), words)
 
 
 def _parse_offer(entry: Table, problems: Problems) -> Offer | None:
     """Parse an offer of extended support: `offer: {name: ..., lifts: [CLAUSE], bought: CONDITION}`."""
-    written = entry.get("offer")
-    if written is None:
+    offer = entry.get("offer")
+    if offer is None:
         return None
-    if not isinstance(written, Table):
-        problems.add("`offer` must be a mapping", written.place, "write `offer: {name: ..., lifts: [CLAUSE], bought: {FIELD: VALUE}}`")
+    if not isinstance(offer, Table):
+        problems.add("`offer` must be a mapping", offer.place, "write `offer: {name: ..., lifts: [CLAUSE], bought: {FIELD: VALUE}}`")
         return None
-    known_keys(written, _OFFER, problems)
-    bought = written.get("bought")
+    known_keys(offer, _OFFER, problems)
+    bought = offer.get("bought")
     if bought is None:
-        problems.add("`bought` is missing", written.place, "write the condition: `bought: {FIELD: VALUE}`")
+        problems.add("`bought` is missing", offer.place, "write the condition: `bought: {FIELD: VALUE}`")
     condition = parse_condition(bought, problems) if bought is not None else Always(UNKNOWN)
-    name, lifts = text_of(written, "name", problems), tuple(texts_of(written, "lifts", problems))
-    covers = optional_text(written, "covers")
-    return Offer(name, lifts, condition, included=text_or_empty(written, "included"), covers="" if covers == "unknown" else covers)
+    name, lifts = text_of(offer, "name", problems), tuple(texts_of(offer, "lifts", problems))
+    covers = optional_text(offer, "covers")
+    return Offer(name, lifts, condition, included=text_or_empty(offer, "included"), covers="" if covers == "unknown" else covers)
 
 
 def template_of(entry: Table, key: str, problems: Problems, *, also: tuple[str, ...] = ()) -> str:
     """Return a sentence template, reporting unknown placeholders. `also` are those that the caller fills in, with their braces."""
     text = text_or_empty(entry, key)
-    for place in unknown_placeholders(text):
-        if f"{{{place}}}" in also:
+    for placeholder in unknown_placeholders(text):
+        if f"{{{placeholder}}}" in also:
             continue
-        hint = near(place, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
-        problems.add(f"`{{{place}}}` is not a known placeholder", place_of(entry, key), hint)
+        hint = near(placeholder, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
+        problems.add(f"`{{{placeholder}}}` is not a known placeholder", place_of(entry, key), hint)
     return text
 
 

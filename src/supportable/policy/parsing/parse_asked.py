@@ -1,4 +1,4 @@
-"""Parses a pack's `asked.yaml`: example questions for search, where they are too many to stand in their clauses."""
+"""Parses a pack's `asked.yaml`: further example questions for search, kept apart so that the clause files stay short."""
 
 from __future__ import annotations
 

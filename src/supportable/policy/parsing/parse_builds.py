@@ -29,7 +29,7 @@ from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parsing.parse_entries import names_of, table_entries
-from supportable.policy.parsing.parse_values import optional_text, tables_of, text_of
+from supportable.policy.parsing.parse_values import optional_text, tables_of, text_of, text_or_empty
 from supportable.policy.parsing.shapes import DAY, TEXT, Keys, entries, required
 from supportable.policy.tables.versions import Range, Versions
 
@@ -37,16 +37,16 @@ _BUILD: Keys = {"build": required(TEXT), "update": TEXT, "out": DAY, "branch": T
 RELEASE_BUILDS: Keys = {"product": required(TEXT), "release": required(TEXT), "as_of": required(DAY), "rows": required(entries(_BUILD))}
 
 # Each reason has its earlier wording, because stored deployments are matched against both.
-_OF_RELEASE = ("the version number identifies the release", "the version begins with the release")
-_OF_BUILD = ("the build number determines it", "the build belongs to it")
-_OF_NODES = ("the oldest build among the nodes determines it", "the oldest build of a node belongs to it")
-_REASONS = {NODE_BUILD: _OF_NODES, VERSION: _OF_BUILD, DIRECTORY_BUILD: _OF_BUILD}
-"""The oldest of the nodes' builds and the version counts (`BuildLookup.gives_way`). A directory lags behind them, so it comes last."""
+_RELEASE_REASONS = ("the version number identifies the release", "the version begins with the release")
+_BUILD_REASONS = ("the build number determines it", "the build belongs to it")
+_NODE_BUILD_REASONS = ("the oldest build among the nodes determines it", "the oldest build of a node belongs to it")
+_REASONS_BY_BUILD_FIELD = {NODE_BUILD: _NODE_BUILD_REASONS, VERSION: _BUILD_REASONS, DIRECTORY_BUILD: _BUILD_REASONS}
+"""The fields that hold a build. The older of the first two counts. The directory's build lags behind them, so it comes last."""
 
 
 def parse_builds(file: Table, problems: Problems) -> list[ReleaseBuilds]:
     """Return the entries of `builds`."""
-    parsed = [_release(entry, problems) for entry in table_entries(file, BUILDS, RELEASE_BUILDS, problems)]
+    parsed = [_parse_release(entry, problems) for entry in table_entries(file, BUILDS, RELEASE_BUILDS, problems)]
     releases: list[ReleaseBuilds] = []
     for release in sorted(filter(None, parsed), key=lambda release: (release.product, release.builds[0])):
         if releases and releases[-1].product == release.product and releases[-1].has(release.start):
@@ -63,12 +63,14 @@ def parse_rules_of_builds(file: Table) -> Iterator[Rule]:
     """Yield the rules that derive the release, the updates and a preview from a build. `parse_builds` reports mistakes."""
     for release in parse_builds(file, Problems()):
         is_product = (PRODUCT, Is(PRODUCT, (release.product,)))
-        yield _rule(RELEASE, (is_product, _within(VERSION, release.start, release.end)), _OF_RELEASE)._replace(value=release.release)
+        yield _make_rule(RELEASE, (is_product, _match_range(VERSION, release.start, release.end)), _RELEASE_REASONS)._replace(
+            value=release.release
+        )
         is_release = (RELEASE, Is(RELEASE, (release.release,)))
-        for field, reasons in _REASONS.items():
+        for field, reasons in _REASONS_BY_BUILD_FIELD.items():
             for target in (*release.levels, PREVIEW):
-                in_range = _within(field, release.start, _end(release, field, target))
-                yield _rule(target, (is_release, in_range), reasons)._replace(lookup=BuildLookup(release.release, field))
+                in_range = _match_range(field, release.start, _end_of_range(release, field, target))
+                yield _make_rule(target, (is_release, in_range), reasons)._replace(lookup=BuildLookup(release.release, field))
 
 
 def parse_newest_builds(file: Table) -> Iterator[Versions]:
@@ -77,14 +79,14 @@ def parse_newest_builds(file: Table) -> Iterator[Versions]:
         first = release.first_with_newest(release.levels[0])
         yield Versions(
             when=Is(RELEASE, (release.release,)),
-            fields=tuple(_REASONS),
+            fields=tuple(_REASONS_BY_BUILD_FIELD),
             ranges=(Range(dotted(first.numbers[:3]), dotted(release.end)),),
             source=f"the builds known on {release.as_of}",
             shows=(SERVICE_PACK,) if ROLLUP in release.levels else tuple(LEVELS),
         )
 
 
-def _end(release: ReleaseBuilds, field: str, target: str) -> Numbers:
+def _end_of_range(release: ReleaseBuilds, field: str, target: str) -> Numbers:
     """Return the first version in a field from which nothing follows about the target."""
     if target == PREVIEW:
         return release.builds[0].numbers
@@ -94,35 +96,36 @@ def _end(release: ReleaseBuilds, field: str, target: str) -> Numbers:
     return release.end
 
 
-def _rule(field: str, when: tuple[tuple[str, Condition], ...], reasons: tuple[str, ...]) -> Rule:
+def _make_rule(field: str, when: tuple[tuple[str, Condition], ...], reasons: tuple[str, ...]) -> Rule:
     return Rule(field, ABSENT, when, why=reasons[0], usual=False, value_of=None, rank=0, formerly=reasons[1:])
 
 
-def _within(field: str, start: Numbers, end: Numbers) -> tuple[str, Condition]:
+def _match_range(field: str, start: Numbers, end: Numbers) -> tuple[str, Condition]:
     return field, All((Order(field, "at_least", dotted(start)), Order(field, "below", dotted(end))))
 
 
-def _release(entry: Table, problems: Problems) -> ReleaseBuilds | None:
-    before = len(problems)
+def _parse_release(entry: Table, problems: Problems) -> ReleaseBuilds | None:
+    problems_before = len(problems)
     product, release, as_of = (text_of(entry, key, problems) for key in ("product", "release", "as_of"))
     names_of(entry, "product", PRODUCT, problems)
     names_of(entry, "release", RELEASE, problems)
     _check_date(entry, "as_of", problems)
-    builds = sorted(_build(row, problems) for row in tables_of(entry, "rows", problems))
-    if len(problems) > before or not builds:
+    builds = sorted(_parse_build(row, problems) for row in tables_of(entry, "rows", problems))
+    if len(problems) > problems_before or not builds:
         return None
     levels = tuple(field for field in LEVELS if any(build.named_level(field) for build in builds))
     major, minor = builds[-1].numbers[:2]
-    return ReleaseBuilds(product, release, as_of, tuple(builds), levels or (CUMULATIVE_UPDATE,), builds[0].numbers[:2], (major, minor + 1))
+    start, end = builds[0].numbers[:2], (major, minor + 1)
+    return ReleaseBuilds(product, release, as_of, tuple(builds), levels or (CUMULATIVE_UPDATE,), start, end)
 
 
-def _build(row: Table, problems: Problems) -> Build:
+def _parse_build(row: Table, problems: Problems) -> Build:
     known_keys(row, _BUILD, problems)
     text = text_of(row, "build", problems)
     if text and not numbers_of(text):
         problems.add(f"`{text}` is not a build", place_of(row, "build"), "write three or four numbers, as in 16.0.4265")
     _check_date(row, "out", problems)
-    return Build(numbers_of(text), *(optional_text(row, key) or "" for key in ("update", "out", "branch")))
+    return Build(numbers_of(text), *(text_or_empty(row, key) for key in ("update", "out", "branch")))
 
 
 def _check_date(entry: Table, key: str, problems: Problems) -> None:

@@ -1,4 +1,4 @@
-"""Parses the vocabulary key described in `causes.py`."""
+"""Parses the vocabulary key `causes`: the reasons why a field may have the wrong value, each with its own message and fix."""
 
 from __future__ import annotations
 

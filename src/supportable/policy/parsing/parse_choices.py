@@ -1,4 +1,4 @@
-"""Parses the vocabulary key `choices`."""
+"""Parses the vocabulary key `choices`: the answers that the interview offers when it asks for a field."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import facts_of, families_of, field_of, names_of, number_of, table_entries
-from supportable.policy.parsing.parse_values import optional_text, text_of
+from supportable.policy.parsing.parse_values import text_of, text_or_empty
 from supportable.policy.parsing.shapes import CONDITION, NUMBER, PAIRS, TEXT, TEXTS, Keys, entries, required
 from supportable.policy.tables.choices import Choice, Choices
 
-_LISTS = ("options", "values", "families")
+_OPTION_LIST_KEYS = ("options", "values", "families")
 
 OPTION: Keys = {"text": required(TEXT), "facts": required(PAIRS)}
 CHOICES: Keys = {
@@ -27,12 +27,12 @@ CHOICES: Keys = {
 
 def parse_choices(file: Table, problems: Problems) -> list[Choices]:
     """Return the entries of `choices`."""
-    return [_choices(entry, problems) for entry in table_entries(file, "choices", CHOICES, problems)]
+    return [_parse_entry(entry, problems) for entry in table_entries(file, "choices", CHOICES, problems)]
 
 
-def _choices(entry: Table, problems: Problems) -> Choices:
+def _parse_entry(entry: Table, problems: Problems) -> Choices:
     field = field_of(entry, problems)
-    if sum(entry.get(key) is not None for key in _LISTS) > 1:
+    if sum(entry.get(key) is not None for key in _OPTION_LIST_KEYS) > 1:
         problems.add("`options`, `values` and `families` are mutually exclusive", entry.place, "keep one of them")
     return Choices(
         field=field,
@@ -40,7 +40,7 @@ def _choices(entry: Table, problems: Problems) -> Choices:
         options=tuple(parse_option(option, problems) for option in table_entries(entry, "options", OPTION, problems)),
         values=names_of(entry, "values", field, problems),
         families=families_of(entry, field, problems),
-        none=optional_text(entry, "none") or "",
+        none=text_or_empty(entry, "none"),
         rank=number_of(entry, "rank", problems),
     )
 

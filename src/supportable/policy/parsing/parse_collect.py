@@ -11,46 +11,51 @@ from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_names import entries_of
-from supportable.policy.parsing.parse_values import mapping_of, mappings_of, optional_text, text_of
+from supportable.policy.parsing.parse_values import mapping_or_empty, mappings_of, optional_text, text_of, text_or_empty
 from supportable.policy.parsing.shapes import ANY_MAPPING, TEXT, Keys, either, mapping, one_or_several, required
 
-_WAY: Keys = {"how": required(TEXT), "platform": TEXT, "when": ANY_MAPPING, "read_by": TEXT}
-COLLECT = one_or_several(either(TEXT, mapping(_WAY)))
+_METHOD: Keys = {"how": required(TEXT), "platform": TEXT, "when": ANY_MAPPING, "read_by": TEXT}
+COLLECT = one_or_several(either(TEXT, mapping(_METHOD)))
 
 
 def parse_collect(entry: Table, problems: Problems) -> str:
     """Return all collection methods of an entry as one text."""
     if isinstance(entry.get("collect"), Scalar):
         return optional_text(entry, "collect") or ASK
-    ways = entries_of(entry, "collect", "how", problems)
-    return describe_methods(CollectionMethod(text_of(way, "how", problems), special=way.get("when") is not None) for way in ways)
+    methods = entries_of(entry, "collect", "how", problems)
+    return describe_methods(
+        CollectionMethod(text_of(method, "how", problems), special=method.get("when") is not None) for method in methods
+    )
 
 
 def parse_platforms(file: Table, problems: Problems) -> list[tuple[str, Condition]]:
     """Return the conditions under `platforms` with their names."""
-    platforms = mapping_of(file, "platforms", problems) or Table([], file.place)
+    platforms = mapping_or_empty(file, "platforms", problems)
     return [(key.text, parse_scope(platforms, key.text, problems)) for key, _ in platforms.pairs]
 
 
 def parse_ways(file: Table, platforms: Mapping[str, Condition], problems: Problems) -> Iterator[tuple[str, tuple[CollectionMethod, ...]]]:
     """Yield each field and listing whose `collect` is a list, with its collection methods."""
     # The shape of these entries was checked when the fields were read.
-    reported = Problems()
-    for name, entry in (pair for key in ("listings", "fields") for pair in mappings_of(file, key, reported)):
+    ignored_problems = Problems()
+    for name, entry in (pair for key in ("listings", "fields") for pair in mappings_of(file, key, ignored_problems)):
         if not isinstance(entry.get("collect"), Scalar | None):
-            yield name.text, tuple(_way(way, platforms, problems) for way in entries_of(entry, "collect", "how", reported))
+            yield (
+                name.text,
+                tuple(_parse_method(method, platforms, problems) for method in entries_of(entry, "collect", "how", ignored_problems)),
+            )
 
 
-def _way(entry: Table, platforms: Mapping[str, Condition], problems: Problems) -> CollectionMethod:
-    known_keys(entry, _WAY, problems)
+def _parse_method(entry: Table, platforms: Mapping[str, Condition], problems: Problems) -> CollectionMethod:
+    known_keys(entry, _METHOD, problems)
     when, platform = parse_scope(entry, "when", problems), optional_text(entry, "platform")
     if platform and platform not in platforms:
         problems.add(
             f"unknown platform `{platform}`", place_of(entry, "platform"), near(platform, platforms, f"one of {', '.join(platforms)}")
         )
     return CollectionMethod(
-        how=optional_text(entry, "how") or "",
+        how=text_or_empty(entry, "how"),
         when=All((platforms.get(platform or "", ALWAYS), when)),
-        read_by=optional_text(entry, "read_by") or "",
+        read_by=text_or_empty(entry, "read_by"),
         special=entry.get("when") is not None,
     )

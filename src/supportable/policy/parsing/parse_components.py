@@ -1,4 +1,4 @@
-"""Parses the vocabulary keys `component_kinds` and `third_party_products`."""
+"""Parses the vocabulary keys `component_kinds`, such as antivirus, and `third_party_products`, the known products of those kinds."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.clauses import VENDORS
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import facts_of, number_of, table_entries
-from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
+from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 
-_IN_EVIDENCE = ("packages", "modules", "drivers", "services", "libraries")
-_LAST = 1000
+_EVIDENCE_NAME_KEYS = ("packages", "modules", "drivers", "services", "libraries")
+_DEFAULT_RANK = 1000
 
 COMPONENT_KIND: Keys = {
     "id": required(TEXT),
@@ -45,7 +45,7 @@ THIRD_PARTY_PRODUCT: Keys = {
     "fact": PAIRS,
     "when": CONDITION,
     "implies": PAIRS,
-    **dict.fromkeys(_IN_EVIDENCE, TEXTS),
+    **dict.fromkeys(_EVIDENCE_NAME_KEYS, TEXTS),
     "source": TEXT,
 }
 
@@ -54,17 +54,17 @@ def parse_component_kinds(file: Table, problems: Problems) -> list[ComponentKind
     """Return the entries of `component_kinds`."""
     return [
         ComponentKind(
-            id=_id(entry, problems),
+            id=_parse_id(entry, problems),
             noun=text_of(entry, "noun", problems),
             party=one_of(optional_text(entry, "party") or "software-vendor", VENDORS, entry, "party", problems),
             aliases=tuple(texts_of(entry, "aliases", problems)),
-            shown_by=_condition(entry, "shown_by", problems) or Always(FALSE),
-            unless=_condition(entry, "unless", problems) or Always(FALSE),
-            implies=_facts(entry, "implies", problems),
-            other_product=_facts(entry, "other_product", problems),
-            without=_facts(entry, "without", problems),
+            shown_by=_parse_optional_scope(entry, "shown_by", problems) or Always(FALSE),
+            unless=_parse_optional_scope(entry, "unless", problems) or Always(FALSE),
+            implies=_parse_facts(entry, "implies", problems),
+            other_product=_parse_facts(entry, "other_product", problems),
+            without=_parse_facts(entry, "without", problems),
             single=flag_of(entry, "single", problems),
-            rank=number_of(entry, "rank", problems, _LAST),
+            rank=number_of(entry, "rank", problems, _DEFAULT_RANK),
         )
         for entry in table_entries(file, "component_kinds", COMPONENT_KIND, problems)
     ]
@@ -74,42 +74,48 @@ def parse_third_party_products(file: Table, problems: Problems) -> list[Product]
     """Return the entries of `third_party_products`."""
     products = []
     for entry in table_entries(file, "third_party_products", THIRD_PARTY_PRODUCT, problems):
-        name, noun, maker, issuer = (optional_text(entry, key) or "" for key in ("name", "noun", "maker", "issuer"))
+        name, noun, maker, issuer = (text_or_empty(entry, key) for key in ("name", "noun", "maker", "issuer"))
         aliases, kinds, shipped_by = (tuple(texts_of(entry, key, problems)) for key in ("aliases", "kinds", "shipped_by"))
         if not kinds or not (name or noun):
             problems.add(
                 "a product needs a `name` and `kinds`", entry.place, "write `{id: acme-shield, name: Acme Shield, kinds: antivirus}`"
             )
-        fact, when, implies = _facts(entry, "fact", problems), _condition(entry, "when", problems), _facts(entry, "implies", problems)
-        product = Product(_id(entry, problems), name, noun, aliases, kinds, maker, issuer, shipped_by, fact, when, implies)
-        packages, modules, drivers, services, libraries = (tuple(map(str.casefold, texts_of(entry, key, problems))) for key in _IN_EVIDENCE)
+        fact, when, implies = (
+            _parse_facts(entry, "fact", problems),
+            _parse_optional_scope(entry, "when", problems),
+            _parse_facts(entry, "implies", problems),
+        )
+        product = Product(_parse_id(entry, problems), name, noun, aliases, kinds, maker, issuer, shipped_by, fact, when, implies)
+        packages, modules, drivers, services, libraries = (
+            tuple(map(str.casefold, texts_of(entry, key, problems))) for key in _EVIDENCE_NAME_KEYS
+        )
         product = product._replace(packages=packages, modules=modules, drivers=drivers, services=services, libraries=libraries)
-        products.append(product._replace(source=optional_text(entry, "source") or ""))
+        products.append(product._replace(source=text_or_empty(entry, "source")))
     return products
 
 
 def check_product_kinds(files: Iterable[Table], problems: Problems) -> None:
     """Report products of a kind that neither these files nor the loaded packs define."""
     files = list(files)
-    written = (optional_text(entry, "id") for file in files for entry in tables_of(file, "component_kinds", Problems(), optional=True))
-    known = tuple(dict.fromkeys((*(kind.id for kind in table("component_kinds")), *filter(None, written))))
+    new_kinds = (optional_text(entry, "id") for file in files for entry in tables_of(file, "component_kinds", Problems(), optional=True))
+    known_kinds = tuple(dict.fromkeys((*(kind.id for kind in table("component_kinds")), *filter(None, new_kinds))))
     for entry in (entry for file in files for entry in tables_of(file, "third_party_products", Problems(), optional=True)):
         for kind in texts_of(entry, "kinds", Problems()):
-            one_of(kind, known, entry, "kinds", problems)
+            one_of(kind, known_kinds, entry, "kinds", problems)
 
 
-def _id(entry: Table, problems: Problems) -> str:
+def _parse_id(entry: Table, problems: Problems) -> str:
     text = text_of(entry, "id", problems)
     if text != slug(text):
         problems.add("an `id` must be lower-case words joined by hyphens", place_of(entry, "id"), f"write `{slug(text)}`")
     return text
 
 
-def _condition(entry: Table, key: str, problems: Problems) -> Condition | None:
+def _parse_optional_scope(entry: Table, key: str, problems: Problems) -> Condition | None:
     return None if entry.get(key) is None else parse_scope(entry, key, problems)
 
 
-def _facts(entry: Table, key: str, problems: Problems) -> FieldValues:
+def _parse_facts(entry: Table, key: str, problems: Problems) -> FieldValues:
     facts = {} if entry.get(key) is None else facts_of(entry, key, problems)
     for name in (name for name in facts if FIELDS[name].listing not in (None, "nodes")):
         problems.add(f"`{name}` is not allowed in `{key}`", place_of(entry, key), "use topics, or fields of the deployment and its nodes")

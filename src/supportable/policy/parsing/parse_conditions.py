@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from functools import partial
 
 from supportable.facts.conditions import (
     OPERATORS,
@@ -25,7 +26,7 @@ from supportable.facts.conditions import (
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, USES
 from supportable.facts.scopes import topic_test
-from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.files.yaml_checks import Problems, near
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table, as_list
 
@@ -46,14 +47,13 @@ def parse_condition(node: Node, problems: Problems) -> Condition:
     if not node.pairs:
         problems.add("the condition is empty", node.place, "write `always` if that is intended")
         return NEVER
-    parts = tuple(_form(key, value, problems) for key, value in node.pairs)
-    return parts[0] if len(parts) == 1 else All(parts)
+    return _join(All, [_parse_pair(key, value, problems) for key, value in node.pairs])
 
 
-def _form(key: Scalar, node: Node, problems: Problems) -> Condition:
-    form = _FORMS.get(key.text)
-    if form is not None:
-        return form(node, problems)
+def _parse_pair(key: Scalar, node: Node, problems: Problems) -> Condition:
+    parse = _FORMS.get(key.text)
+    if parse is not None:
+        return parse(node, problems)
     if key.text in FIELDS:
         return parse_test(key.text, node, problems)
     problems.add(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *_FORMS], "All fields: `supportable facts --fields`"))
@@ -63,38 +63,43 @@ def _form(key: Scalar, node: Node, problems: Problems) -> Condition:
 def parse_test(field: str, node: Node, problems: Problems) -> Condition:
     """Return the condition on one field: a value, a list of values, or a mapping of operators."""
     if isinstance(node, Scalar):
-        return Is(field, _values(field, [node], problems))
+        return Is(field, _parse_values(field, [node], problems))
     if isinstance(node, Items):
-        return Is(field, _values(field, node.items, problems))
+        return Is(field, _parse_values(field, node.items, problems))
     parts: list[Condition] = []
     for key, value in node.pairs:
         if key.text in OPERATORS:
-            bound = _values(field, [value], problems)
+            bound = _parse_values(field, [value], problems)
             if bound and bound[0] is not ABSENT:
                 parts.append(Order(field, key.text, bound[0]))
             elif bound:
                 problems.add("`none` cannot be compared by order", value.place, "compare with a value")
         elif key.text in ("is", "one_of"):
-            parts.append(Is(field, _values(field, as_list(value), problems)))
+            parts.append(Is(field, _parse_values(field, as_list(value), problems)))
         elif key.text in ("is_not", "none_of"):
-            parts.append(Not(Is(field, _values(field, as_list(value), problems))))
+            parts.append(Not(Is(field, _parse_values(field, as_list(value), problems))))
         elif key.text == "family":
-            parts.append(_of_families(field, value, problems))
+            parts.append(_parse_families(field, value, problems))
         elif key.text == "present" and isinstance(value, Scalar) and value.text in ("true", "false"):
             parts.append(Present(field) if value.text == "true" else Not(Present(field)))
         else:
             problems.add(
                 f"unknown operator `{key.text}`", key.place, near(key.text, _OPERATOR_WORDS, f"operators: {', '.join(_OPERATOR_WORDS)}")
             )
+    return _join(All, parts)
+
+
+def _join(join: type[All | Any], parts: Sequence[Condition]) -> Condition:
+    """Join the parts. If there are none, all were invalid."""
     if not parts:
         return NEVER
-    return parts[0] if len(parts) == 1 else All(tuple(parts))
+    return parts[0] if len(parts) == 1 else join(tuple(parts))
 
 
 _OPERATOR_WORDS = ("is", "is_not", "one_of", "none_of", *OPERATORS, "present", "family")
 
 
-def _of_families(field: str, node: Node, problems: Problems) -> Condition:
+def _parse_families(field: str, node: Node, problems: Problems) -> Condition:
     """Return "is any release of one of these families"."""
     parts: list[Condition] = []
     known = FIELDS[field].family_names
@@ -104,13 +109,11 @@ def _of_families(field: str, node: Node, problems: Problems) -> Condition:
             parts.append(Order(field, "at_least", FIELDS[field].family(text)[0]))
         else:
             problems.add(f"`{text}` is not a family of `{field}`", name.place, near(text, known, f"families: {', '.join(known) or 'none'}"))
-    if not parts:
-        return NEVER
-    return parts[0] if len(parts) == 1 else Any(tuple(parts))
+    return _join(Any, parts)
 
 
 def parse_scope(entry: Table, key: str, problems: Problems) -> Condition:
-    """Return the condition under a key of a vocabulary's entry (see `facts/scopes.py`); without the key it always holds."""
+    """Return the condition under `key`, which is evaluated for one node at a time. Without the key, it always holds."""
     node = entry.get(key)
     return Always(TRUE) if node is None else parse_node_condition(node, key, problems)
 
@@ -136,14 +139,11 @@ def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
     return tuple(topics)
 
 
-def _uses(node: Node, problems: Problems) -> Condition:
-    parts = tuple(map(topic_test, parse_topics(node, problems)))
-    if not parts:
-        return NEVER
-    return parts[0] if len(parts) == 1 else All(parts)
+def _parse_uses(node: Node, problems: Problems) -> Condition:
+    return _join(All, [topic_test(topic) for topic in parse_topics(node, problems)])
 
 
-def _values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | Absence, ...]:
+def _parse_values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | Absence, ...]:
     values: list[Value | Absence] = []
     for node in nodes:
         if not isinstance(node, Scalar):
@@ -152,28 +152,22 @@ def _values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | 
         try:
             values.append(FIELDS[field].parse(node.text))
         except ValueError as error:
-            problems.add(
-                str(error),
-                node.place,
-                near(node.text, FIELDS[field].values, f"values of `{field}`: {', '.join(FIELDS[field].values) or FIELDS[field].kind}"),
-            )
+            hint = near(node.text, FIELDS[field].values, f"values of `{field}`: {', '.join(FIELDS[field].values) or FIELDS[field].kind}")
+            problems.add(str(error), node.place, hint)
     return tuple(values)
 
 
-def _joined(make: Callable[[tuple[Condition, ...]], Condition]) -> Callable[[Node, Problems], Condition]:
-    def form(node: Node, problems: Problems) -> Condition:
-        if not isinstance(node, Items) or not node.items:
-            problems.add("`all` and `any` take a list of conditions", node.place, "write `all: [{field: value}, ...]`")
-            return NEVER
-        return make(tuple(parse_condition(part, problems) for part in node.items))
-
-    return form
+def _parse_all_or_any(join: type[All | Any], node: Node, problems: Problems) -> Condition:
+    if not isinstance(node, Items) or not node.items:
+        problems.add("`all` and `any` take a list of conditions", node.place, "write `all: [{field: value}, ...]`")
+        return NEVER
+    return join(tuple(parse_condition(part, problems) for part in node.items))
 
 
-def _quantified(node: Node, problems: Problems, word: str) -> tuple[str, Condition, Truth] | None:
+def _parse_every_or_some(node: Node, problems: Problems, word: str) -> Condition:
     if_empty = UNKNOWN
     pairs = node.pairs if isinstance(node, Table) else []
-    rest = []
+    other_pairs = []
     for key, value in pairs:
         if key.text == "if_empty" and word == "every":
             if not isinstance(value, Scalar) or value.text not in IF_EMPTY:
@@ -181,48 +175,34 @@ def _quantified(node: Node, problems: Problems, word: str) -> tuple[str, Conditi
             else:
                 if_empty = IF_EMPTY[value.text]
         else:
-            rest.append((key, value))
-    if len(rest) != 1 or rest[0][0].text not in LISTINGS:
-        problems.add(
-            f"`{word}` takes one listing and a condition",
-            node.place,
-            f"write `{word}: {{nodes: {{...}}}}`; listings: {', '.join(LISTINGS)}",
-        )
-        return None
-    return rest[0][0].text, parse_condition(rest[0][1], problems), if_empty
+            other_pairs.append((key, value))
+    if len(other_pairs) != 1 or other_pairs[0][0].text not in LISTINGS:
+        hint = f"write `{word}: {{nodes: {{...}}}}`; listings: {', '.join(LISTINGS)}"
+        problems.add(f"`{word}` takes one listing and a condition", node.place, hint)
+        return NEVER
+    listing, condition_node = other_pairs[0]
+    condition = parse_condition(condition_node, problems)
+    return Every(listing.text, condition, if_empty) if word == "every" else Some(listing.text, condition)
 
 
-def _every(node: Node, problems: Problems) -> Condition:
-    quantified = _quantified(node, problems, "every")
-    return Every(*quantified) if quantified else NEVER
-
-
-def _some(node: Node, problems: Problems) -> Condition:
-    quantified = _quantified(node, problems, "some")
-    return Some(quantified[0], quantified[1]) if quantified else NEVER
-
-
-def _same(node: Node, problems: Problems) -> Condition:
+def _parse_same(node: Node, problems: Problems) -> Condition:
     if not isinstance(node, Scalar) or node.text not in FIELDS or FIELDS[node.text].listing is None:
         text = node.text if isinstance(node, Scalar) else ""
-        problems.add(
-            "`same` takes a field of a listing",
-            node.place,
-            near(text, [name for name in FIELDS if FIELDS[name].listing], "for example `same: nodes.os.release`"),
-        )
+        hint = near(text, [name for name in FIELDS if FIELDS[name].listing], "for example `same: nodes.os.release`")
+        problems.add("`same` takes a field of a listing", node.place, hint)
         return NEVER
     return Same(node.text)
 
 
-_COUNT_TAKES = "`count` takes a listing, an operator and a whole number"
+_COUNT_MESSAGE = "`count` takes a listing, an operator and a whole number"
 _COUNT_HINT = (
     f"the operators are {', '.join(OPERATORS)}; for exactly two, write `count: {{nodes: {{at_least: 2, at_most: 2}}}}`; "
     "or write `count: {nodes: odd}`"
 )
 
 
-def _count(node: Node, problems: Problems) -> Condition:
-    known_problems = len(problems)
+def _parse_count(node: Node, problems: Problems) -> Condition:
+    problems_before = len(problems)
     parts: list[Condition] = []
     for listing, test in node.pairs if isinstance(node, Table) else []:
         if listing.text in LISTINGS and isinstance(test, Scalar) and test.text in PARITIES:
@@ -231,15 +211,13 @@ def _count(node: Node, problems: Problems) -> Condition:
             if listing.text in LISTINGS and operator.text in OPERATORS and isinstance(bound, Scalar) and bound.text.isdigit():
                 parts.append(Count(listing.text, operator.text, int(bound.text)))
             else:
-                problems.add(_COUNT_TAKES, operator.place, _COUNT_HINT)
-    if not parts:
-        if len(problems) == known_problems:
-            problems.add(_COUNT_TAKES, node.place, _COUNT_HINT)
-        return NEVER
-    return parts[0] if len(parts) == 1 else All(tuple(parts))
+                problems.add(_COUNT_MESSAGE, operator.place, _COUNT_HINT)
+    if not parts and len(problems) == problems_before:
+        problems.add(_COUNT_MESSAGE, node.place, _COUNT_HINT)
+    return _join(All, parts)
 
 
-def _in_matrix(node: Node, problems: Problems) -> Condition:
+def _parse_in_matrix(node: Node, problems: Problems) -> Condition:
     if not isinstance(node, Scalar):
         problems.add("`in_matrix` takes the name of a matrix", node.place)
         return NEVER
@@ -247,13 +225,13 @@ def _in_matrix(node: Node, problems: Problems) -> Condition:
 
 
 _FORMS: dict[str, Callable[[Node, Problems], Condition]] = {
-    "all": _joined(All),
-    "any": _joined(Any),
+    "all": partial(_parse_all_or_any, All),
+    "any": partial(_parse_all_or_any, Any),
     "not": lambda node, problems: Not(parse_condition(node, problems)),
-    "every": _every,
-    "some": _some,
-    "same": _same,
-    "count": _count,
-    "in_matrix": _in_matrix,
-    "uses": _uses,
+    "every": partial(_parse_every_or_some, word="every"),
+    "some": partial(_parse_every_or_some, word="some"),
+    "same": _parse_same,
+    "count": _parse_count,
+    "in_matrix": _parse_in_matrix,
+    "uses": _parse_uses,
 }

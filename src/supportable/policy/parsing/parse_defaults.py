@@ -1,4 +1,4 @@
-"""Parses the vocabulary keys `defaults`, `ordinary_topics`, `traps` and `fewest_nodes`."""
+"""Parses the vocabulary keys that say what is usual: `defaults`, `ordinary_topics`, `traps` (common mistakes) and `fewest_nodes`."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from supportable.policy.parsing.parse_choices import OPTION, parse_option
 from supportable.policy.parsing.parse_conditions import parse_scope, parse_topics
 from supportable.policy.parsing.parse_entries import field_of, is_field, number_of, pairs_of, table_entries, value_of
 from supportable.policy.parsing.parse_fixes import FIX, parse_fix
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, optional_text, text_of, texts_of
+from supportable.policy.parsing.parse_values import flag_of, mapping_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.parse_versions import version_fields
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, mapping, required
 from supportable.policy.tables.defaults import AS_REQUIRED, Default, NodeCount, OrdinaryTopics, Trap, Usual
@@ -43,21 +43,21 @@ NODE_COUNT: Keys = {"when": CONDITION, "nodes": required(NUMBER), "one_for_each"
 
 def parse_defaults(file: Table, problems: Problems) -> list[Default]:
     """Return the entries of `defaults`."""
-    return [_default(entry, problems) for entry in table_entries(file, "defaults", DEFAULT, problems)]
+    return [_parse_default(entry, problems) for entry in table_entries(file, "defaults", DEFAULT, problems)]
 
 
-def _default(entry: Table, problems: Problems) -> Default:
-    question, if_so = optional_text(entry, "question") or "", optional_text(entry, "if_so") or ""
+def _parse_default(entry: Table, problems: Problems) -> Default:
+    question, if_so = text_or_empty(entry, "question"), text_or_empty(entry, "if_so")
     if if_so and not question:
         problems.add("`if_so` needs a `question`", place_of(entry, "if_so"), "write the question that checks the assumption")
-    doubted = texts_of(entry, "ask_for", problems)
-    if entry.get("builds") is not None and not doubted:
+    fields_to_ask = texts_of(entry, "ask_for", problems)
+    if entry.get("builds") is not None and not fields_to_ask:
         problems.add(
             "`builds` needs `ask_for`", place_of(entry, "builds"), "list the update fields that must not be assumed when a build is known"
         )
     return Default(
         says=text_of(entry, "says", problems),
-        values={} if doubted and entry.get("assume") is None else dict(_assumed(entry, problems)),
+        values={} if fields_to_ask and entry.get("assume") is None else dict(_parse_assumed_values(entry, problems)),
         when=parse_scope(entry, "when", problems),
         why=text_of(entry, "why", problems),
         source=text_of(entry, "source", problems),
@@ -69,20 +69,20 @@ def _default(entry: Table, problems: Problems) -> Default:
         by_design=flag_of(entry, "by_design", problems),
         rank=number_of(entry, "rank", problems),
         place=entry.place,
-        ask_for=tuple(name for name in doubted if is_field(name, place_of(entry, "ask_for"), problems)),
+        ask_for=tuple(name for name in fields_to_ask if is_field(name, place_of(entry, "ask_for"), problems)),
         builds=version_fields(entry, "builds", problems),
     )
 
 
 def _parse_warning(entry: Table, problems: Problems) -> Fix | None:
-    written = mapping_of(entry, "warning", problems)
-    if written is None:
+    warning = mapping_of(entry, "warning", problems)
+    if warning is None:
         return None
-    known_keys(written, FIX, problems)
-    return parse_fix(written, problems)
+    known_keys(warning, FIX, problems)
+    return parse_fix(warning, problems)
 
 
-def _assumed(entry: Table, problems: Problems) -> Iterator[tuple[str, Usual]]:
+def _parse_assumed_values(entry: Table, problems: Problems) -> Iterator[tuple[str, Usual]]:
     for key, node in pairs_of(entry, "assume", problems):
         if key.text in LISTINGS:
             if key.text == "nodes" or not isinstance(node, Scalar) or node.text != "none":
@@ -91,18 +91,18 @@ def _assumed(entry: Table, problems: Problems) -> Iterator[tuple[str, Usual]]:
         elif is_field(key.text, key.place, problems):
             if FIELDS[key.text].listing not in (None, "nodes"):
                 problems.add(f"`{key.text}` cannot be assumed", key.place, "defaults are about the deployment and its nodes")
-            yield key.text, _usual(key.text, node, problems)
+            yield key.text, _parse_usual_values(key.text, node, problems)
 
 
-def _usual(field: str, node: Node, problems: Problems) -> Usual:
+def _parse_usual_values(field: str, node: Node, problems: Problems) -> Usual:
     if isinstance(node, Table):
-        return _range(field, node, problems)
+        return _parse_range(field, node, problems)
     if isinstance(node, Scalar) and node.text == AS_REQUIRED.value:
         return AS_REQUIRED
     return tuple(value_of(field, item, problems) for item in (node.items if isinstance(node, Items) and node.items else [node]))
 
 
-def _range(field: str, node: Table, problems: Problems) -> Usual:
+def _parse_range(field: str, node: Table, problems: Problems) -> Usual:
     known_keys(node, ("from", "to"), problems)
     first, last = (number_of(node, key, problems) if required_scalar(node, key, problems) else 0 for key in ("from", "to"))
     if FIELDS[field].kind != "integer" or abs(last - first) > RANGE_MAX:
@@ -125,15 +125,15 @@ def parse_ordinary_topics(file: Table, problems: Problems) -> list[OrdinaryTopic
 
 def parse_traps(file: Table, problems: Problems) -> list[Trap]:
     """Return the entries of `traps`."""
-    return [_trap(entry, problems) for entry in table_entries(file, "traps", TRAP, problems)]
+    return [_parse_trap(entry, problems) for entry in table_entries(file, "traps", TRAP, problems)]
 
 
-def _trap(entry: Table, problems: Problems) -> Trap:
+def _parse_trap(entry: Table, problems: Problems) -> Trap:
     fields = texts_of(entry, "settled_by", problems)
     fault = None
-    if (written := mapping_of(entry, "fault", problems)) is not None:
-        known_keys(written, OPTION, problems)
-        fault = parse_option(written, problems)
+    if (fault_entry := mapping_of(entry, "fault", problems)) is not None:
+        known_keys(fault_entry, OPTION, problems)
+        fault = parse_option(fault_entry, problems)
         fields = fields or list(fault.facts)[:1]
     return Trap(
         fault=fault,

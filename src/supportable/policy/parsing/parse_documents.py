@@ -5,21 +5,11 @@ from __future__ import annotations
 from supportable.facts.dates import UNDATED, Dates, is_date
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Scalar, Table
-from supportable.policy.engine.clauses import (
-    CONFIDENCES,
-)
+from supportable.policy.engine.clauses import CONFIDENCES
 from supportable.policy.engine.documents import Document, LabNeed
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_matrices import dates_of
-from supportable.policy.parsing.parse_values import (
-    choice_of,
-    flag_of,
-    optional_text,
-    tables_of,
-    text_of,
-    text_or_empty,
-    texts_of,
-)
+from supportable.policy.parsing.parse_values import choice_of, flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import (
     ANY_TEXT,
     ANY_TEXTS,
@@ -71,9 +61,9 @@ def parse_document(entry: Table, problems: Problems) -> Document:
     known_keys(entry, DOCUMENT, problems)
     effective = parse_effective(entry, problems)
     for key in ("published", "not_before", "retrieved", "replaced"):
-        written = entry.get(key)
-        if isinstance(written, Scalar) and not _is_day_month_or_year(written.text):
-            problems.add(f"`{written.text}` is not a date", written.place, "write YYYY-MM-DD, YYYY-MM or YYYY")
+        node = entry.get(key)
+        if isinstance(node, Scalar) and not _is_day_month_or_year(node.text):
+            problems.add(f"`{node.text}` is not a date", node.place, "write YYYY-MM-DD, YYYY-MM or YYYY")
     current_on = text_or_empty(entry, "current_on")
     first_day = f"{current_on}-01-01"[:10]
     if current_on and not (_is_day_month_or_year(current_on) and is_date(first_day)):
@@ -111,16 +101,16 @@ def _parse_lab_need(entry: Table, problems: Problems) -> LabNeed:
 
 def parse_effective(entry: Table, problems: Problems) -> Dates:
     """Return the period of `effective: {from, until}`."""
-    written = entry.get("effective")
-    if written is None:
+    period = entry.get("effective")
+    if period is None:
         return UNDATED
-    if not isinstance(written, Table):
+    if not isinstance(period, Table):
         problems.add(
-            "`effective` must be a mapping", written.place, "write `effective: {from: 2026-01-01, until: 2026-12-31}`, or one of them"
+            "`effective` must be a mapping", period.place, "write `effective: {from: 2026-01-01, until: 2026-12-31}`, or one of them"
         )
         return UNDATED
-    known_keys(written, PERIOD, problems)
-    return dates_of(written, problems)
+    known_keys(period, PERIOD, problems)
+    return dates_of(period, problems)
 
 
 def _is_day_month_or_year(text: str) -> bool:

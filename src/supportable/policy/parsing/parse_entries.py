@@ -91,11 +91,11 @@ def facts_of(entry: Table, key: str, problems: Problems) -> dict[str, Value | Ab
     return {name.text: value_of(name.text, node, problems) for name, node in pairs if is_field(name.text, name.place, problems)}
 
 
-def check_placeholders(entry: Table, key: str, places: tuple[str, ...], problems: Problems) -> None:
+def check_placeholders(entry: Table, key: str, allowed: tuple[str, ...], problems: Problems) -> None:
     """Report a text that has other placeholders than these, or a stray brace."""
     node = entry.get(key)
     rest = node.text if isinstance(node, Scalar) else ""
-    for place in places:
-        rest = rest.replace(f"{{{place}}}", "")
+    for name in allowed:
+        rest = rest.replace(f"{{{name}}}", "")
     if "{" in rest or "}" in rest:
-        problems.add(f"`{key}` has an unknown placeholder", place_of(entry, key), f"use {', '.join(f'{{{place}}}' for place in places)}")
+        problems.add(f"`{key}` has an unknown placeholder", place_of(entry, key), f"use {', '.join(f'{{{name}}}' for name in allowed)}")

@@ -10,32 +10,26 @@ from __future__ import annotations
 from supportable.facts.dates import is_date
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Items, Node, Table
-from supportable.policy.engine.clauses import (
-    Example,
-)
-from supportable.policy.parsing.parse_values import (
-    optional_text,
-)
-from supportable.policy.parsing.shapes import (
-    EXAMPLE,
-    Keys,
-    several,
-)
+from supportable.policy.engine.clauses import Example
+from supportable.policy.parsing.parse_values import optional_text
+from supportable.policy.parsing.shapes import EXAMPLE, Keys, several
 
 EXAMPLES: Keys = dict.fromkeys(("holds", "fails", "unknown", "not-applicable"), several(EXAMPLE))
 
 
 def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
     """Return the examples of a clause."""
-    written = entry.get("examples")
-    if written is None:
+    by_outcome = entry.get("examples")
+    if by_outcome is None:
         return ()
-    if not isinstance(written, Table):
-        problems.add("`examples` must be a mapping", written.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments")
+    if not isinstance(by_outcome, Table):
+        problems.add(
+            "`examples` must be a mapping", by_outcome.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments"
+        )
         return ()
-    known_keys(written, EXAMPLES, problems)
+    known_keys(by_outcome, EXAMPLES, problems)
     examples: list[Example] = []
-    for kind, node in written.pairs:
+    for kind, node in by_outcome.pairs:
         if not isinstance(node, Items):
             problems.add(f"`{kind.text}` must be a list of deployments", node.place, "write `- {field: value, ...}`")
             continue

@@ -1,4 +1,4 @@
-"""Parses the vocabulary key `exports`."""
+"""Parses the vocabulary key `exports`: the column headers by which the exports of inventory tools are recognised and read."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ import re
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parsing.parse_entries import table_entries
-from supportable.policy.parsing.parse_values import mapping_of, optional_text, text_of, texts_of
+from supportable.policy.parsing.parse_values import mapping_of, mapping_or_empty, optional_text, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import PAIRS, TEXT, TEXTS, Keys, mapping, required
 from supportable.policy.tables.exports import ROLES, Export, HostSheet
 
-_OF_ALL_ROWS = ("hypervisor", "system", "product")
+_KEYS_FOR_ALL_ROWS = ("hypervisor", "system", "product")
 _HOST_COLUMNS = ("column", "matches", "version")
 
 _HEADERS: Keys = dict.fromkeys(ROLES, TEXTS)
@@ -20,7 +20,7 @@ EXPORT: Keys = {
     "name": TEXT,
     "headers": mapping(_HEADERS),
     "signs": TEXTS,
-    **dict.fromkeys(_OF_ALL_ROWS, TEXT),
+    **dict.fromkeys(_KEYS_FOR_ALL_ROWS, TEXT),
     "aliases": PAIRS,
     "hosts": mapping(_HOSTS),
     "managed": PAIRS,
@@ -35,42 +35,41 @@ EXPORT: Keys = {
 
 def parse_exports(file: Table, problems: Problems) -> list[Export]:
     """Return the entries of `exports`."""
-    return [_export(entry, problems) for entry in table_entries(file, "exports", EXPORT, problems)]
+    return [_parse_export(entry, problems) for entry in table_entries(file, "exports", EXPORT, problems)]
 
 
-def _export(entry: Table, problems: Problems) -> Export:
-    nothing = Table([], entry.place)
-    headers = mapping_of(entry, "headers", problems) or nothing
-    aliases = mapping_of(entry, "aliases", problems) or nothing
-    managed = mapping_of(entry, "managed", problems) or nothing
+def _parse_export(entry: Table, problems: Problems) -> Export:
+    headers = mapping_or_empty(entry, "headers", problems)
+    aliases = mapping_or_empty(entry, "aliases", problems)
+    managed = mapping_or_empty(entry, "managed", problems)
     known_keys(headers, _HEADERS, problems)
     signs = tuple(texts_of(entry, "signs", problems))
     if not all(any(map(str.isalpha, sign)) for sign in signs):
         problems.add("a sign needs letters", place_of(entry, "signs"), "write the start of a header that only this tool has")
-    for key in (*_OF_ALL_ROWS, "hosts"):
+    for key in (*_KEYS_FOR_ALL_ROWS, "hosts"):
         if entry.get(key) is not None and not signs:
             problems.add(f"`{key}` needs `signs`", place_of(entry, key), "write the start of a header that only this tool has")
-    shared = mapping_of(entry, "shared_versions", problems) or Table([], entry.place)
+    versions = mapping_or_empty(entry, "shared_versions", problems)
     return Export(
-        name=text_of(entry, "name", problems) if managed.pairs else optional_text(entry, "name") or "",
+        name=text_of(entry, "name", problems) if managed.pairs else text_or_empty(entry, "name"),
         headers={role.text: tuple(texts_of(headers, role.text, problems)) for role, _ in headers.pairs},
         signs=signs,
         hypervisor=optional_text(entry, "hypervisor"),
         system=optional_text(entry, "system"),
         product=optional_text(entry, "product"),
         aliases={alias.text: text_of(aliases, alias.text, problems) for alias, _ in aliases.pairs},
-        hosts=_hosts(entry, problems),
+        hosts=_parse_host_sheets(entry, problems),
         managed={header.text: tuple(texts_of(managed, header.text, problems)) for header, _ in managed.pairs},
-        build_cells=_pattern(entry, "build_cells", 1, problems),
-        version_cells=_pattern(entry, "version_cells", 2, problems),
-        exact_cells=_pattern(entry, "exact_cells", 1, problems),
-        shared_versions={version.text: text_of(shared, version.text, problems) for version, _ in shared.pairs},
+        build_cells=_parse_pattern(entry, "build_cells", 1, problems),
+        version_cells=_parse_pattern(entry, "version_cells", 2, problems),
+        exact_cells=_parse_pattern(entry, "exact_cells", 1, problems),
+        shared_versions={version.text: text_of(versions, version.text, problems) for version, _ in versions.pairs},
         other_things=tuple(texts_of(entry, "other_things", problems)),
         second_things=tuple(texts_of(entry, "second_things", problems)),
     )
 
 
-def _pattern(entry: Table, key: str, groups: int, problems: Problems) -> re.Pattern[str] | None:
+def _parse_pattern(entry: Table, key: str, groups: int, problems: Problems) -> re.Pattern[str] | None:
     text = optional_text(entry, key)
     try:
         pattern = re.compile(text) if text else None
@@ -82,7 +81,7 @@ def _pattern(entry: Table, key: str, groups: int, problems: Problems) -> re.Patt
     return pattern
 
 
-def _hosts(entry: Table, problems: Problems) -> tuple[HostSheet, ...]:
+def _parse_host_sheets(entry: Table, problems: Problems) -> tuple[HostSheet, ...]:
     hosts = mapping_of(entry, "hosts", problems)
     if hosts is None:
         return ()

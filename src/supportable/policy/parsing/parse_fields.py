@@ -17,7 +17,17 @@ from supportable.files.yaml_nodes import Scalar, Table
 from supportable.policy.parsing.parse_collect import COLLECT, parse_collect
 from supportable.policy.parsing.parse_moves import CHANGE
 from supportable.policy.parsing.parse_names import OWN_VALUE, VALUE_NAMES, entries_of, identifier
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, mappings_of, optional_text, text_of, text_or_empty, texts_of
+from supportable.policy.parsing.parse_values import (
+    choice_of,
+    flag_of,
+    mapping_of,
+    mapping_or_empty,
+    mappings_of,
+    optional_text,
+    text_of,
+    text_or_empty,
+    texts_of,
+)
 from supportable.policy.parsing.shapes import ANY_TEXT, ANY_TEXTS, TEXT, Keys, by_name, choice, either, mapping, one_or_several, required
 
 FIELD_KINDS = ("boolean", "integer", "version", "date", "text", "name")
@@ -56,7 +66,7 @@ def parse_field(key: Scalar, entry: Table, problems: Problems) -> Field:
     if not _FIELD_NAME.fullmatch(key.text) or key.text == "nodes.name":
         hint = f"write GROUP.some_words, where GROUP is one of {', '.join(GROUPS)}"
         problems.add(f"`{key.text}` is not a valid field name", key.place, hint)
-    kind = one_of(text_of(entry, "kind", problems), FIELD_KINDS, entry, "kind", problems)
+    kind = choice_of(entry, "kind", FIELD_KINDS, problems)
     has_values = any(entry.get(name) is not None for name in ("values", "families", "like"))
     if kind and has_values != (kind == "name"):
         problems.add("a field has `values` if and only if its kind is `name`", entry.place, "write `kind: name` and `values: [one, two]`")
@@ -121,11 +131,11 @@ def check_other_fields(field: Field, entry: Table, problems: Problems) -> None:
         problems.add(f"`{field.like}` is not a field with its own values", place_of(entry, "like"), hint)
         return
     releases = like.values if like and like.ordered else ()
-    for first in field.takes or ():
-        if first in releases:
+    for first_release in field.takes or ():
+        if first_release in releases:
             continue
-        hint = near(first, releases, "`from` names releases of the field under `like`")
-        problems.add(f"`{first}` is not a release of that field", place_of(entry, "from"), hint)
+        hint = near(first_release, releases, "`from` names releases of the field under `like`")
+        problems.add(f"`{first_release}` is not a release of that field", place_of(entry, "from"), hint)
 
 
 def parse_listings(file: Table, problems: Problems) -> Iterator[tuple[str, ListingKind]]:
@@ -139,7 +149,7 @@ def parse_listings(file: Table, problems: Problems) -> Iterator[tuple[str, Listi
 
 def parse_order(file: Table, problems: Problems) -> dict[str, list[str]]:
     """Return the lists under `order`: the names of fields under `fields`, and its values or families under the name of a field."""
-    order = mapping_of(file, "order", problems) or Table([], file.place)
+    order = mapping_or_empty(file, "order", problems)
     return {key.text: texts_of(order, key.text, problems) for key, _ in order.pairs}
 
 

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from supportable.files.yaml_checks import Problems, known_keys, one_of
+from supportable.files.yaml_checks import Problems, known_keys
 from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix, FixesFor, Impact
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import is_field, pairs_of
 from supportable.policy.parsing.parse_moves import parse_value_list
-from supportable.policy.parsing.parse_values import optional_text, tables_of, text_of
+from supportable.policy.parsing.parse_values import optional_choice, optional_text, tables_of, text_of
 from supportable.policy.parsing.shapes import CONDITION, PAIRS, TEXT, Keys, choice, described, entries, required
 
 _IMPACTS = tuple(impact.value for impact in Impact)
@@ -28,27 +28,25 @@ BESIDE_FIX: Keys = {
 
 def parse_impact(entry: Table, problems: Problems) -> Impact | None:
     """Return an entry's `impact`, or `None` if it states none."""
-    if entry.get("impact") is None:
-        return None
-    word = one_of(text_of(entry, "impact", problems), _IMPACTS, entry, "impact", problems)
-    return Impact(word) if word in _IMPACTS else None
+    word = optional_choice(entry, "impact", _IMPACTS, problems)
+    return Impact(word) if word else None
 
 
 def parse_effects(entry: Table, problems: Problems, inherited: Effects = NOT_STATED) -> Effects:
     """Return the effects of an entry's fix. What it does not state is `inherited`."""
-    written = [key for key in _EFFECTS if entry.get(key) is not None]
-    if written and entry.get("fix") is None and entry.get("move") is None:
-        problems.add(f"`{written[0]}` describes a fix, but there is none", entry.place, "add `fix:`")
+    present_keys = [key for key in _EFFECTS if entry.get(key) is not None]
+    if present_keys and entry.get("fix") is None and entry.get("move") is None:
+        problems.add(f"`{present_keys[0]}` describes a fix, but there is none", entry.place, "add `fix:`")
     effects = inherited
-    if "sets" in written:
+    if "sets" in present_keys:
         sets = []
         for field, values in pairs_of(entry, "sets", problems):
             if is_field(field.text, field.place, problems):
                 sets.append((field.text, parse_value_list(field.text, values, f"`{field.text}`", problems)))
         effects = effects._replace(sets=tuple(sets))
-    if "impact" in written:
+    if "impact" in present_keys:
         effects = effects._replace(impact=parse_impact(entry, problems))
-    if "first" in written:
+    if "first" in present_keys:
         effects = effects._replace(first=text_of(entry, "first", problems))
     return effects
 
@@ -72,7 +70,7 @@ def parse_fixes_for(entry: Table, general: Effects, problems: Problems) -> Fixes
 
 
 def _begin_with_move(fix: Fix, move: str | None) -> Fix:
-    """Return a fix with its rule's `move` before it. `none` leaves the move alone."""
+    """Return a fix that begins with its rule's `move`. The text `none` means that the move is the whole fix."""
     if not move or fix.text.startswith(move):
         return fix
     return fix._replace(text=move if fix.text == "none" else f"{move} {fix.text}")

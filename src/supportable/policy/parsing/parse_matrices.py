@@ -13,13 +13,22 @@ from supportable.facts.conditions import Is, Matrix, Order, Present, Row
 from supportable.facts.dates import NO_DATE, UNDATED, Dates, add_days, is_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import UNKNOWN
-from supportable.files.yaml_checks import Problems, known_keys, one_of, place_of
+from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.policy.engine.clauses import Citation
 from supportable.policy.parsing.parse_conditions import IF_EMPTY
 from supportable.policy.parsing.parse_entries import number_of
 from supportable.policy.parsing.parse_release_dates import ROWS_FROM, parse_cell, parse_rows_from
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, optional_text, tables_of, text_of, texts_of
+from supportable.policy.parsing.parse_values import (
+    choice_of,
+    flag_of,
+    mapping_of,
+    optional_choice,
+    optional_text,
+    tables_of,
+    text_of,
+    texts_of,
+)
 from supportable.policy.parsing.shapes import (
     ANY_TEXTS,
     DAY,
@@ -88,12 +97,11 @@ def parse_matrices(files: Iterable[Node], releases: Sequence[DatedRelease], prob
             continue
         known_keys(file, MATRIX, problems)
         name, document = text_of(file, "matrix", problems), text_of(file, "document", problems)
-        unlisted = one_of(text_of(file, "unlisted", problems), IF_EMPTY, file, "unlisted", problems)
+        unlisted = choice_of(file, "unlisted", IF_EMPTY, problems)
         text_of(file, "unlisted_why", problems)  # It is required, but not stored.
-        after = "" if file.get("after_until") is None else text_of(file, "after_until", problems)
-        lapses = one_of(after, AFTER_UNTIL, file, "after_until", problems) == "lapses"
+        lapses = optional_choice(file, "after_until", AFTER_UNTIL, problems) == "lapses"
         columns = texts_of(file, "columns", problems)
-        rows = [*parse_rows_from(file, columns, releases, problems), *_monthly_rows(file, columns, problems)]
+        rows = [*parse_rows_from(file, columns, releases, problems), *_generate_monthly_rows(file, columns, problems)]
         for entry in tables_of(file, "rows", problems, optional=bool(rows) or file.get("rows_from") is not None):
             row, hashes = _parse_row(entry, columns, problems)
             rows.append(row)
@@ -105,7 +113,7 @@ def parse_matrices(files: Iterable[Node], releases: Sequence[DatedRelease], prob
     return Tables(tuple(matrices), tuple(citations), tuple(sentences), life_cycles)
 
 
-def _monthly_rows(file: Table, columns: Sequence[str], problems: Problems) -> list[Row]:
+def _generate_monthly_rows(file: Table, columns: Sequence[str], problems: Problems) -> list[Row]:
     """Return a row for each release that is named YYMM. It lasts from that month to the end of the month that is `months` later."""
     entry = mapping_of(file, "monthly_rows", problems)
     if entry is None:
@@ -136,13 +144,13 @@ def _parse_row(entry: Table, columns: list[str], problems: Problems) -> tuple[Ro
     known_keys(entry, (*columns, *ROW), problems)
     cells: list[Is | Order | Present | None] = []
     for column in columns:
-        written = entry.get(column)
-        is_any = isinstance(written, Scalar) and written.text == "any"
+        node = entry.get(column)
+        is_any = isinstance(node, Scalar) and node.text == "any"
         # The type check reports a column that is no field.
-        if written is None or is_any or column not in FIELDS:
+        if node is None or is_any or column not in FIELDS:
             cells.append(None)
         else:
-            cells.append(parse_cell(column, written, problems))
+            cells.append(parse_cell(column, node, problems))
     row = Row(
         id=text_of(entry, "id", problems),
         cells=tuple(cells),
@@ -156,11 +164,11 @@ def dates_of(entry: Table, problems: Problems) -> Dates:
     """Parse the dates of an entry. Each is a whole day, and a period must not end before it begins."""
     days: list[str | None] = []
     for key in _DATE_KEYS:
-        written = optional_text(entry, key)
-        if written is not None and not is_date(written):
-            problems.add(f"`{written}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")
-            written = None
-        days.append(written)
+        day = optional_text(entry, key)
+        if day is not None and not is_date(day):
+            problems.add(f"`{day}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")
+            day = None
+        days.append(day)
     since, until, published, withdrawn = days
     if until == NO_DATE:
         # A reference to an end that is not announced.

@@ -18,7 +18,7 @@ from supportable.files.yaml_checks import Problems, known_keys, near, required_s
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.policy.parsing.parse_conditions import parse_condition, parse_test
 from supportable.policy.parsing.parse_entries import is_field
-from supportable.policy.parsing.parse_values import mapping_of, mappings_of, tables_of, text_of
+from supportable.policy.parsing.parse_values import mapping_of, mapping_or_empty, mappings_of, tables_of, text_of
 from supportable.policy.parsing.shapes import ANY_TEXT, ANY_TEXTS, TEXT, Keys, by_name, choice
 from supportable.policy.tables.moves import KINDS_OF_WORK, FieldChange, Move, Rule
 
@@ -44,8 +44,8 @@ def parse_changes(file: Table, problems: Problems) -> list[FieldChange]:
         change = mapping_of(field, "change", problems)
         if change is None or name.text not in FIELDS:
             continue
-        written = change.get("usual")
-        usual = () if written is None else parse_value_list(name.text, written, "`usual`", problems)
+        usual_node = change.get("usual")
+        usual = () if usual_node is None else parse_value_list(name.text, usual_node, "`usual`", problems)
         if change.get("given") is None:
             known_keys(change, CHANGE, problems)
             changes.append(FieldChange(name.text, parse_move(name, change, KINDS_OF_WORK, problems), usual=usual))
@@ -102,15 +102,13 @@ def parse_move(field: Scalar, entry: Table, kinds: Collection[str], problems: Pr
 
 def _parse_successors(field: str, entry: Table, problems: Problems) -> tuple[tuple[str, str], ...]:
     """Parse which family of releases may follow another, as in `successors: {centos: rhel}`."""
-    written = mapping_of(entry, "successors", problems)
-    if written is None:
-        return ()
+    mapping = mapping_or_empty(entry, "successors", problems)
     families = FIELDS[field].family_names
-    successors = tuple((old.text, text_of(written, old.text, problems)) for old, _ in written.pairs)
+    successors = tuple((old.text, text_of(mapping, old.text, problems)) for old, _ in mapping.pairs)
     for pair in successors:
         for name in pair:
             if name not in families:
-                problems.add(f"`{field}` has no family `{name}`", written.place, near(name, families, "write `{FAMILY: FAMILY}`"))
+                problems.add(f"`{field}` has no family `{name}`", mapping.place, near(name, families, "write `{FAMILY: FAMILY}`"))
     return successors
 
 
@@ -125,33 +123,33 @@ def parse_value_list(field: str, node: Node, what: str, problems: Problems) -> t
 
 def yes_of(node: Table, key: str, hint: str, problems: Problems) -> bool:
     """Return whether a key is `true`; a missing key is false."""
-    written = node.get(key)
-    if written is None:
+    flag = node.get(key)
+    if flag is None:
         return False
-    if not (isinstance(written, Scalar) and written.text in ("true", "false")):
-        problems.add(f"`{key}` must be true or false", written.place, hint)
+    if not (isinstance(flag, Scalar) and flag.text in ("true", "false")):
+        problems.add(f"`{key}` must be true or false", flag.place, hint)
         return False
-    return written.text == "true"
+    return flag.text == "true"
 
 
 def _parse_recorded_change(node: Table, problems: Problems) -> str:
-    written, kinds = node.get("records"), FIELDS["changes.change"].values
-    if written is None:
+    change, kinds = node.get("records"), FIELDS["changes.change"].values
+    if change is None:
         return ""
-    if isinstance(written, Scalar) and written.text in kinds:
-        return written.text
-    text = written.text if isinstance(written, Scalar) else ""
-    problems.add(f"unknown change `{text}`", written.place, near(text, kinds, f"changes: {', '.join(kinds)}"))
+    if isinstance(change, Scalar) and change.text in kinds:
+        return change.text
+    text = change.text if isinstance(change, Scalar) else ""
+    problems.add(f"unknown change `{text}`", change.place, near(text, kinds, f"changes: {', '.join(kinds)}"))
     return ""
 
 
 def field_list(node: Table, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the fields that a key lists."""
-    written = node.get(key)
-    if written is None:
+    listed = node.get(key)
+    if listed is None:
         return ()
-    if not isinstance(written, Items):
-        problems.add(f"`{key}` must be a list of fields", written.place, f"write `{key}: [FIELD, FIELD]`")
+    if not isinstance(listed, Items):
+        problems.add(f"`{key}` must be a list of fields", listed.place, f"write `{key}: [FIELD, FIELD]`")
         return ()
-    names = [item for item in written.items if isinstance(item, Scalar)]
+    names = [item for item in listed.items if isinstance(item, Scalar)]
     return tuple(name.text for name in names if is_field(name.text, name.place, problems))

@@ -17,7 +17,17 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import ISSUER, SERIES, Family, Name
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Items, Scalar, Table, as_list
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, mappings_of, optional_text, text_of, text_or_empty, texts_of
+from supportable.policy.parsing.parse_values import (
+    flag_of,
+    mapping_of,
+    mapping_or_empty,
+    mappings_of,
+    optional_text,
+    text_of,
+    text_or_empty,
+    text_pairs_of,
+    texts_of,
+)
 from supportable.policy.parsing.shapes import (
     ANY_TEXT,
     ANY_TEXTS,
@@ -35,21 +45,21 @@ from supportable.policy.parsing.shapes import (
 
 RELEASE = "{release}"
 
-_ID = re.compile(r"[a-z0-9]+(?:[-._][a-z0-9]+)*")
+_IDENTIFIER = re.compile(r"[a-z0-9]+(?:[-._][a-z0-9]+)*")
 _RESERVED = ("none", "true", "false", "any", "null")
 _PRODUCT, _PRODUCT_RELEASE = "workload.product", "workload.release"
 _NUMBER_KEYS = {"minor_field": ("integer", SERIES), "version_field": ("version", SERIES * 2)}
 """The keys that say which field takes a part of a written release number: the kind of that field, and the mark in `Name.implies`."""
-_OF_SERIES = ("secondary", "listed_in")
+_SERIES_KEYS = ("secondary", "listed_in")
 """The further keys that are stored with the name of a family."""
 
-_NAMING: Keys = {"name": TEXT, "full_name": TEXT, "aliases": ANY_TEXTS}
-ISSUER_NAMES: Keys = {**_NAMING, "name": required(TEXT)}
+_NAME_KEYS: Keys = {"name": TEXT, "full_name": TEXT, "aliases": ANY_TEXTS}
+ISSUER_NAMES: Keys = {**_NAME_KEYS, "name": required(TEXT)}
 
-_OF_VALUE: Keys = {**_NAMING, "formerly": ANY_TEXTS, "implies": by_name(ANY_TEXT)}
-VALUE_NAMES: Keys = {**_OF_VALUE, "name": required(TEXT)}
+_VALUE_KEYS: Keys = {**_NAME_KEYS, "formerly": ANY_TEXTS, "implies": by_name(ANY_TEXT)}
+VALUE_NAMES: Keys = {**_VALUE_KEYS, "name": required(TEXT)}
 """The keys of an entry under the `names` of a field."""
-OWN_VALUE: Keys = {"id": required(TEXT), **_OF_VALUE}
+OWN_VALUE: Keys = {"id": required(TEXT), **_VALUE_KEYS}
 """The keys of an entry under the `values` of a field."""
 VALUE: Keys = {**OWN_VALUE, "built_on": TEXT, "numbers": ANY_TEXTS, "secondary": FLAG}
 
@@ -58,11 +68,11 @@ DATING: Keys = {"row": TEXT, "with": PAIRS, "out": TEXT, "short_term": FLAG, "en
 """The keys of a release that `parse_release_dates` reads."""
 RELEASE_SHOWN_AS: Keys = {"build": TEXT, "functional_level": TEXT}
 FAMILY_SHOWN_AS: Keys = {"os_release": ANY_TEXTS}
-_RELEASE: Keys = {"release": TEXT, "id": TEXT, **_NAMING, **DATING, "shown_as": mapping(RELEASE_SHOWN_AS)}
+_RELEASE: Keys = {"release": TEXT, "id": TEXT, **_NAME_KEYS, **DATING, "shown_as": mapping(RELEASE_SHOWN_AS)}
 FAMILY: Keys = {
     "family": required(TEXT),
     "prefix": ANY_TEXT,
-    **_NAMING,
+    **_NAME_KEYS,
     **dict.fromkeys(_NUMBER_KEYS, TEXT),
     "secondary": FLAG,
     "listed_in": TEXT,
@@ -82,16 +92,16 @@ class Values(NamedTuple):
 
 def parse_issuer(file: Table, issuer: str, problems: Problems) -> list[Name]:
     """Return the name of the pack's issuer, if the file gives one."""
-    named = mapping_of(file, "issuer", problems)
-    if named is None:
+    entry = mapping_of(file, "issuer", problems)
+    if entry is None:
         return []
-    known_keys(named, ISSUER_NAMES, problems)
-    return [_parse_name(ISSUER, issuer, named, problems)]
+    known_keys(entry, ISSUER_NAMES, problems)
+    return [_parse_name(ISSUER, issuer, entry, problems)]
 
 
 def parse_values(file: Table, problems: Problems) -> Iterator[Values]:
     """Yield each entry of `values`."""
-    values = mapping_of(file, "values", problems) or Table([], file.place)
+    values = mapping_or_empty(file, "values", problems)
     for key, _ in values.pairs:
         if key.text not in FIELDS or FIELDS[key.text].kind != "name":
             hint = near(key.text, FIELDS, "a new field lists its own `values` under `fields:`")
@@ -109,7 +119,7 @@ def parse_values(file: Table, problems: Problems) -> Iterator[Values]:
 
 
 def _without_names(keys: Keys) -> list[str]:
-    return [key for key in keys if key not in (*_NAMING, *_NUMBER_KEYS, *_OF_SERIES)]
+    return [key for key in keys if key not in (*_NAME_KEYS, *_NUMBER_KEYS, *_SERIES_KEYS)]
 
 
 def _has_only_dates(family: Table) -> bool:
@@ -117,12 +127,12 @@ def _has_only_dates(family: Table) -> bool:
     if family.get("document") is None:
         return False
     entries = (family, *entries_of(family, "releases", "release", Problems()))
-    return not any(entry.get(key) for entry in entries for key in _NAMING)
+    return not any(entry.get(key) for entry in entries for key in _NAME_KEYS)
 
 
 def release_id(family: Table, release: Table) -> str:
     """Return the value that the entry for a release stands for."""
-    return optional_text(release, "id") or prefix_of(family) + (text_or_empty(release, "release"))
+    return optional_text(release, "id") or prefix_of(family) + text_or_empty(release, "release")
 
 
 def prefix_of(family: Table) -> str:
@@ -140,30 +150,27 @@ def parse_own_names(field: str, entry: Table, problems: Problems) -> Iterator[Na
         if len(value.pairs) > 1:
             yield _parse_name(field, text_or_empty(value, "id"), value, problems)
     allowed = ("none", "true", "false") if FIELDS[field].kind == "boolean" else ("none",)
-    known_keys(mapping_of(entry, "names", Problems()) or Table([], entry.place), allowed, problems)
-    for key, named in mappings_of(entry, "names", problems):
-        known_keys(named, VALUE_NAMES, problems)
-        yield _parse_name(field, key.text, named, problems)
+    known_keys(mapping_or_empty(entry, "names", Problems()), allowed, problems)
+    for key, name_entry in mappings_of(entry, "names", problems):
+        known_keys(name_entry, VALUE_NAMES, problems)
+        yield _parse_name(field, key.text, name_entry, problems)
 
 
-def entries_of(table: Table, key: str, short: str, problems: Problems) -> list[Table]:
-    """Return the mappings of a list. A plain string is short for a mapping with that string under the key `short`."""
+def entries_of(table: Table, key: str, shorthand_key: str, problems: Problems) -> list[Table]:
+    """Return the mappings of a list. A plain string is short for a mapping with that string under the key `shorthand_key`."""
     node = table.get(key)
     items = as_list(node)
     if any(isinstance(item, Items) for item in items):
         problems.add(f"an entry of `{key}` must be a text or a mapping", place_of(table, key))
-    written = (item for item in items if not isinstance(item, Items))
-    return [item if isinstance(item, Table) else Table([(Scalar(short, item.place), item)], item.place) for item in written]
+    valid_items = (item for item in items if not isinstance(item, Items))
+    return [item if isinstance(item, Table) else Table([(Scalar(shorthand_key, item.place), item)], item.place) for item in valid_items]
 
 
 def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
     """Return a text, reporting it if it is not a valid identifier."""
-    if text in _RESERVED or (text and not _ID.fullmatch(text)):
-        problems.add(
-            f"`{text}` is not a valid identifier",
-            place_of(entry, key),
-            f"use lower-case letters, digits, `-` and `.`, and not {', '.join(_RESERVED)}",
-        )
+    if text in _RESERVED or (text and not _IDENTIFIER.fullmatch(text)):
+        hint = f"use lower-case letters, digits, `-` and `.`, and not {', '.join(_RESERVED)}"
+        problems.add(f"`{text}` is not a valid identifier", place_of(entry, key), hint)
     return text
 
 
@@ -171,7 +178,7 @@ def _parse_single_value(field: str, entry: Table, problems: Problems) -> Values:
     known_keys(entry, VALUE, problems)
     value = identifier(text_of(entry, "id", problems), entry, "id", problems)
     family = Family(field, value if FIELDS[field].ordered else "", (value,), text_or_empty(entry, "built_on"))
-    is_named = any(entry.get(key) is not None for key in (*_OF_VALUE, "secondary"))
+    is_named = any(entry.get(key) is not None for key in (*_VALUE_KEYS, "secondary"))
     return Values(family, [_parse_name(field, value, entry, problems)] if is_named else [], entry)
 
 
@@ -191,7 +198,7 @@ def _parse_family(field: str, entry: Table, problems: Problems) -> Values:
             f"a family needs `releases`, and {RELEASE} in its name", entry.place, 'write `name: "Acme {release}", releases: ["7"]`'
         )
     series = _parse_series(field, family, prefix, entry, problems) if name_patterns else None
-    for key in _OF_SERIES:
+    for key in _SERIES_KEYS:
         if series is None and entry.get(key) is not None:
             problems.add(f"a family with `{key}` needs a `name`", place_of(entry, key), 'write `name: "Acme {release}"`')
     values: list[str] = []
@@ -203,7 +210,7 @@ def _parse_family(field: str, entry: Table, problems: Problems) -> Values:
         # A further entry that has `with` is about an update or an edition of the same release, and defines no new value.
         if value not in values or release.get("with") is None:
             values.append(value)
-        if any(release.get(naming) is not None for naming in _NAMING):
+        if any(release.get(name_key) is not None for name_key in _NAME_KEYS):
             names.append(_parse_name(field, value, release, problems, series))
     if series is not None:
         names.append(series)
@@ -212,7 +219,7 @@ def _parse_family(field: str, entry: Table, problems: Problems) -> Values:
 
 
 def _parse_series(field: str, family: str, prefix: str, entry: Table, problems: Problems) -> Name:
-    named = _parse_name(field, prefix + SERIES, entry, problems)
+    name = _parse_name(field, prefix + SERIES, entry, problems)
     implies = [(_PRODUCT, family)] if field == _PRODUCT_RELEASE else []
     for key, (kind, mark) in _NUMBER_KEYS.items():
         target = optional_text(entry, key)
@@ -222,10 +229,10 @@ def _parse_series(field: str, family: str, prefix: str, entry: Table, problems: 
             problems.add(
                 f"`{target}` is not a field of the kind `{kind}`", place_of(entry, key), near(target, FIELDS, "use a field of that kind")
             )
-    return named._replace(
-        short=named.short.replace(RELEASE, SERIES),
-        full=named.full.replace(RELEASE, SERIES),
-        aliases=tuple(alias.replace(RELEASE, SERIES) for alias in named.aliases),
+    return name._replace(
+        short=name.short.replace(RELEASE, SERIES),
+        full=name.full.replace(RELEASE, SERIES),
+        aliases=tuple(alias.replace(RELEASE, SERIES) for alias in name.aliases),
         implies=tuple(implies),
         listed_in=text_or_empty(entry, "listed_in"),
     )
@@ -239,10 +246,9 @@ def _parse_name(field: str, value: str, entry: Table, problems: Problems, series
         short = full = text_of(entry, "name", problems)
     aliases, formerly = (tuple(" ".join(name.split()) for name in texts_of(entry, key, problems)) for key in ("aliases", "formerly"))
     full = optional_text(entry, "full_name") or full
-    if any(sign in name for name in (short, full, *aliases, *formerly) for sign in "|;*"):
+    if any(character in name for name in (short, full, *aliases, *formerly) for character in "|;*"):
         problems.add("a name cannot contain `|`, `;` or `*`", entry.place, "write each other name as an item of `aliases`")
-    implied = mapping_of(entry, "implies", problems) or Table([], entry.place)
-    implies = tuple((key.text, text_of(implied, key.text, problems)) for key, _ in implied.pairs)
+    implies = text_pairs_of(entry, "implies", problems)
     numbers = tuple(texts_of(entry, "numbers", problems))
     return Name(field, value, short, full, aliases, implies, formerly, numbers, secondary=flag_of(entry, "secondary", problems))
 

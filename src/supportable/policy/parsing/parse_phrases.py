@@ -34,80 +34,94 @@ from supportable.policy.folders.pack_files import BASE
 from supportable.policy.parsing.parse_conditions import parse_scope, parse_topics
 from supportable.policy.parsing.parse_moves import CHANGE
 from supportable.policy.parsing.parse_topic_fields import lasting_values
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, mappings_of, optional_text, tables_of, text_of, texts_of
+from supportable.policy.parsing.parse_values import (
+    choice_of,
+    flag_of,
+    mapping_or_empty,
+    mappings_of,
+    optional_flag,
+    tables_of,
+    text_if_present,
+    text_of,
+    text_or_empty,
+    texts_of,
+)
 from supportable.policy.parsing.shapes import ANYTHING, Keys, mapping, required
 
 _FACTOR = re.compile(r"\$[1-9]|\$nodes|\d{1,9}")
 _FIRST_SLOT = Formula((("$1",),))
-_RELEASES = ("nodes.os.release", "workload.release")
+_RELEASE_FIELDS = ("nodes.os.release", "workload.release")
 
 _CONTEXT: Keys = dict.fromkeys(("when", "near", "unless", "also", "sets", "uses", "clustered", "matches", "not"), ANYTHING)
-_OF_WORDS: Keys = {**_CONTEXT, **dict.fromkeys(("implies", "denied", "differ", "cue", "weak"), ANYTHING)}
+_PHRASE_KEYS: Keys = {**_CONTEXT, **dict.fromkeys(("implies", "denied", "differ", "cue", "weak"), ANYTHING)}
 TOPIC: Keys = {
     "name": required(ANYTHING),
     **dict.fromkeys(("formerly", "kind", "like", "runs_on", "question", "means", "ordinary", "includes", "phrases"), ANYTHING),
     "change": mapping(CHANGE),
-    **_OF_WORDS,
+    **_PHRASE_KEYS,
 }
-PHRASE: Keys = {"say": required(ANYTHING), **_OF_WORDS, **dict.fromkeys(("reads_as", "release_of", "unknown"), ANYTHING)}
+PHRASE: Keys = {"say": required(ANYTHING), **_PHRASE_KEYS, **dict.fromkeys(("reads_as", "release_of", "unknown"), ANYTHING)}
 IMPLIED: Keys = {**_CONTEXT, **dict.fromkeys(("because", "provided", "tries", "alone"), ANYTHING)}
 PAIR: Keys = {"pair": ANYTHING, "keeps": required(ANYTHING), "other": ANYTHING, **_CONTEXT}
 PART: Keys = {
     "say": required(ANYTHING),
     **dict.fromkeys(("when", "near", "unless", "also", "uses", "implies", "denied", "cue", "unknown", "key_for", "matches"), ANYTHING),
 }
-_KEYS = {"topics": TOPIC, "parts": PART, "phrases": PHRASE, "implied": IMPLIED, "pairs": PAIR}
+_KEYS_BY_TABLE = {"topics": TOPIC, "parts": PART, "phrases": PHRASE, "implied": IMPLIED, "pairs": PAIR}
 
 
 def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
-    """Return the words of a file's topics, and its `phrases`."""
-    reader = _Reader(file, problems)
+    """Return the phrases that name a file's topics, and its `phrases`, each with the words under which it is indexed."""
+    reader = _PhraseReader(file, problems)
     phrases = []
     for name, entry in mappings_of(file, "topics", Problems()):
         phrase = reader.phrase(entry, "topics")
         topic = USES + name.text
         if phrase.say and topic in TOPICS:
-            phrases.append(_stating(topic, phrase, entry))
+            phrases.append(_make_topic_phrase(topic, phrase, entry))
     for entry in tables_of(file, "phrases", problems, optional=True):
         phrases.append(reader.phrase(entry, "phrases"))
         if not phrases[-1].say:
             problems.add("a phrase needs `say`", entry.place, "write `say: [TEMPLATE]`")
-    return [_indexed(phrase, phrase.say) for phrase in phrases]
+    return [(_index_keys(phrase.say), dumps(phrase)) for phrase in phrases]
 
 
-def _stating(topic: str, phrase: Phrase, entry: Table) -> Phrase:
-    """Return the words of a topic, without the facts that are derived from it. A part of a cluster still shows that there is one."""
+def _make_topic_phrase(topic: str, phrase: Phrase, entry: Table) -> Phrase:
+    """Return the phrase, changed to state the topic but not the facts that are derived from it later.
+
+    If one of those facts is about the cluster, the phrase still counts as a sign that there is a cluster.
+    """
     derived = dict(lasting_values(topic, entry, "sets"))
     sets = tuple((field, value) for field, value in phrase.sets or () if field not in derived)
     is_of_a_cluster = any(field.startswith("cluster.") and value is not ABSENT for field, value in derived.items())
     if is_of_a_cluster and not phrase.cue:
         phrase = phrase._replace(cue=CLUSTER)
-    return phrase._replace(sets=(*_used([topic], sets), *sets))
+    return phrase._replace(sets=(*_mark_as_used([topic], sets), *sets))
 
 
 def parse_implied(file: Table, problems: Problems) -> list[Indexed]:
     """Parse `implied`: the facts that a question implies without stating them."""
-    return _entries(file, "implied", problems)
+    return _read_indexed_by_near(file, "implied", problems)
 
 
 def parse_pairs(file: Table, problems: Problems) -> list[Indexed]:
     """Parse the entries that interpret two values of the same field."""
-    return _entries(file, "pairs", problems)
+    return _read_indexed_by_near(file, "pairs", problems)
 
 
 def parse_parts(file: Table, problems: Problems) -> list[Indexed]:
-    """Parse `parts`: the ordinary parts of a data centre, and the keys that only describe."""
+    """Parse `parts`: the names of ordinary parts of a data centre, and keys whose values are only descriptions."""
     parts = []
     for part in _read_entries(file, "parts", problems):
         if not part.say:
             problems.add("a part needs `say`", part.place, "write `say: [TEMPLATE]`")
         marked = part._replace(sets=((ORDINARY_PARTS, True), *(part.sets or ())))
-        parts.append(_indexed(marked, part.say))
+        parts.append((_index_keys(part.say), dumps(marked)))
     return parts
 
 
-def _entries(file: Table, key: str, problems: Problems) -> list[Indexed]:
-    return [_indexed(phrase, phrase.near[:1]) for phrase in _read_entries(file, key, problems)]
+def _read_indexed_by_near(file: Table, key: str, problems: Problems) -> list[Indexed]:
+    return [(_index_keys(phrase.near[:1]), dumps(phrase)) for phrase in _read_entries(file, key, problems)]
 
 
 def _read_entries(file: Table, key: str, problems: Problems) -> list[Phrase]:
@@ -115,33 +129,30 @@ def _read_entries(file: Table, key: str, problems: Problems) -> list[Phrase]:
     if not entries:
         return []
     # `parse_phrases` reports the mistakes in the file's terms and context.
-    reader = _Reader(file, Problems()).reporting(problems)
+    reader = _PhraseReader(file, Problems())
+    reader.problems = problems
     return [reader.phrase(entry, key) for entry in entries]
-
-
-def _indexed(phrase: Phrase, templates: Sequence[Template]) -> Indexed:
-    return _index_keys(templates), dumps(phrase)
 
 
 def _index_keys(templates: Sequence[Template]) -> frozenset[str] | None:
     """Return the words of which a text must have one to match any template; `None` if there are no such words."""
     if not templates:
         return None
-    every_key: set[str] = set()
+    all_keys: set[str] = set()
     for template in templates:
         keys = keys_of(template)
         if keys is None:
             return None
-        every_key |= keys
-    return frozenset(every_key)
+        all_keys |= keys
+    return frozenset(all_keys)
 
 
-def _used(topics: list[str] | tuple[str, ...], sets: Settings | None) -> Settings:
+def _mark_as_used(topics: list[str] | tuple[str, ...], sets: Settings | None) -> Settings:
     """Return the settings that mark topics as used. A topic with a value takes the first slot, unless `sets` has it."""
-    given = dict(sets or ())
+    already_set = dict(sets or ())
     settings = []
     for topic in topics:
-        if topic not in given:
+        if topic not in already_set:
             value = True if TOPICS[topic].kind == "boolean" else _FIRST_SLOT
             settings.append((topic, value))
     return tuple(settings)
@@ -150,65 +161,61 @@ def _used(topics: list[str] | tuple[str, ...], sets: Settings | None) -> Setting
 @cache
 def _common_terms() -> Mapping[str, Template]:
     tree, _ = read_marked((BASE / "vocabulary" / "terms.yaml").read_text("utf-8"), "terms.yaml")
-    return _Reader(tree, Problems(), {}).terms if isinstance(tree, Table) else {}
+    return _PhraseReader(tree, Problems(), common={}).terms if isinstance(tree, Table) else {}
 
 
-class _Reader:
-    """Reads the entries of one file, with its terms and its context."""
+class _PhraseReader:
+    """Reads the phrases of one file. Its `terms` are named pieces of templates, and its `context` is a condition for all entries."""
 
     def __init__(self, file: Table, problems: Problems, common: Mapping[str, Template] | None = None) -> None:
         self.problems = problems
         self.terms = dict(_common_terms() if common is None else common)
         self.context = parse_scope(file, "context", problems)
-        for name, node in self._pairs(file, "terms"):
-            self.terms[name.text] = next(self._templates(node), ())
-
-    def reporting(self, problems: Problems) -> _Reader:
-        self.problems = problems
-        return self
+        for name, node in mapping_or_empty(file, "terms", problems).pairs:
+            self.terms[name.text] = next(self._parse_templates(node), ())
 
     def phrase(self, entry: Table, kind: str) -> Phrase:
         problems = self.problems
-        known_keys(entry, _KEYS[kind], problems)
+        known_keys(entry, _KEYS_BY_TABLE[kind], problems)
         when = parse_scope(entry, "when", problems)
-        sets = self._settings(entry, "sets")
-        if used := _used(parse_topics(entry.get("uses"), problems), sets):
+        sets = self._parse_settings(entry, "sets")
+        if used := _mark_as_used(parse_topics(entry.get("uses"), problems), sets):
             sets = used + (sets or ())
         if kind == "implied" and sets:
             # This reports a missing reason.
             text_of(entry, "because", problems)
         say = entry.get("phrases" if kind == "topics" else "say")
-        reads_as = text_of(entry, "reads_as", problems) if entry.get("reads_as") is not None else ""
+        reads_as = text_if_present(entry, "reads_as", problems)
         return Phrase(
             place=entry.place,
-            say=tuple(self._templates(say)),
+            say=tuple(self._parse_templates(say)),
             when=when if self.context == ALWAYS else All((self.context, when)),
-            near=tuple(self._templates(entry.get("near"))),
-            unless=tuple(self._templates(entry.get("unless"))),
-            also=tuple(self._templates(entry.get("also"))),
+            near=tuple(self._parse_templates(entry.get("near"))),
+            unless=tuple(self._parse_templates(entry.get("unless"))),
+            also=tuple(self._parse_templates(entry.get("also"))),
             sets=sets,
-            implies=self._settings(entry, "implies") or (),
-            denied=self._settings(entry, "denied"),
-            differ=tuple(self._differences(entry)),
-            cue=one_of(optional_text(entry, "cue") or "", PART_CUES if kind == "parts" else CUES, entry, "cue", problems),
-            reads_as=self._formula(reads_as, entry) if "$" in reads_as else reads_as,
-            release_of=self._family(entry),
+            implies=self._parse_settings(entry, "implies") or (),
+            denied=self._parse_settings(entry, "denied"),
+            differ=tuple(self._parse_differences(entry)),
+            cue=one_of(text_or_empty(entry, "cue"), PART_CUES if kind == "parts" else CUES, entry, "cue", problems),
+            reads_as=self._parse_formula(reads_as, entry) if "$" in reads_as else reads_as,
+            release_of=self._parse_family(entry),
             unknown=flag_of(entry, "unknown", problems),
             weak=flag_of(entry, "weak", problems),
-            clustered=None if entry.get("clustered") is None else flag_of(entry, "clustered", problems),
-            because=optional_text(entry, "because") or "",
-            provided=optional_text(entry, "provided") or "",
-            tries=tuple(self._tries(entry)),
+            clustered=optional_flag(entry, "clustered", problems),
+            because=text_or_empty(entry, "because"),
+            provided=text_or_empty(entry, "provided"),
+            tries=tuple(self._parse_tries(entry)),
             alone=None if entry.get("alone") is None else tuple(texts_of(entry, "alone", problems)),
-            pair=tuple(self._field(item) for item in as_list(entry.get("pair")) if _text(item) != "any"),
-            keeps=one_of(text_of(entry, "keeps", problems), KEEPS, entry, "keeps", problems) if kind == "pairs" else "",
-            other={field: self._field(node) for field, node in self._fields(entry, "other")},
+            pair=tuple(self._parse_field(item) for item in as_list(entry.get("pair")) if _text(item) != "any"),
+            keeps=choice_of(entry, "keeps", KEEPS, problems) if kind == "pairs" else "",
+            other={field: self._parse_field(node) for field, node in self._parse_field_pairs(entry, "other")},
             matches=tuple(texts_of(entry, "matches", problems)),
             does_not_match=tuple(texts_of(entry, "not", problems)),
-            key_for=one_of(optional_text(entry, "key_for") or "", KEY_KINDS, entry, "key_for", problems),
+            key_for=one_of(text_or_empty(entry, "key_for"), KEY_KINDS, entry, "key_for", problems),
         )
 
-    def _templates(self, node: Node | None) -> Iterator[Template]:
+    def _parse_templates(self, node: Node | None) -> Iterator[Template]:
         for item in as_list(node):
             try:
                 if not isinstance(item, Scalar):
@@ -221,41 +228,37 @@ class _Reader:
             else:
                 yield template
 
-    def _field(self, node: Node) -> str:
+    def _parse_field(self, node: Node) -> str:
         name = _text(node)
         if name not in FIELDS:
             self.problems.add(f"unknown field `{name}`", node.place, near(name, (*FIELDS, *TOPICS), "a topic is written `uses.TOPIC`"))
         return name
 
-    def _fields(self, entry: Table, key: str) -> Iterator[tuple[str, Node]]:
-        for name, node in self._pairs(entry, key):
-            if (name.text in COUNTS and key in ("sets", "implies")) or self._field(name) in FIELDS:
+    def _parse_field_pairs(self, entry: Table, key: str) -> Iterator[tuple[str, Node]]:
+        for name, node in mapping_or_empty(entry, key, self.problems).pairs:
+            if (name.text in COUNTS and key in ("sets", "implies")) or self._parse_field(name) in FIELDS:
                 yield name.text, node
 
-    def _settings(self, entry: Table, key: str) -> Settings | None:
+    def _parse_settings(self, entry: Table, key: str) -> Settings | None:
         if entry.get(key) is None:
             return None
-        return tuple((field, self._value(field, node)) for field, node in self._fields(entry, key))
+        return tuple((field, self._parse_value(field, node)) for field, node in self._parse_field_pairs(entry, key))
 
-    def _pairs(self, entry: Table, key: str) -> Sequence[tuple[Scalar, Node]]:
-        written = mapping_of(entry, key, self.problems)
-        return written.pairs if written else ()
+    def _parse_differences(self, entry: Table) -> Iterator[tuple[str, tuple[Setting, ...]]]:
+        for field, node in self._parse_field_pairs(entry, "differ"):
+            yield field, tuple(self._parse_value(field, item) for item in as_list(node))
 
-    def _differences(self, entry: Table) -> Iterator[tuple[str, tuple[Setting, ...]]]:
-        for field, node in self._fields(entry, "differ"):
-            yield field, tuple(self._value(field, item) for item in as_list(node))
-
-    def _value(self, field: str, node: Node) -> Setting:
+    def _parse_value(self, field: str, node: Node) -> Setting:
         text = _text(node)
         if "$" in text or field in COUNTS:
-            return self._formula(text, node)
+            return self._parse_formula(text, node)
         try:
             return FIELDS[field].parse(text)
         except ValueError as error:
             self.problems.add(str(error), node.place, near(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}"))
             return text
 
-    def _formula(self, text: str, node: Node) -> Formula:
+    def _parse_formula(self, text: str, node: Node) -> Formula:
         terms = []
         for term in text.split("+"):
             factors = [factor.strip() for factor in term.split("*")]
@@ -267,23 +270,23 @@ class _Reader:
             terms.append(tuple(parsed))
         return Formula(tuple(terms))
 
-    def _family(self, entry: Table) -> tuple[str, str] | None:
-        family = text_of(entry, "release_of", self.problems) if entry.get("release_of") is not None else ""
+    def _parse_family(self, entry: Table) -> tuple[str, str] | None:
+        family = text_if_present(entry, "release_of", self.problems)
         if not family:
             return None
-        for field in _RELEASES:
+        for field in _RELEASE_FIELDS:
             if FIELDS[field].family(family):
                 return field, FIELDS[field].family_called(family)
-        known = [name for field in _RELEASES for name in FIELDS[field].family_names]
+        known = [name for field in _RELEASE_FIELDS for name in FIELDS[field].family_names]
         self.problems.add(f"unknown family `{family}`", place_of(entry, "release_of"), f"families: {', '.join(known)}")
         return None
 
-    def _tries(self, entry: Table) -> Iterator[tuple[str, tuple[str, ...]]]:
+    def _parse_tries(self, entry: Table) -> Iterator[tuple[str, tuple[str, ...]]]:
         """Yield a field with the values to try: the releases of a family, or one value."""
-        for field, node in self._fields(entry, "tries"):
+        for field, node in self._parse_field_pairs(entry, "tries"):
             for item in as_list(node):
                 family = FIELDS[field].family(_text(item))
-                yield field, family or (str(self._value(field, item)),)
+                yield field, family or (str(self._parse_value(field, item)),)
 
 
 def _check_slot(slot: str) -> None:

@@ -13,13 +13,21 @@ from __future__ import annotations
 from supportable.facts.fact import Absence
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_checks import Problems, one_of, place_of
+from supportable.files.yaml_checks import Problems, place_of
 from supportable.files.yaml_nodes import Items, Table, as_list
 from supportable.policy.parsing.parse_conditions import parse_node_condition, parse_scope
 from supportable.policy.parsing.parse_entries import check_placeholders, facts_of, field_of, fields_of, number_of, table_entries, value_of
 from supportable.policy.parsing.parse_fixes import IMPACT, parse_impact
 from supportable.policy.parsing.parse_names import DATING
-from supportable.policy.parsing.parse_values import flag_of, optional_text, text_of, text_or_empty
+from supportable.policy.parsing.parse_values import (
+    flag_of,
+    optional_choice,
+    optional_flag,
+    optional_text,
+    text_if_present,
+    text_of,
+    text_or_empty,
+)
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, choice, entries, one_or_several, required
 from supportable.policy.tables.procedures import (
     Instruction,
@@ -94,7 +102,7 @@ def _parse_steps(entry: Table, key: str, problems: Problems, part: Part | None, 
     steps = [step for step in parsed if step is not None]
     if entry.get(key) is not None or not as_list(entry.get("steps")):
         problems.add(f"an entry needs either `steps` or `{key}`", entry.place, "write `steps: [{do: Run Setup.}]`")
-    positions: dict[Part | None, int] = {each: position for position, each in enumerate(Part)}
+    positions: dict[Part | None, int] = {step_part: position for position, step_part in enumerate(Part)}
     positions[Part.WAIT] = positions[waits_among]
     return tuple(sorted(steps, key=lambda step: positions[step.part]))
 
@@ -138,7 +146,7 @@ def _parse_procedure(entry: Table, problems: Problems) -> Procedure:
         order=text_or_empty(entry, "order"),
         not_in_place=flag_of(entry, "not_in_place", problems),
         impact=parse_impact(entry, problems),
-        rolling=flag_of(entry, "rolling", problems) if entry.get("rolling") is not None else None,
+        rolling=optional_flag(entry, "rolling", problems),
         rank=number_of(entry, "rank", problems),
         place=entry.place,
     )
@@ -179,21 +187,14 @@ def parse_procedure_notes(file: Table, problems: Problems) -> list[Note]:
             steps=steps,
             requires=parse_scope(entry, "requires", problems) if entry.get("requires") is not None else None,
             source=_parse_source(entry, problems),
-            kind=_parse_note_kind(entry, problems),
-            purchase=text_of(entry, "purchase", problems) if entry.get("purchase") is not None else "",
+            kind=NoteKind(optional_choice(entry, "kind", _NOTE_KINDS, problems) or NoteKind.PREREQUISITE),
+            purchase=text_if_present(entry, "purchase", problems),
         )
         notes += [note._replace(field=field) for field in fields]
         # A warning about an upgrade in place usually holds too for a new cluster that is built `beside` the old one.
         if note.kind is NoteKind.WARNING and entry.get("beside") is None:
             notes += [note._replace(field=field, beside=True) for field in fields]
     return notes
-
-
-def _parse_note_kind(entry: Table, problems: Problems) -> NoteKind:
-    if entry.get("kind") is None:
-        return NoteKind.PREREQUISITE
-    word = one_of(text_of(entry, "kind", problems), _NOTE_KINDS, entry, "kind", problems)
-    return NoteKind(word) if word in _NOTE_KINDS else NoteKind.PREREQUISITE
 
 
 def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedReleases]:
@@ -223,16 +224,16 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
 
 
 def _parse_release(row: Table, field: str, name: str, problems: Problems) -> Release | None:
-    node, out = row.get("release"), text_or_empty(row, "out")
+    node, release_date = row.get("release"), text_or_empty(row, "out")
     if node is None:
         problems.add("`release` is missing", row.place, 'write `{release: "8.0", out: "2022-10-11"}`')
         return None
     value = value_of(field, node, problems)
     if isinstance(value, Absence):
         return None
-    system = row.get("ships_with")
-    ships_with = "" if system is None else str(value_of(SYSTEM, system, problems))
-    return Release(value, optional_text(row, "name") or name.replace("{release}", str(value)), out, ships_with)
+    os_node = row.get("ships_with")
+    ships_with = "" if os_node is None else str(value_of(SYSTEM, os_node, problems))
+    return Release(value, optional_text(row, "name") or name.replace("{release}", str(value)), release_date, ships_with)
 
 
 def parse_new_system_settings(file: Table, problems: Problems) -> list[Setting]:

@@ -1,4 +1,4 @@
-"""Parses the vocabulary keys described in `products.py`."""
+"""Parses the small vocabulary tables about products, such as `makers` and `minor_releases`. `tables/products.py` has their records."""
 
 from __future__ import annotations
 
@@ -6,12 +6,12 @@ from supportable.facts.conditions import Condition
 from supportable.facts.field_names import SYSTEM, SYSTEM_EXTENDED_SUPPORT
 from supportable.facts.fields import FIELDS
 from supportable.facts.system_roles import SystemRole
-from supportable.files.yaml_checks import Problems, one_of
+from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.templates import placeholders_of, unknown_placeholders
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import families_of, field_of, fields_of, names_of, number_of, table_entries, value_of
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, optional_text, text_of, texts_of
+from supportable.policy.parsing.parse_values import choice_of, flag_of, mapping_or_empty, text_of, text_or_empty, text_pairs_of, texts_of
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 from supportable.policy.tables.endings import Ending
 from supportable.policy.tables.products import (
@@ -62,7 +62,7 @@ def parse_cluster_services(file: Table, problems: Problems) -> list[ClusterServi
     """Return the entries of `cluster_services`."""
     return [
         ClusterService(
-            id=one_of(text_of(entry, "id", problems), FIELDS["cluster.service"].values, entry, "id", problems),
+            id=choice_of(entry, "id", FIELDS["cluster.service"].values, problems),
             built_in=flag_of(entry, "built_in", problems),
             kept_by_plans=flag_of(entry, "kept_by_plans", problems),
         )
@@ -76,7 +76,7 @@ def parse_other_systems(file: Table, problems: Problems) -> list[OtherSystem]:
     for entry in table_entries(file, "other_systems", OTHER_SYSTEM, problems):
         name = text_of(entry, "name", problems)
         words = tuple(filter(None, texts_of(entry, "words", problems))) or (name,)
-        systems.append(OtherSystem(name, words, flag_of(entry, "dated", problems), optional_text(entry, "collect") or ""))
+        systems.append(OtherSystem(name, words, flag_of(entry, "dated", problems), text_or_empty(entry, "collect")))
     return systems
 
 
@@ -100,12 +100,12 @@ def parse_layers(file: Table, problems: Problems) -> list[LayerField]:
     """Return the entries of `layers`."""
     layers = []
     for entry in table_entries(file, "layers", LAYER, problems):
-        layer = one_of(text_of(entry, "layer", problems), LAYERS, entry, "layer", problems)
+        layer = choice_of(entry, "layer", LAYERS, problems)
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
-        for place in (place for place in placeholders_of(name) if place not in FIELDS):
-            problems.add(f"`{{{place}}}` is not a known placeholder", entry.place, "use a field")
+        for placeholder in (placeholder for placeholder in placeholders_of(name) if placeholder not in FIELDS):
+            problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
         fields = tuple(dict.fromkeys((field, *placeholders_of(name), *fields_of(entry, "also", problems))))
-        layers.append(LayerField(layer, field, name, fields, optional_text(entry, "other") or ""))
+        layers.append(LayerField(layer, field, name, fields, text_or_empty(entry, "other")))
     return layers
 
 
@@ -113,8 +113,8 @@ def parse_makers(file: Table, problems: Problems) -> list[Maker]:
     """Return the entries of `makers`."""
     makers = []
     for entry in table_entries(file, "makers", MAKER, problems):
-        issuer, with_system = optional_text(entry, "issuer") or "", flag_of(entry, "with_system", problems)
-        name = optional_text(entry, "name") or ""
+        issuer, with_system = text_or_empty(entry, "issuer"), flag_of(entry, "with_system", problems)
+        name = text_or_empty(entry, "name")
         if (issuer and with_system) or not (issuer or with_system or name):
             problems.add("a maker needs either `issuer` or `with_system`", entry.place, "write `issuer: acme`, or `with_system: true`")
         makers.append(Maker(field_of(entry, problems), parse_scope(entry, "when", problems), issuer, with_system, name))
@@ -125,27 +125,21 @@ def parse_minor_releases(file: Table, problems: Problems) -> list[MinorReleases]
     """Return the entries of `minor_releases`."""
     return [
         MinorReleases(
-            family=one_of(text_of(entry, "family", problems), FIELDS["nodes.os.release"].family_names, entry, "family", problems),
+            family=choice_of(entry, "family", FIELDS["nodes.os.release"].family_names, problems),
             name=text_of(entry, "name", problems),
             document=text_of(entry, "document", problems),
             table=text_of(entry, "table", problems),
             offers=names_of(entry, "offers", SYSTEM_EXTENDED_SUPPORT, problems),
-            editions=_included_offers(entry, problems),
-            rule=optional_text(entry, "rule") or "",
-            stream_rules=_stream_rules(entry, problems),
+            editions=_parse_included_offers(entry, problems),
+            rule=text_or_empty(entry, "rule"),
+            stream_rules=dict(text_pairs_of(entry, "stream_rules", problems)),
         )
         for entry in table_entries(file, "minor_releases", MINOR_RELEASES, problems)
     ]
 
 
-def _stream_rules(entry: Table, problems: Problems) -> dict[str, str]:
-    rules = mapping_of(entry, "stream_rules", problems)
-    return {key.text: text_of(rules, key.text, problems) for key, _ in rules.pairs} if rules else {}
-
-
-def _included_offers(entry: Table, problems: Problems) -> dict[str, str]:
-    editions = mapping_of(entry, "editions", problems)
-    pairs = editions.pairs if editions else []
+def _parse_included_offers(entry: Table, problems: Problems) -> dict[str, str]:
+    pairs = mapping_or_empty(entry, "editions", problems).pairs
     return {str(value_of("nodes.os.edition", key, problems)): str(value_of(SYSTEM_EXTENDED_SUPPORT, node, problems)) for key, node in pairs}
 
 
@@ -165,6 +159,6 @@ def parse_endings(file: Table, problems: Problems) -> list[Ending]:
     endings = []
     for entry in table_entries(file, "endings", ENDING, problems):
         endings.append(Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems))))
-        for place in unknown_placeholders(endings[-1].says):
-            problems.add(f"`{{{place}}}` is not a known placeholder", entry.place, "use a field")
+        for placeholder in unknown_placeholders(endings[-1].says):
+            problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
     return endings

@@ -24,7 +24,7 @@ from supportable.program_dates.records import ENDED, OWN_VENDOR, Cycle, OwnDates
 _CYCLE: Keys = {"end": required(TEXT), "extended": DAY, "lts": FLAG, "code_names": TEXTS}
 _NAME_LISTS = ("names", "ordinary_names", "vendor_words", "packages")
 _ENDS = {"open": "", "ended": ENDED}
-_OF_ENDOFLIFE = (".md", ".json")
+_ENDOFLIFE_SUFFIXES = (".md", ".json")
 
 PROGRAM: Keys = {
     "id": required(TEXT),
@@ -48,11 +48,11 @@ def _parse_program(entry: Table, problems: Problems) -> OwnDates:
     product = Product(text_of(entry, "id", problems), text_of(entry, "title", problems), OWN_VENDOR, names, ordinary_names, vendor_words)
     product = product._replace(packages=packages, is_appliance=flag_of(entry, "appliance", problems))
     source = OwnFile(text_of(entry, "file", problems), _parse_day(entry, "as_of", problems))
-    written = mapping_of(entry, "cycles", problems)
-    if written is None or not written.pairs:
+    cycles_entry = mapping_of(entry, "cycles", problems)
+    if cycles_entry is None or not cycles_entry.pairs:
         problems.add("a program needs `cycles`", place_of(entry, "cycles"), 'write `cycles: {"9.0": 2027-03-31}`')
         return OwnDates(product, ())
-    return OwnDates(product, tuple(_parse_cycle(name.text, node, problems)._replace(own_file=source) for name, node in written.pairs))
+    return OwnDates(product, tuple(_parse_cycle(name.text, node, problems)._replace(own_file=source) for name, node in cycles_entry.pairs))
 
 
 def _parse_cycle(name: str, node: Node, problems: Problems) -> Cycle:
@@ -92,7 +92,7 @@ def _read_listed_families(file: Table) -> Iterator[OwnDates]:
             continue
         title, aliases = text_or_empty(products[identifier], "name"), texts_of(products[identifier], "aliases", Problems())
         # Earlier versions also wrote the files of endoflife.date in this way.
-        source = OwnFile(listed_in, is_table=not listed_in.lower().endswith(_OF_ENDOFLIFE))
+        source = OwnFile(listed_in, is_table=not listed_in.lower().endswith(_ENDOFLIFE_SUFFIXES))
         cycles = [_read_listed_release(release, title) for release in _list_mappings(family, "releases")]
         product = Product(identifier, title, OWN_VENDOR, tuple(aliases))
         yield OwnDates(product, tuple(cycle._replace(own_file=source) for cycle in cycles if cycle))

@@ -9,7 +9,7 @@ from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.templates import PLACEHOLDERS, unknown_placeholders
 from supportable.policy.parsing.parse_conditions import NEVER, parse_scope
 from supportable.policy.parsing.parse_entries import check_placeholders, field_of, fields_of, number_of, table_entries, value_of
-from supportable.policy.parsing.parse_values import flag_of, optional_text, text_of
+from supportable.policy.parsing.parse_values import flag_of, optional_flag, text_of, text_or_empty
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, TEXT, TEXTS, Keys, required
 from supportable.policy.tables.required_questions import FieldQuestion, Involvement, NotCovered, RequiredQuestion
 
@@ -45,12 +45,12 @@ def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involve
 
 def parse_questions(file: Table, problems: Problems) -> list[RequiredQuestion]:
     """Return the entries of `questions`."""
-    return [_question(entry, problems) for entry in table_entries(file, "questions", QUESTION, problems)]
+    return [_parse_question(entry, problems) for entry in table_entries(file, "questions", QUESTION, problems)]
 
 
-def _question(entry: Table, problems: Problems) -> RequiredQuestion:
+def _parse_question(entry: Table, problems: Problems) -> RequiredQuestion:
     for key in ("text", "fine", "ends"):
-        for name in unknown_placeholders(optional_text(entry, key) or ""):
+        for name in unknown_placeholders(text_or_empty(entry, key)):
             hint = near(name, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
             problems.add(f"`{key}` has the unknown placeholder `{name}`", place_of(entry, key), hint)
     if not any(entry.get(key) for key in _FIELD_LISTS):
@@ -64,39 +64,25 @@ def _question(entry: Table, problems: Problems) -> RequiredQuestion:
         reads=fields_of(entry, "reads", problems),
         reads_any=fields_of(entry, "reads_any", problems),
         requires_any=fields_of(entry, "requires_any", problems),
-        life_cycle=None if entry.get("life_cycle") is None else flag_of(entry, "life_cycle", problems),
-        fine=optional_text(entry, "fine") or "",
-        ends=optional_text(entry, "ends") or "",
+        life_cycle=optional_flag(entry, "life_cycle", problems),
+        fine=text_or_empty(entry, "fine"),
+        ends=text_or_empty(entry, "ends"),
         system=flag_of(entry, "system", problems),
         by_product=flag_of(entry, "by_product", problems),
         rank=number_of(entry, "rank", problems),
-        confirmed_by=_confirming_field(entry, problems),
+        confirmed_by=_parse_confirming_field(entry, problems),
     )
 
 
-def _confirming_field(entry: Table, problems: Problems) -> str:
+def _parse_confirming_field(entry: Table, problems: Problems) -> str:
     fields = fields_of(entry, "confirmed_by", problems)
     if len(fields) > 1 or any(FIELDS[field].kind != "boolean" for field in fields):
         problems.add("`confirmed_by` must be one yes/no field", place_of(entry, "confirmed_by"), "see `supportable facts --fields`")
     return fields[0] if fields else ""
 
 
-def parse_node_differences(file: Table, problems: Problems) -> list[FieldQuestion]:
-    """Return the entries of `node_differences`."""
-    return _field_questions(file, "node_differences", problems)
-
-
-def parse_ask_first(file: Table, problems: Problems) -> list[FieldQuestion]:
-    """Return the entries of `ask_first`."""
-    return _field_questions(file, "ask_first", problems)
-
-
-def parse_ask_last(file: Table, problems: Problems) -> list[FieldQuestion]:
-    """Return the entries of `ask_last`."""
-    return _field_questions(file, "ask_last", problems)
-
-
-def _field_questions(file: Table, key: str, problems: Problems) -> list[FieldQuestion]:
+def parse_field_questions(key: str, file: Table, problems: Problems) -> list[FieldQuestion]:
+    """Return the entries of `node_differences`, `ask_first` or `ask_last`."""
     return [
         FieldQuestion(
             field=field_of(entry, problems),

@@ -22,7 +22,16 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.policy.parsing.parse_conditions import parse_test
 from supportable.policy.parsing.parse_entries import is_field, value_of
 from supportable.policy.parsing.parse_names import END, entries_of, release_id
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, optional_text, tables_of, text_of, texts_of
+from supportable.policy.parsing.parse_values import (
+    flag_of,
+    mapping_of,
+    mapping_or_empty,
+    optional_text,
+    tables_of,
+    text_of,
+    text_or_empty,
+    texts_of,
+)
 from supportable.policy.parsing.shapes import ANY_TEXTS, TEXT, Keys, required
 from supportable.policy.tables.release_dates import (
     OUT,
@@ -48,18 +57,18 @@ def parse_release_dates(file: Table, problems: Problems) -> list[DatedRelease]:
     """Return the releases of a vocabulary file that have a date."""
     releases = []
     as_of, revision = _parse_dates_from(file, problems)
-    for field, group, entry, written in (*_named_releases(file), *_numbered_releases(file)):
+    for field, group, entry, release_node in (*_named_releases(file), *_numbered_releases(file)):
         documents = tuple(texts_of(group, "document", problems))
         if entry.get("ends") is not None and not documents:
             problems.add("end dates need a source", place_of(entry, "ends"), "write `document: ID` beside `releases`")
         if not (entry.get(OUT) or entry.get("ends")):
             continue
-        value = value_of(field, written, problems)
+        value = value_of(field, release_node, problems)
         if isinstance(value, Absence):
             continue
         release = DatedRelease(
             documents=documents,
-            row=optional_text(entry, "row") or optional_text(entry, "release") or written.text,
+            row=optional_text(entry, "row") or optional_text(entry, "release") or release_node.text,
             field=field,
             value=value,
             narrowed_by=_parse_with(entry, problems),
@@ -97,7 +106,7 @@ def _parse_dates_from(file: Table, problems: Problems) -> tuple[str, str]:
     day = text_of(source, "as_of", problems)[:10]
     if day and not is_date(day):
         problems.add(f"`{day}` is not a date", place_of(source, "as_of"), "write YYYY-MM-DD")
-    return day, optional_text(source, "revision") or ""
+    return day, text_or_empty(source, "revision")
 
 
 def later_releases(file: Table, defined: Sequence[Family]) -> list[Family]:
@@ -108,29 +117,29 @@ def later_releases(file: Table, defined: Sequence[Family]) -> list[Family]:
     """
     later = []
     may_insert = file.get("dates_from") is not None
-    for field, group, entry, written in _named_releases(file):
-        name = optional_text(group, "family") or ""
-        known: list[str] = []
+    for field, group, entry, release_node in _named_releases(file):
+        name = text_or_empty(group, "family")
+        known_releases: list[str] = []
         for family in defined:
             if (family.field, family.name) == (field, name):
-                known += family.values
-        if written.text in known or entry.get(OUT) is None:
+                known_releases += family.values
+        if release_node.text in known_releases or entry.get(OUT) is None:
             continue
-        lower = [value for value in known if numbers_in(value) <= numbers_in(written.text)]
-        if not lower or not is_later_release(written.text, lower):
+        older = [value for value in known_releases if numbers_in(value) <= numbers_in(release_node.text)]
+        if not older or not is_later_release(release_node.text, older):
             continue
         # A vendor may have gone back to lower numbers. The releases before that step do not follow this one.
-        last_lower = max((known.index(value) for value in lower if numbers_in(value)), default=-1)
-        following = [value for value in known if known.index(value) > last_lower]
-        following = [value for value in following if value not in lower]
+        last_older = max((known_releases.index(value) for value in older if numbers_in(value)), default=-1)
+        following = [value for value in known_releases if known_releases.index(value) > last_older]
+        following = [value for value in following if value not in older]
         if may_insert or not following:
-            later.append(Family(field, name, (written.text, *following)))
+            later.append(Family(field, name, (release_node.text, *following)))
     return sorted(set(later), key=lambda family: (numbers_in(family.values[0]), family))
 
 
 def _named_releases(file: Table) -> Iterator[tuple[str, Table, Table, Scalar]]:
     """Yield the field, family, entry and id of each release under `values`. `parse_names` reports mistakes in their structure."""
-    values = mapping_of(file, "values", Problems()) or Table([], file.place)
+    values = mapping_or_empty(file, "values", Problems())
     for field in (key.text for key, _ in values.pairs if key.text in FIELDS):
         for family in entries_of(values, field, "id", Problems()):
             for entry in entries_of(family, "releases", "release", Problems()):
@@ -140,33 +149,33 @@ def _named_releases(file: Table) -> Iterator[tuple[str, Table, Table, Scalar]]:
 def _numbered_releases(file: Table) -> Iterator[tuple[str, Table, Table, Scalar]]:
     """Yield the same for `numbered_releases`, whose mistakes `parse_procedures` reports."""
     for group in tables_of(file, "numbered_releases", Problems(), optional=True):
-        field = optional_text(group, "field") or ""
+        field = text_or_empty(group, "field")
         if field not in FIELDS:
             continue
         for entry in tables_of(group, "releases", Problems()):
-            if isinstance(written := entry.get("release"), Scalar):
-                yield field, group, entry, written
+            if isinstance(release_node := entry.get("release"), Scalar):
+                yield field, group, entry, release_node
 
 
 def _parse_with(entry: Table, problems: Problems) -> tuple[Cell, ...]:
-    written = mapping_of(entry, "with", problems) or Table([], entry.place)
-    return tuple(parse_cell(key.text, node, problems) for key, node in written.pairs if is_field(key.text, key.place, problems))
+    tests = mapping_or_empty(entry, "with", problems)
+    return tuple(parse_cell(key.text, node, problems) for key, node in tests.pairs if is_field(key.text, key.place, problems))
 
 
-def parse_cell(field: str, written: Node, problems: Problems) -> Cell:
+def parse_cell(field: str, node: Node, problems: Problems) -> Cell:
     """Return the single test that a cell of a table holds."""
-    test = parse_test(field, written, problems)
+    test = parse_test(field, node, problems)
     if isinstance(test, Is | Order | Present):
         return test
-    problems.add("a cell must contain a single test", written.place, "write a value, a list of values, or one operator")
+    problems.add("a cell must contain a single test", node.place, "write a value, a list of values, or one operator")
     return Present(field)
 
 
 def _parse_ends(entry: Table, problems: Problems) -> dict[str, tuple[Dates, ...]]:
     """Return the history of each end. A date counts as withdrawn on the day on which the next one was published."""
     ends = {}
-    written = mapping_of(entry, "ends", problems) or Table([], entry.place)
-    for name, node in written.pairs:
+    ends_entry = mapping_or_empty(entry, "ends", problems)
+    for name, node in ends_entry.pairs:
         history = [_parse_end(item, problems) for item in _list_announcements(node)]
         published = [dates.published or "" for dates in history]
         if any(later <= earlier for earlier, later in pairwise(published)):
@@ -201,47 +210,49 @@ def _parse_day(entry: Table, key: str, problems: Problems) -> str | None:
     return None
 
 
-def parse_rows_from(table: Table, columns: Sequence[str], own: Sequence[DatedRelease], problems: Problems) -> list[Row]:
-    """Return the rows that a table takes from the entries for releases. `own` are the releases of the table's pack."""
-    written = mapping_of(table, "rows_from", problems)
-    if written is None:
+def parse_rows_from(table: Table, columns: Sequence[str], own_releases: Sequence[DatedRelease], problems: Problems) -> list[Row]:
+    """Return the rows that a table takes from the entries for releases. `own_releases` are the releases of the table's pack."""
+    entry = mapping_of(table, "rows_from", problems)
+    if entry is None:
         return []
-    known_keys(written, ROWS_FROM, problems)
-    documents = texts_of(written, "document", problems) or [optional_text(table, "document") or ""]
-    until, only = (tuple(texts_of(written, key, problems)) for key in ("until", "only"))
-    wanted = RowsFrom(tuple(documents), until, optional_text(written, "after") or "", only)
-    releases = releases_of(documents, own)
-    if only and not any(release in own for release in releases):
+    known_keys(entry, ROWS_FROM, problems)
+    documents = texts_of(entry, "document", problems) or [text_or_empty(table, "document")]
+    until, only = (tuple(texts_of(entry, key, problems)) for key in ("until", "only"))
+    request = RowsFrom(tuple(documents), until, text_or_empty(entry, "after"), only)
+    releases = releases_of(documents, own_releases)
+    if only and not any(release in own_releases for release in releases):
         # The other pack may have been replaced by a copy that lacks these rows.
-        releases = [release for document in documents for release in releases_by_row(document, own)]
-    mistakes = list(_find_unknown_names(wanted, releases, own))
-    rows = [] if mistakes else list(rows_from(wanted, releases, columns))
+        releases = [release for document in documents for release in releases_by_row(document, own_releases)]
+    mistakes = list(_find_unknown_names(request, releases, own_releases))
+    rows = [] if mistakes else list(rows_from(request, releases, columns))
     # After a date update, extended support may end no later than normal support for every release, which leaves a table with `after`
     # without rows. That is no mistake, so `after` is left out of this test.
-    if not mistakes and not any(rows_from(wanted._replace(after=""), releases, columns)):
+    if not mistakes and not any(rows_from(request._replace(after=""), releases, columns)):
         fields = dict.fromkeys(field for release in releases for field in release.cells)
         mistakes.append(("no release with this date fits the columns", f"the releases are told apart by {', '.join(fields)}"))
     for message, hint in mistakes:
-        problems.add(message, written.place, hint)
+        problems.add(message, entry.place, hint)
     return rows
 
 
-def _find_unknown_names(wanted: RowsFrom, releases: Sequence[DatedRelease], own: Sequence[DatedRelease]) -> Iterator[tuple[str, str]]:
+def _find_unknown_names(
+    request: RowsFrom, releases: Sequence[DatedRelease], own_releases: Sequence[DatedRelease]
+) -> Iterator[tuple[str, str]]:
     """Yield a message and a hint for each name that no release has."""
-    documents = {document for release in (*own, *dated_releases()) for document in release.documents}
-    for document in wanted.documents:
+    documents = {document for release in (*own_releases, *dated_releases()) for document in release.documents}
+    for document in request.documents:
         if document not in documents:
             hint = near(document, sorted(documents), "write `document:` beside the `releases` of a vocabulary")
             yield f"no release has dates from the document `{document}`", hint
             return
     ends = list(dict.fromkeys([*(name for release in releases for name in release.ends), OUT]))
-    if not wanted.until:
+    if not request.until:
         yield "`until` is missing", f"write one of: {', '.join(ends)}"
-    for name in (*wanted.until, wanted.after):
+    for name in (*request.until, request.after):
         if name and name not in ends:
             yield f"no release has the end `{name}`", near(name, ends, f"ends: {', '.join(ends)}")
     rows = [release.row for release in releases]
     values = [release.value for release in releases]
-    for row in wanted.only:
+    for row in request.only:
         if row not in rows and row not in values:
             yield f"no release has the row `{row}`", near(row, rows, f"rows: {', '.join(rows)}")

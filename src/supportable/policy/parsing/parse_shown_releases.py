@@ -1,4 +1,4 @@
-"""Parses `shown_as` in the entries for releases and their families."""
+"""Parses `shown_as` in the entries for releases and their families: the texts by which evidence identifies an operating system."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from supportable.facts.shown_releases import ShownBy, ShownRelease
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parsing.parse_names import FAMILY_SHOWN_AS, RELEASE_SHOWN_AS, entries_of, prefix_of, release_id
-from supportable.policy.parsing.parse_values import mapping_of, optional_text, texts_of
+from supportable.policy.parsing.parse_values import mapping_or_empty, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import Keys
 
 BUILD = re.compile(r"[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,6}")
@@ -18,30 +18,28 @@ BUILD = re.compile(r"[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,6}")
 
 def parse_shown_releases(file: Table, problems: Problems) -> list[ShownRelease]:
     """Return how evidence shows the releases of a vocabulary file. The parser of `values` reports mistakes in their structure."""
-    values = mapping_of(file, "values", Problems()) or Table([], file.place)
-    shown = []
+    values = mapping_or_empty(file, "values", Problems())
+    releases = []
     for field, _ in values.pairs:
         for family in entries_of(values, field.text, "id", Problems()):
-            of_family = list(_of_family(family, problems))
-            if of_family and field.text != SYSTEM:
+            family_releases = list(_parse_family(family, problems))
+            if family_releases and field.text != SYSTEM:
                 problems.add(f"`shown_as` is read only for `{SYSTEM}`", family.place, "remove it, or use `signs`")
-            shown += of_family
-    return shown
+            releases += family_releases
+    return releases
 
 
-def _of_family(family: Table, problems: Problems) -> Iterator[ShownRelease]:
-    for kind, text in _texts(family, FAMILY_SHOWN_AS, problems):
-        yield ShownRelease(kind, text.lower(), prefix_of(family), optional_text(family, "minor_field") or "")
+def _parse_family(family: Table, problems: Problems) -> Iterator[ShownRelease]:
+    for kind, text in _parse_shown_as(family, FAMILY_SHOWN_AS, problems):
+        yield ShownRelease(kind, text.lower(), prefix_of(family), text_or_empty(family, "minor_field"))
     for release in entries_of(family, "releases", "release", Problems()):
-        for kind, text in _texts(release, RELEASE_SHOWN_AS, problems):
+        for kind, text in _parse_shown_as(release, RELEASE_SHOWN_AS, problems):
             if kind is ShownBy.BUILD and not BUILD.fullmatch(text):
                 problems.add(f"`{text}` is not a build", place_of(release, "shown_as"), "write three numbers, as in 10.0.20348")
             yield ShownRelease(kind, text, release_id(family, release))
 
 
-def _texts(entry: Table, keys: Keys, problems: Problems) -> list[tuple[ShownBy, str]]:
-    written = mapping_of(entry, "shown_as", problems)
-    if written is None:
-        return []
-    known_keys(written, keys, problems)
-    return [(ShownBy(key), text) for key in keys for text in texts_of(written, key, problems)]
+def _parse_shown_as(entry: Table, keys: Keys, problems: Problems) -> list[tuple[ShownBy, str]]:
+    shown_as = mapping_or_empty(entry, "shown_as", problems)
+    known_keys(shown_as, keys, problems)
+    return [(ShownBy(key), text) for key in keys for text in texts_of(shown_as, key, problems)]

@@ -13,11 +13,11 @@ from supportable.facts.signs import KINDS, Sign
 from supportable.files.yaml_checks import Problems, place_of
 from supportable.files.yaml_nodes import Table, as_list
 from supportable.policy.parsing.parse_entries import facts_of, field_of, is_field, names_of, table_entries, value_of
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, optional_text, text_of, texts_of
+from supportable.policy.parsing.parse_values import flag_of, mapping_or_empty, optional_text, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import FLAG, PAIRS, TEXT, TEXTS, Keys, required
 
-_OF_PACKAGES = ("version", "version_in", "release")
-_WITH_PARAMETERS = ("agent", "resource_type", "service", "feature", "settings")
+_PACKAGE_KEYS = ("version", "version_in", "release")
+_KINDS_WITH_PARAMETERS = ("agent", "resource_type", "service", "feature", "settings")
 
 SIGN: Keys = {
     **dict.fromkeys(KINDS, TEXTS),
@@ -27,7 +27,7 @@ SIGN: Keys = {
     "application": TEXTS,
     "shows": PAIRS,
     "secondary": FLAG,
-    **dict.fromkeys(_OF_PACKAGES, TEXT),
+    **dict.fromkeys(_PACKAGE_KEYS, TEXT),
     "source": required(TEXT),
 }
 
@@ -47,7 +47,7 @@ def parse_signs(file: Table, problems: Problems) -> list[Sign]:
             applications=names_of(entry, "application", "workload.product", problems),
             shows=shows,
             secondary=flag_of(entry, "secondary", problems),
-            version=optional_text(entry, "version") or "",
+            version=text_or_empty(entry, "version"),
             version_in=version_in,
             release=release,
             source=text_of(entry, "source", problems),
@@ -65,12 +65,12 @@ def _check_kinds(entry: Table, kinds: list[str], problems: Problems) -> None:
     """Report an entry without names, and keys that do not go with its kinds of name."""
     if not kinds:
         problems.add("a sign needs names", entry.place, f"list them under one of: {', '.join(KINDS)}")
-    for key in _OF_PACKAGES:
+    for key in _PACKAGE_KEYS:
         if entry.get(key) is not None and kinds != ["package"]:
             problems.add(f"`{key}` is for packages only", place_of(entry, key), "give the packages their own entry")
-    may_have_parameters = len(kinds) == 1 and kinds[0] in _WITH_PARAMETERS
+    may_have_parameters = len(kinds) == 1 and kinds[0] in _KINDS_WITH_PARAMETERS
     if entry.get("parameters") is not None and not may_have_parameters:
-        message = f"`parameters` needs exactly one of: {', '.join(_WITH_PARAMETERS)}"
+        message = f"`parameters` needs exactly one of: {', '.join(_KINDS_WITH_PARAMETERS)}"
         problems.add(message, place_of(entry, "parameters"), "give these names their own entry")
 
 
@@ -106,29 +106,22 @@ def _parse_release_pattern(entry: Table, problems: Problems) -> str:
 
 
 def _parse_parameters(entry: Table, problems: Problems) -> tuple[tuple[str, tuple[str, ...]], ...]:
-    written = mapping_of(entry, "parameters", problems)
-    if written is None:
-        return ()
-    return tuple((name.text, tuple(map(str.casefold, texts_of(written, name.text, problems)))) for name, _ in written.pairs)
+    mapping = mapping_or_empty(entry, "parameters", problems)
+    return tuple((name.text, tuple(map(str.casefold, texts_of(mapping, name.text, problems)))) for name, _ in mapping.pairs)
 
 
 def _parse_numbers(entry: Table, problems: Problems) -> tuple[tuple[str, str], ...]:
-    written = mapping_of(entry, "numbers", problems)
-    if written is None:
-        return ()
-    fields = [field for field, _ in written.pairs if is_field(field.text, field.place, problems)]
+    numbers = mapping_or_empty(entry, "numbers", problems)
+    fields = [field for field, _ in numbers.pairs if is_field(field.text, field.place, problems)]
     for field in fields:
         if FIELDS[field.text].kind != "integer":
             problems.add(f"`{field.text}` is not a number", field.place, "use a field of the kind `integer`")
-    return tuple((field.text, text_of(written, field.text, problems)) for field in fields)
+    return tuple((field.text, text_of(numbers, field.text, problems)) for field in fields)
 
 
 def _parse_when(entry: Table, problems: Problems) -> tuple[tuple[str, tuple[Value | Absence, ...]], ...]:
-    written = mapping_of(entry, "when", problems)
-    if written is None:
-        return ()
     conditions = []
-    for field, node in written.pairs:
+    for field, node in mapping_or_empty(entry, "when", problems).pairs:
         if is_field(field.text, field.place, problems):
             values = as_list(node)
             conditions.append((field.text, tuple(value_of(field.text, value, problems) for value in values)))

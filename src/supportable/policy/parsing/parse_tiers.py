@@ -9,22 +9,8 @@ from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 from supportable.policy.engine.clauses import MODALITIES, PARTIES, Basis, Level, Meaning, Tier
-from supportable.policy.parsing.parse_values import (
-    choice_of,
-    tables_of,
-    text_of,
-    text_or_empty,
-    texts_of,
-)
-from supportable.policy.parsing.shapes import (
-    TEXT,
-    Keys,
-    choice,
-    described,
-    entries,
-    one_or_several,
-    required,
-)
+from supportable.policy.parsing.parse_values import choice_of, optional_choice, tables_of, text_of, text_or_empty, texts_of
+from supportable.policy.parsing.shapes import TEXT, Keys, choice, described, entries, one_or_several, required
 
 _LEVELS = tuple(level.word for level in Level)
 _BASES = tuple(basis.value for basis in Basis)
@@ -63,9 +49,7 @@ def parse_tier(entry: Table, problems: Problems) -> Tier:
 
 
 def _parse_basis(tier: Table, level: str, problems: Problems) -> Basis:
-    if tier.get("basis") is None:
-        return Basis.GRADE
-    basis = Basis(choice_of(tier, "basis", _BASES, problems) or Basis.GRADE)
+    basis = Basis(optional_choice(tier, "basis", _BASES, problems) or Basis.GRADE)
     if basis is Basis.REQUIREMENT and level != Level.LIMITED.word:
         problems.add("`basis: requirement` needs `level: limited`", place_of(tier, "basis"), "change the level, or remove `basis`")
     return basis
@@ -87,9 +71,6 @@ def parse_case_conditions(entry: Table, key: str, problems: Problems) -> tuple[s
     names = texts_of(entry, key, problems)
     for name in names:
         if name not in CASE_CONDITIONS:
-            problems.add(
-                f"unknown case condition `{name}`",
-                place_of(entry, key),
-                near(name, CASE_CONDITIONS, f"known conditions: {', '.join(CASE_CONDITIONS)}"),
-            )
+            hint = near(name, CASE_CONDITIONS, f"known conditions: {', '.join(CASE_CONDITIONS)}")
+            problems.add(f"unknown case condition `{name}`", place_of(entry, key), hint)
     return tuple(names)

@@ -22,38 +22,38 @@ from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.policy.parsing.parse_entries import is_field, pairs_of, value_of
 from supportable.policy.parsing.parse_values import flag_of, mappings_of, tables_of
 
-_LISTINGS = (None, "nodes")
-_LAST = 10**9
-"""The rank of what a topic only implies, because any other fact overrides that."""
+_ALLOWED_LISTINGS = (None, "nodes")
+_LOWEST_PRIORITY = 10**9
+"""The rank of the rules that every other rule overrides, such as those for what a topic only implies."""
 
 
 def parse_definitions(file: Table, problems: Problems) -> list[Definition]:
     """Return the definition of each topic of a file that has `means`, `includes` or `sets`."""
-    definitions = [_parse_definition(topic, entry, problems) for topic, entry in _topics(file)]
+    definitions = [_parse_definition(topic, entry, problems) for topic, entry in _list_topics(file)]
     return [definition for definition in definitions if definition.says or definition.includes]
 
 
 def parse_rules_of_topics(file: Table) -> Iterator[Rule]:
     """Yield the derived facts of a file's topics: a topic from its fields, the copy of its value, and what it implies."""
-    for topic, entry in _topics(file):
+    for topic, entry in _list_topics(file):
         # Mistakes are reported with the definitions and the phrases.
         definition = _parse_definition(topic, entry, Problems())
         is_used: tuple[tuple[str, Condition], ...] = ((topic, topic_test(topic)),)
         for case in definition.cases:
             copied_field = next((setting.field for setting in case if isinstance(setting.value, Own)), None)
             tests = tuple((setting.field, setting.test) for setting in case)
-            yield Rule(topic, True, tests, BY_FIELD, usual=False, value_of=copied_field, rank=_LAST)
+            yield Rule(topic, True, tests, BY_FIELD, usual=False, value_of=copied_field, rank=_LOWEST_PRIORITY)
         for field, value in definition.says:
             if isinstance(value, Own):
                 yield Rule(field, ABSENT, is_used, BY_TOPIC, usual=False, value_of=topic, rank=0)
         for field, value in lasting_values(topic, entry, "implies"):
             if isinstance(value, Own):
-                yield Rule(field, ABSENT, is_used, BY_TOPIC, usual=True, value_of=topic, rank=_LAST)
+                yield Rule(field, ABSENT, is_used, BY_TOPIC, usual=True, value_of=topic, rank=_LOWEST_PRIORITY)
             else:
-                yield Rule(field, value, is_used, BY_TOPIC, usual=True, value_of=None, rank=_LAST)
+                yield Rule(field, value, is_used, BY_TOPIC, usual=True, value_of=None, rank=_LOWEST_PRIORITY)
 
 
-def _topics(file: Table) -> Iterator[tuple[str, Table]]:
+def _list_topics(file: Table) -> Iterator[tuple[str, Table]]:
     return ((USES + name.text, entry) for name, entry in mappings_of(file, "topics", Problems()) if USES + name.text in TOPICS)
 
 
@@ -72,13 +72,13 @@ def _parse_definition(topic: str, entry: Table, problems: Problems) -> Definitio
 
 
 def _parse_case(topic: str, pairs: list[tuple[Scalar, Node]], problems: Problems) -> Settings:
-    """Return values from which a topic follows; nothing if one of them is invalid."""
+    """Return one combination of field values from which the topic follows. It is empty if one of the values is invalid."""
     problems_before = len(problems)
     settings = []
     for key, node in pairs:
         if not is_field(key.text, key.place, problems):
             continue
-        if key.text in TOPICS or FIELDS[key.text].listing not in _LISTINGS:
+        if key.text in TOPICS or FIELDS[key.text].listing not in _ALLOWED_LISTINGS:
             problems.add(f"a topic cannot be defined by `{key.text}`", key.place, "use a field of the deployment or of its nodes")
         elif not _is_own_value(node):
             settings.append(Setting(key.text, value_of(key.text, node, problems)))
@@ -102,13 +102,13 @@ def lasting_values(topic: str, entry: Table, key: str) -> Settings:
 
     The others, such as a formula, need the words of the phrase that named the topic.
     """
-    written = entry.get(key)
-    if not isinstance(written, Table):
+    mapping = entry.get(key)
+    if not isinstance(mapping, Table):
         return ()
     settings = []
-    for name, node in written.pairs:
+    for name, node in mapping.pairs:
         field = name.text
-        is_allowed_field = field in FIELDS and field not in TOPICS and FIELDS[field].listing in _LISTINGS
+        is_allowed_field = field in FIELDS and field not in TOPICS and FIELDS[field].listing in _ALLOWED_LISTINGS
         if not is_allowed_field or not isinstance(node, Scalar):
             continue
         if "$" not in node.text:

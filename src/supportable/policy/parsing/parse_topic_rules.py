@@ -21,7 +21,7 @@ from supportable.policy.parsing.parse import short_quotation, template_of
 from supportable.policy.parsing.parse_conditions import parse_condition, parse_topics
 from supportable.policy.parsing.parse_examples import EXAMPLES, example_of, examples_of
 from supportable.policy.parsing.parse_fixes import BESIDE_FIX, parse_effects, parse_fixes_for
-from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
+from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import (
     ANY_TEXTS,
     CONDITION,
@@ -129,15 +129,13 @@ def _parse_group_rules(group: Table, parent: str, pack: Pack, problems: Problems
 
 def _parse_checks(entry: Table, rule: TopicRule, problems: Problems) -> Iterator[TopicRule]:
     """Yield a rule for each entry of `checked`: a requirement if it has `caps`, or else a statement that applies where it is met."""
-    if entry.get("checked") is None:
-        return
-    for check in tables_of(entry, "checked", problems):
+    for check in tables_of(entry, "checked", problems, optional=True):
         known_keys(check, _CHECK, problems)
-        name, written = text_of(check, "id", problems), check.get("requires")
-        if written is None or not rule.provided:
+        name, requires = text_of(check, "id", problems), check.get("requires")
+        if requires is None or not rule.provided:
             problems.add("a check needs `requires`, and its rule `provided`", check.place, "write the condition in fields and in words")
             continue
-        condition = parse_condition(written, problems)
+        condition = parse_condition(requires, problems)
         caps, partly = optional_text(check, "caps"), flag_of(check, "partly", problems)
         if caps or partly or check.get("failed"):
             # These calls report the keys that are missing.
@@ -184,21 +182,21 @@ def _rules_from_matrix(entry: Table, parent: str, matrix: Matrix, problems: Prob
     for name in texts_of(entry, "columns", problems):
         # Without `uses`, the rule is about the topic of its column.
         uses = [] if entry.get("uses") else [(Scalar("uses", entry.place), Scalar(name, entry.place))]
-        written = _parse_rule(entry._replace(pairs=[*entry.pairs, *uses]), parent, problems, placeholders=(TOPIC, LIMIT))
-        written = written._replace(matrix=matrix.id)
-        if not written.uses:
+        rule = _parse_rule(entry._replace(pairs=[*entry.pairs, *uses]), parent, problems, placeholders=(TOPIC, LIMIT))
+        rule = rule._replace(matrix=matrix.id)
+        if not rule.uses:
             continue
         cells = cells_of(matrix, USES + name)
         if not rows:
-            yield rule_for(written, USES + name, cells)
+            yield rule_for(rule, USES + name, cells)
         for cell in cells:
             if cell.row in rows:
-                yield rule_for(written._replace(id=f"{written.id}-{cell.row}"), USES + name, [cell])
+                yield rule_for(rule._replace(id=f"{rule.id}-{cell.row}"), USES + name, [cell])
 
 
 def _fits_matrix(entry: Table, matrix: Matrix, problems: Problems) -> bool:
     """Report what keeps an entry from taking its conditions from a matrix, and return whether nothing does."""
-    before = len(problems)
+    problems_before = len(problems)
     if not texts_of(entry, "columns", problems) or entry.get("requires") or not isinstance(entry.get("uses"), Scalar | None):
         hint = "give it `columns`, no `requires`, and at most one topic in `uses`"
         problems.add("this rule cannot take its conditions from a matrix", entry.place, hint)
@@ -207,7 +205,7 @@ def _fits_matrix(entry: Table, matrix: Matrix, problems: Problems) -> bool:
         for name in (name for name in texts_of(entry, key, problems) if name not in known):
             hint = near(name, known, f"its {key} are {', '.join(known)}")
             problems.add(f"`{name}` is not among the {key} of matrix `{matrix.id}`", place_of(entry, key), hint)
-    return len(problems) == before
+    return len(problems) == problems_before
 
 
 def _parse_rule(entry: Table, parent: str, problems: Problems, placeholders: tuple[str, ...] = ()) -> TopicRule:
@@ -237,11 +235,11 @@ def _parse_rule(entry: Table, parent: str, problems: Problems, placeholders: tup
         fix=template_of(entry, "fix", problems, also=placeholders),
         effects=effects,
         fix_for=parse_fixes_for(entry, effects, problems),
-        provided=optional_text(entry, "provided") or "",
+        provided=text_or_empty(entry, "provided"),
         place=entry.place,
         examples=examples_of(entry, problems),
-        section=optional_text(entry, "section") or "",
-        words=short_quotation(entry, "words", optional_text(entry, "words") or "", problems),
+        section=text_or_empty(entry, "section"),
+        words=short_quotation(entry, "words", text_or_empty(entry, "words"), problems),
         unquoted=flag_of(entry, "unquoted", problems),
-        unchecked=optional_text(entry, "unchecked") or "",
+        unchecked=text_or_empty(entry, "unchecked"),
     )

@@ -39,6 +39,11 @@ def text_or_empty(table: Table, key: str) -> str:
     return optional_text(table, key) or ""
 
 
+def text_if_present(table: Table, key: str, problems: Problems) -> str:
+    """Return a text on one line. The key may be missing, but not empty."""
+    return "" if table.get(key) is None else text_of(table, key, problems)
+
+
 def choice_of(table: Table, key: str, choices: Iterable[str], problems: Problems) -> str:
     """Return a required text that must be one of `choices`."""
     return one_of(text_of(table, key, problems), choices, table, key, problems)
@@ -70,6 +75,11 @@ def flag_of(table: Table, key: str, problems: Problems) -> bool:
     return isinstance(node, Scalar) and node.text == "true"
 
 
+def optional_flag(table: Table, key: str, problems: Problems) -> bool | None:
+    """Return whether a key is `true`, or `None` if it is missing."""
+    return None if table.get(key) is None else flag_of(table, key, problems)
+
+
 def mapping_of(table: Table, key: str, problems: Problems) -> Table | None:
     """Return the mapping under a key, `None` where there is none."""
     node = table.get(key)
@@ -78,9 +88,20 @@ def mapping_of(table: Table, key: str, problems: Problems) -> Table | None:
     return node if isinstance(node, Table) else None
 
 
+def mapping_or_empty(table: Table, key: str, problems: Problems) -> Table:
+    """Return the mapping under a key, or an empty one."""
+    return mapping_of(table, key, problems) or Table([], table.place)
+
+
+def text_pairs_of(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str], ...]:
+    """Return the pairs of an optional mapping whose values are texts."""
+    mapping = mapping_or_empty(table, key, problems)
+    return tuple((name.text, text_of(mapping, name.text, problems)) for name, _ in mapping.pairs)
+
+
 def mappings_of(table: Table, key: str, problems: Problems) -> Iterator[tuple[Scalar, Table]]:
     """Yield the named mappings under a key."""
-    outer = mapping_of(table, key, problems) or Table([], table.place)
+    outer = mapping_or_empty(table, key, problems)
     for name, _ in outer.pairs:
         if (entry := mapping_of(outer, name.text, problems)) is not None:
             yield name, entry

@@ -8,8 +8,8 @@ from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parsing.parse_builds import parse_newest_builds
 from supportable.policy.parsing.parse_conditions import parse_scope
-from supportable.policy.parsing.parse_entries import is_field, table_entries
-from supportable.policy.parsing.parse_values import optional_text, tables_of, text_of, texts_of
+from supportable.policy.parsing.parse_entries import fields_of, is_field, table_entries
+from supportable.policy.parsing.parse_values import tables_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import CONDITION, TEXT, TEXTS, Keys, entries, required
 from supportable.policy.tables.versions import Range, Versions
 
@@ -27,41 +27,41 @@ def parse_current_builds(file: Table, problems: Problems) -> list[Versions]:
         if not shows:
             problems.add("`shows` is missing or empty", entry.place, "list the fields of the updates that these builds show to be current")
         fields = tuple(name for name in shows if is_field(name, place_of(entry, "shows"), problems))
-        builds.append(_versions(entry, problems)._replace(shows=fields))
+        builds.append(_parse_versions(entry, problems)._replace(shows=fields))
     return builds
 
 
 def parse_known_releases(file: Table, problems: Problems) -> list[Versions]:
     """Return the entries of `known_releases`."""
     return [
-        _versions(entry, problems)._replace(name=text_of(entry, "name", problems), newest=text_of(entry, "newest", problems))
+        _parse_versions(entry, problems)._replace(name=text_of(entry, "name", problems), newest=text_of(entry, "newest", problems))
         for entry in table_entries(file, "known_releases", KNOWN_RELEASES, problems)
     ]
 
 
 def version_fields(entry: Table, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the fields under a key, which must hold versions."""
-    names = tuple(name for name in texts_of(entry, key, problems) if is_field(name, place_of(entry, key), problems))
+    names = fields_of(entry, key, problems)
     for name in names:
         if FIELDS[name].kind != "version":
             problems.add(f"`{name}` is not a version field", place_of(entry, key), "use a field of the kind `version`")
     return names
 
 
-def _versions(entry: Table, problems: Problems) -> Versions:
+def _parse_versions(entry: Table, problems: Problems) -> Versions:
     if entry.get("fields") is None:
         problems.add("`fields` is missing", entry.place, "list the fields that contain the version")
     return Versions(
         when=parse_scope(entry, "when", problems),
         fields=version_fields(entry, "fields", problems),
-        ranges=tuple(_range(table, problems) for table in tables_of(entry, "ranges", problems)),
+        ranges=tuple(_parse_range(table, problems) for table in tables_of(entry, "ranges", problems)),
         source=text_of(entry, "source", problems),
     )
 
 
-def _range(entry: Table, problems: Problems) -> Range:
+def _parse_range(entry: Table, problems: Problems) -> Range:
     known_keys(entry, _RANGE, problems)
-    bounds = [optional_text(entry, key) or "" for key in _RANGE]
+    bounds = [text_or_empty(entry, key) for key in _RANGE]
     if not any(bounds) or any(bound and version_key(bound) is None for bound in bounds):
         problems.add("invalid version range", entry.place, 'write `{at_least: "2.1", below: "3"}`, or one of the two')
     return Range(*bounds)

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
+from functools import partial
 from typing import Concatenate, NamedTuple, ParamSpec, TypeVar
 
 from supportable.errors import PackError
@@ -16,15 +17,7 @@ from supportable.facts.catalogue import BUILT_IN, Scope, active_scope
 from supportable.facts.conditions import Condition
 from supportable.facts.fields import Field
 from supportable.facts.shared_names import NEVER_DISPLACED, is_built_in, is_nested, list_displaced, without_displacing
-from supportable.facts.vocabulary import (
-    RELEASE_DATES,
-    SHIPPED,
-    SHOWN_AS,
-    Name,
-    Vocabulary,
-    extend_catalogue,
-    table,
-)
+from supportable.facts.vocabulary import RELEASE_DATES, SHIPPED, SHOWN_AS, Name, Vocabulary, extend_catalogue, table
 from supportable.files.cache import dumps
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys
@@ -125,10 +118,8 @@ from supportable.policy.parsing.parse_questions import (
     FIELD_QUESTION,
     NOT_COVERED,
     QUESTION,
-    parse_ask_first,
-    parse_ask_last,
+    parse_field_questions,
     parse_involved,
-    parse_node_differences,
     parse_not_covered,
     parse_questions,
 )
@@ -137,7 +128,7 @@ from supportable.policy.parsing.parse_shown_releases import parse_shown_releases
 from supportable.policy.parsing.parse_signs import SIGN, parse_signs
 from supportable.policy.parsing.parse_synonyms import parse_synonyms
 from supportable.policy.parsing.parse_topic_fields import parse_definitions
-from supportable.policy.parsing.parse_values import mappings_of, optional_text
+from supportable.policy.parsing.parse_values import mappings_of, optional_text, text_or_empty
 from supportable.policy.parsing.parse_versions import CURRENT_BUILDS, KNOWN_RELEASES, parse_current_builds, parse_known_releases
 from supportable.policy.parsing.shapes import (
     ANY_MAPPING,
@@ -179,10 +170,10 @@ TABLES = {
     "known_releases": _TableFormat(parse_known_releases, entries(KNOWN_RELEASES)),
     "derived": _TableFormat(parse_derived, entries(DERIVED)),
     "questions": _TableFormat(parse_questions, entries(QUESTION)),
-    "node_differences": _TableFormat(parse_node_differences, entries(FIELD_QUESTION)),
+    "node_differences": _TableFormat(partial(parse_field_questions, "node_differences"), entries(FIELD_QUESTION)),
     "not_covered": _TableFormat(parse_not_covered, entries(NOT_COVERED)),
-    "ask_first": _TableFormat(parse_ask_first, entries(FIELD_QUESTION)),
-    "ask_last": _TableFormat(parse_ask_last, entries(FIELD_QUESTION)),
+    "ask_first": _TableFormat(partial(parse_field_questions, "ask_first"), entries(FIELD_QUESTION)),
+    "ask_last": _TableFormat(partial(parse_field_questions, "ask_last"), entries(FIELD_QUESTION)),
     "choices": _TableFormat(parse_choices, entries(CHOICES)),
     "procedures": _TableFormat(parse_procedures, entries(PROCEDURE)),
     "upgrade_paths": _TableFormat(parse_upgrade_paths, entries(UPGRADE_PATH)),
@@ -257,47 +248,47 @@ def parse_vocabularies(packs: Sequence[Files], *, words: bool = True, beside: Se
     The names of the loaded packs in `beside` are taken, except by another revision of the same pack.
     """
     problems = Problems()
-    written = [_read_vocabulary_files(files, problems) for files in packs]
-    packs_read = {pack.pack for pack in written}
+    pack_files = [_read_vocabulary_files(files, problems) for files in packs]
+    packs_read = {pack.pack for pack in pack_files}
     owners = _map_owners(loaded for loaded in beside if loaded.pack not in packs_read)
     draft = active_scope().catalogue.copy()
     with Scope(draft).activate():
         # Fields come first, because values belong to them.
-        vocabularies = [_with_fields(pack, owners, problems) for pack in written]
+        vocabularies = [_with_fields(pack, owners, problems) for pack in pack_files]
         extend_catalogue(draft, vocabularies)
 
         values = []
-        for pack, vocabulary in zip(written, vocabularies, strict=True):
+        for pack, vocabulary in zip(pack_files, vocabularies, strict=True):
             with _scope_of(vocabulary):
                 values.append(list(_parse_new_values(pack, owners, problems)))
-        defined = [family for shipped in SHIPPED for family in shipped.families]
-        defined += [value.family for pack_values in values for value in pack_values]
-        for place, pack in enumerate(written):
-            with _scope_of(vocabularies[place]):
-                names = list(_parse_issuer_and_field_names(pack, vocabularies[place], problems))
-            for value in values[place]:
+        defined_families = [family for shipped in SHIPPED for family in shipped.families]
+        defined_families += [value.family for pack_values in values for value in pack_values]
+        for index, pack in enumerate(pack_files):
+            with _scope_of(vocabularies[index]):
+                names = list(_parse_issuer_and_field_names(pack, vocabularies[index], problems))
+            for value in values[index]:
                 names += value.names
-            vocabularies[place] = vocabularies[place]._replace(
-                later_releases=tuple(pack.collect(later_releases, defined)),
-                families=tuple(value.family for value in values[place]),
+            vocabularies[index] = vocabularies[index]._replace(
+                later_releases=tuple(pack.collect(later_releases, defined_families)),
+                families=tuple(value.family for value in values[index]),
                 names=dumps(names),
                 topics=tuple(_parse_new_fields(pack, "topics", parse_topic, owners, problems)),
             )
         extend_catalogue(draft, vocabularies)
 
         # Now every name is known that an entry may refer to.
-        for place, pack in enumerate(written):
-            with _scope_of(vocabularies[place]):
-                _check_references(pack, vocabularies[place], values[place], problems)
-        every_file = [file for pack in written for file in pack.files]
+        for index, pack in enumerate(pack_files):
+            with _scope_of(vocabularies[index]):
+                _check_references(pack, vocabularies[index], values[index], problems)
+        every_file = [file for pack in pack_files for file in pack.files]
         check_product_kinds(every_file, problems)
         platforms = _collect_platforms(every_file)
-        for place, pack in enumerate(written):
-            with _scope_of(vocabularies[place]):
+        for index, pack in enumerate(pack_files):
+            with _scope_of(vocabularies[index]):
                 tables = _parse_tables(pack, platforms, problems)
                 if words:
                     tables += _parse_pack_word_tables(pack, problems)
-            vocabularies[place] = vocabularies[place]._replace(tables=tables)
+            vocabularies[index] = vocabularies[index]._replace(tables=tables)
     if problems:
         raise PackError(problems)
     return vocabularies
@@ -326,7 +317,7 @@ def _read_vocabulary_files(files: Files, problems: Problems) -> _VocabularyFiles
     for name, data in files:
         if name.partition("/")[2] == "pack.yaml" and isinstance(head := read_marked(text_of(name, data), name)[0], Table):
             pack = optional_text(head, "pack") or pack
-            issuer = optional_text(head, "issuer") or ""
+            issuer = text_or_empty(head, "issuer")
         elif is_vocabulary(name):
             tree, yaml_problems = read_marked(text_of(name, data), name)
             problems.extend(yaml_problems)
@@ -378,10 +369,10 @@ def _parse_new_fields(
     pack: _VocabularyFiles, key: str, parse: Callable[[Scalar, Table, Problems], Field], owners: _Owners, problems: Problems
 ) -> Iterator[Field]:
     """Yield the entries of `fields` or `topics` whose names are free, and add them to `owners`."""
-    loaded = [claim for claim in owners if claim.value is None] if key == "fields" else []
+    loaded_fields = [claim for claim in owners if claim.value is None] if key == "fields" else []
     for name, entry in pack.collect(mappings_of, key, problems):
         field = parse(name, entry, problems)
-        if obstacle := _explain_taken_name(field, pack.pack, owners, loaded):
+        if obstacle := _explain_taken_name(field, pack.pack, owners, loaded_fields):
             hint = f"{obstacle}; use it without defining it again, or choose another name"
             problems.add(f"the {key.removesuffix('s')} `{name.text}` already exists", name.place, hint)
             continue
@@ -390,10 +381,10 @@ def _parse_new_fields(
         yield field
 
 
-def _explain_taken_name(field: Field, pack: str, owners: _Owners, loaded: Sequence[_Claim]) -> str:
-    """Return why a pack cannot define a field or topic, or an empty string. `loaded` are the fields that it must not nest with."""
+def _explain_taken_name(field: Field, pack: str, owners: _Owners, loaded_fields: Sequence[_Claim]) -> str:
+    """Return why a pack cannot define a field or topic, or an empty string. `loaded_fields` are the fields that it must not nest with."""
     claim = _claim(pack, field.name)
-    nesting = [other for other in loaded if other.is_built_in == claim.is_built_in and is_nested(field.name, other.field)]
+    nesting = [other for other in loaded_fields if other.is_built_in == claim.is_built_in and is_nested(field.name, other.field)]
     for other in (claim, *nesting):
         if other in owners:
             return f"`{other.field}` is defined {owners[other]}"
@@ -420,10 +411,10 @@ def _check_references(pack: _VocabularyFiles, vocabulary: Vocabulary, values: li
         check_references(value.family.field, value.entry, problems)
     for field, entry in _field_entries(pack, vocabulary):
         check_other_fields(field, entry, problems)
-        for named in entries_of(entry, "values", "id", Problems()):
-            check_references(field.name, named, problems)
-        for _, named in mappings_of(entry, "names", Problems()):
-            check_references(field.name, named, problems)
+        for name_entry in entries_of(entry, "values", "id", Problems()):
+            check_references(field.name, name_entry, problems)
+        for _, name_entry in mappings_of(entry, "names", Problems()):
+            check_references(field.name, name_entry, problems)
 
 
 def _parse_new_values(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Iterator[Values]:
@@ -454,13 +445,13 @@ def _parse_tables(pack: _VocabularyFiles, platforms: Mapping[str, Condition], pr
     }
     for key, parse in _INNER_TABLES.items():
         tables[key] = pack.collect(parse, problems)
-    for key, written in TABLES.items():
-        tables[key] = pack.collect(written.parse, problems)
+    for key, table_format in TABLES.items():
+        tables[key] = pack.collect(table_format.parse, problems)
     return _serialise(tables)
 
 
 def _parse_pack_word_tables(pack: _VocabularyFiles, problems: Problems) -> tuple[tuple[str, bytes], ...]:
-    return _serialise({key: pack.collect(written.parse, problems) for key, written in WORD_TABLES.items()})
+    return _serialise({key: pack.collect(table_format.parse, problems) for key, table_format in WORD_TABLES.items()})
 
 
 def _serialise(tables: Mapping[str, Iterable[object]]) -> tuple[tuple[str, bytes], ...]:

@@ -19,7 +19,7 @@ from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.looked_for import LookedFor
 from supportable.policy.parsing.parse_conditions import parse_test
-from supportable.policy.parsing.parse_values import text_of, texts_of
+from supportable.policy.parsing.parse_values import text_if_present, text_of, texts_of
 
 
 class DocumentSource(NamedTuple):
@@ -60,7 +60,7 @@ class Upkeep(NamedTuple):
 
 
 _ON_GITHUB = re.compile(r"https://github\.com/([^/]+/[^/]+)/(?:blob|tree)/([^/]+)/(.+)")
-_LIFE_CYCLE = re.compile(r"https://endoflife\.date/([a-z0-9-]+)")
+_ON_ENDOFLIFE = re.compile(r"https://endoflife\.date/([a-z0-9-]+)")
 _COMMIT = re.compile(r"[0-9a-f]{7,40}")
 
 
@@ -75,7 +75,7 @@ def source_of(document: Document, upkeep: Upkeep) -> DocumentSource | None:
         repository, branch_or_commit, path = on_github.groups()
         commit = branch_or_commit if _COMMIT.fullmatch(branch_or_commit) else ""
         return DocumentSource(document.id, repository, path, commit)
-    product = _LIFE_CYCLE.fullmatch(address)
+    product = _ON_ENDOFLIFE.fullmatch(address)
     if product is not None:
         # `policy import-dates` writes these; the page of a product is made from the file of its name.
         commits = _COMMIT.findall(document.revision)
@@ -96,20 +96,20 @@ def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
     known_keys(tree, ("kept_in", "looked_for", "reviewed", "tested", "copies"), problems)
     copies = texts_of(tree, "copies", problems)
     _check_names(copies, [document.id for document in pack.documents], (tree, "copies"), problems)
-    kept_in = tuple(_parse_document_source(entry, pack, problems) for entry in _entries(tree, "kept_in", problems))
-    looked_for = tuple(_parse_looked_for(entry, pack, problems) for entry in _entries(tree, "looked_for", problems))
-    reviewed = tuple(_parse_reviewed(entry, pack, problems) for entry in _entries(tree, "reviewed", problems))
+    kept_in = tuple(_parse_document_source(entry, pack, problems) for entry in _list_entries(tree, "kept_in", problems))
+    looked_for = tuple(_parse_looked_for(entry, pack, problems) for entry in _list_entries(tree, "looked_for", problems))
+    reviewed = tuple(_parse_reviewed(entry, pack, problems) for entry in _list_entries(tree, "reviewed", problems))
     return Upkeep(kept_in, looked_for, reviewed, tested=frozenset(texts_of(tree, "tested", problems)), copies=frozenset(copies))
 
 
-def _entries(tree: Table, key: str, problems: Problems) -> list[Table]:
-    written = tree.get(key)
-    if written is None:
+def _list_entries(tree: Table, key: str, problems: Problems) -> list[Table]:
+    node = tree.get(key)
+    if node is None:
         return []
-    items = written.items if isinstance(written, Items) else []
+    items = node.items if isinstance(node, Items) else []
     entries = [item for item in items if isinstance(item, Table)]
-    if not isinstance(written, Items) or len(entries) < len(items):
-        problems.add(f"`{key}` must be a list of mappings", written.place, f"write `{key}:` and one `- ...` per entry")
+    if not isinstance(node, Items) or len(entries) < len(items):
+        problems.add(f"`{key}` must be a list of mappings", node.place, f"write `{key}:` and one `- ...` per entry")
     return entries
 
 
@@ -120,8 +120,8 @@ def _parse_document_source(entry: Table, pack: Pack, problems: Problems) -> Docu
     paths = texts_of(entry, "path", problems) if isinstance(entry.get("path"), Items) else []
     if not paths:
         paths = [text_of(entry, "path", problems)]
-    commit = _text_if_given(entry, "commit", problems)
-    branch = _text_if_given(entry, "branch", problems)
+    commit = text_if_present(entry, "commit", problems)
+    branch = text_if_present(entry, "branch", problems)
     if document:
         _check_names([document], [known.id for known in pack.documents], (entry, "document"), problems)
     if repository and not _REPOSITORY.fullmatch(repository):
@@ -145,10 +145,10 @@ def _parse_looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor
         problems.add(f"`{day}` is not a date", place_of(entry, "day"), "write YYYY-MM-DD, for example 2026-01-31")
     tests = _parse_about(entry, problems)
     clauses = _parse_clause_ids(entry, pack, problems)
-    differs = _text_if_given(entry, "differs", problems)
+    differs = text_if_present(entry, "differs", problems)
     if differs and not (differs in FIELDS and FIELDS[differs].listing == "nodes"):
         problems.add(f"`{differs}` is not a node field", place_of(entry, "differs"), "use one such as nodes.os.minor_release")
-    last_covered = _text_if_given(entry, "last_covered", problems)
+    last_covered = text_if_present(entry, "last_covered", problems)
     is_version = all(map(str.isdecimal, last_covered.split(".")))
     if last_covered and not (is_version and HYPERVISOR_VERSION in dict(tests)):
         hint = f"write a version such as 8.0, and the later ones in `about`, under {HYPERVISOR_VERSION}"
@@ -171,13 +171,13 @@ def _parse_about(entry: Table, problems: Problems) -> list[tuple[str, Condition]
 
 
 def _parse_clause_ids(entry: Table, pack: Pack, problems: Problems) -> tuple[str, ...]:
-    written = entry.get("clauses")
-    if written is None:
+    node = entry.get("clauses")
+    if node is None:
         return ()
-    items = written.items if isinstance(written, Items) else []
+    items = node.items if isinstance(node, Items) else []
     ids = tuple(item.text for item in items if not isinstance(item, Items | Table))
     if not ids:
-        problems.add("`clauses` must be a list of ids", written.place, "write `clauses: [ID]`, or leave it out")
+        problems.add("`clauses` must be a list of ids", node.place, "write `clauses: [ID]`, or leave it out")
     _check_names(ids, [clause.id for clause in pack.clauses], (entry, "clauses"), problems)
     return ids
 
@@ -195,7 +195,3 @@ def _check_names(names: Iterable[str], known: list[str], where: tuple[Table, str
     for name in names:
         if name not in known:
             problems.add(f"the pack has no `{name}`", place_of(*where), near(name, known, "`supportable policy show` lists them"))
-
-
-def _text_if_given(entry: Table, key: str, problems: Problems) -> str:
-    return "" if entry.get(key) is None else text_of(entry, key, problems)

@@ -48,5 +48,5 @@ def asked_first() -> tuple[FieldQuestion, ...]:
 
 
 def asked_last() -> tuple[FieldQuestion, ...]:
-    """Return the questions asked before a yes, because they select its traps."""
+    """Return the questions asked before answering "supported", because they decide which common mistakes are listed."""
     return ranked("ask_last")

@@ -77,7 +77,7 @@ TRAPS_MAX = 8
 
 
 class Trap(NamedTuple):
-    """Something that often ends support where `when` holds. `says` is the good case, assumed until all of `settled_by` are known."""
+    """A common mistake that ends support where `when` holds. `says` is the good case, assumed until all of `settled_by` are known."""
 
     says: str
     when: Condition
@@ -109,17 +109,17 @@ class NodeCount(NamedTuple):
 def defaults() -> tuple[Default, ...]:
     """Return the defaults in the order in which they are applied.
 
-    Nothing is assumed for a displaced field, because the user's field of its name may be about the same thing.
+    Nothing is assumed for a built-in field whose name a user's pack has taken, because both fields may be about the same thing.
     """
     displaced = set(displaced_names().values())
     in_use = []
     for default in ranked("defaults"):
         if displaced.isdisjoint(default.values):
             in_use.append(default)
-        elif others := {field: usual for field, usual in default.values.items() if field not in displaced}:
+        elif kept_values := {field: usual for field, usual in default.values.items() if field not in displaced}:
             # Its question was about the first field.
             question, if_so = ("", "") if default.subject in displaced else (default.question, default.if_so)
-            in_use.append(default._replace(values=others, question=question, if_so=if_so))
+            in_use.append(default._replace(values=kept_values, question=question, if_so=if_so))
     return tuple(in_use)
 
 
@@ -130,17 +130,17 @@ def traps() -> tuple[Trap, ...]:
 
 def defaults_of(fields: Iterable[str]) -> list[Default]:
     """Return the defaults that give a value to one of these fields, in their usual order."""
-    places = {place for field in fields for place in _places_by_field().get(field, ())}
+    indexes = {index for field in fields for index in _indexes_by_field().get(field, ())}
     entries = defaults()
-    return [entries[place] for place in sorted(places)]
+    return [entries[index] for index in sorted(indexes)]
 
 
 @per_catalogue
-def _places_by_field() -> dict[str, list[int]]:
+def _indexes_by_field() -> dict[str, list[int]]:
     by_field: dict[str, list[int]] = {}
-    for place, entry in enumerate(defaults()):
+    for index, entry in enumerate(defaults()):
         for field in entry.values:
-            by_field.setdefault(field, []).append(place)
+            by_field.setdefault(field, []).append(index)
     return by_field
 
 
@@ -164,9 +164,9 @@ def fewest_nodes(known: Known) -> int:
     """Return the number of nodes assumed for a cluster whose node list is incomplete."""
     counts = [1]
     for entry in table("fewest_nodes"):
-        stated = known.get(entry.one_for_each, 0) if entry.one_for_each else entry.nodes
-        if isinstance(stated, int) and fits(entry.when, known):
-            counts.append(min(stated, entry.nodes))
+        count = known.get(entry.one_for_each, 0) if entry.one_for_each else entry.nodes
+        if isinstance(count, int) and fits(entry.when, known):
+            counts.append(min(count, entry.nodes))
     return max(counts)
 
 

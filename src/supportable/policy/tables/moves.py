@@ -38,7 +38,7 @@ class Move(NamedTuple):
     successors: tuple[tuple[str, str], ...] = ()
 
     def limit_to(self, offered: tuple[Value | Absence, ...]) -> "Move":
-        """Return the move to the values that fixes offer. A `to` that has none of them stays: it may be the user's."""
+        """Return the move, limited to the values that fixes offer. If `to` has none of them, it stays as it is: it may be the user's."""
         # In `to`, "none" would evade every rule on the field, so a fix can offer it without that.
         allowed = tuple(value for value in offered if not self.to or value in self.to or isinstance(value, Absence))
         return self._replace(to=allowed) if allowed else self
@@ -67,7 +67,7 @@ class Rule(NamedTuple):
 
 
 def fields_reset_by(field: str) -> tuple[str, ...]:
-    """Return the fields whose values belong to that of a field, and so do not outlast its change."""
+    """Return the fields that lose their values when this field changes."""
     moves = [change.move for change in table(CHANGES) if change.field == field and change.move is not None]
     return moves[-1].resets if moves else ()
 

@@ -79,9 +79,11 @@ def dated_releases() -> tuple[DatedRelease, ...]:
     """
     dated: list[DatedRelease] = []
     seen: set[str] = set()
-    for releases in _all_revisions():
+    for releases in release_date_tables():
         documents = {document for release in releases for document in release.documents}
-        replaced = {document for document in documents & seen if _overlap(_dated_by(document, releases), _dated_by(document, dated))}
+        replaced = {
+            document for document in documents & seen if _have_same_release(_dated_by(document, releases), _dated_by(document, dated))
+        }
         if replaced:
             dated = [release for release in dated if replaced.isdisjoint(release.documents)]
         dated += releases
@@ -95,34 +97,30 @@ def source_dates() -> dict[tuple[str, object], str]:
     return {(release.field, release.value): release.as_of for release in dated_releases() if release.as_of}
 
 
-def _all_revisions() -> list[list[DatedRelease]]:
-    return release_date_tables()
-
-
 def _dated_by(document: str, releases: Iterable[DatedRelease]) -> list[DatedRelease]:
     return [release for release in releases if document in release.documents]
 
 
-def _overlap(first: Sequence[DatedRelease], second: Sequence[DatedRelease]) -> bool:
+def _have_same_release(first: Sequence[DatedRelease], second: Sequence[DatedRelease]) -> bool:
     return any((release.value, release.narrowed_by) == (other.value, other.narrowed_by) for release in first for other in second)
 
 
-def _added_to(document: str, own: Sequence[DatedRelease]) -> list[DatedRelease]:
+def _list_added_releases(document: str, own: Sequence[DatedRelease]) -> list[DatedRelease]:
     """Return the releases that later packs add to a pack's own. A pack that has one of the same releases is another copy instead."""
-    tables = [_dated_by(document, releases) for releases in _all_revisions()]
+    tables = [_dated_by(document, releases) for releases in release_date_tables()]
     added: list[DatedRelease] = []
     for releases in reversed(tables):
         if releases == own:
             return added
-        if not _overlap(releases, [*own, *added]):
+        if not _have_same_release(releases, [*own, *added]):
             added = [*releases, *added]
     return []
 
 
-def releases_by_row(document: str, own: Sequence[DatedRelease]) -> list[DatedRelease]:
-    """Return the latest entry for each row of a document, or a pack's `own`. A copy that lacks a row or an end does not remove it."""
+def releases_by_row(document: str, own_releases: Sequence[DatedRelease]) -> list[DatedRelease]:
+    """Return the latest entry for each row of a document, or a pack's `own_releases`. A copy that lacks a row or an end does not remove it."""
     by_row: dict[str, DatedRelease] = {}
-    for releases in (*_all_revisions(), own):
+    for releases in (*release_date_tables(), own_releases):
         for release in _dated_by(document, releases):
             by_row[release.row] = release._replace(ends={**by_row.get(release.row, release).ends, **release.ends})
     return list(by_row.values())
@@ -170,41 +168,41 @@ def releases_of(documents: Iterable[str], own: Sequence[DatedRelease]) -> list[D
     releases: list[DatedRelease] = []
     for document in documents:
         in_own = _dated_by(document, own)
-        releases += [*in_own, *_added_to(document, in_own)] if in_own else _dated_by(document, dated_releases())
+        releases += [*in_own, *_list_added_releases(document, in_own)] if in_own else _dated_by(document, dated_releases())
     return releases
 
 
-def rows_from(wanted: RowsFrom, releases: Iterable[DatedRelease], columns: Sequence[str]) -> Iterator[Row]:
+def rows_from(request: RowsFrom, releases: Iterable[DatedRelease], columns: Sequence[str]) -> Iterator[Row]:
     """Yield a table's rows. A release is omitted if it lacks the date, or if the columns cannot tell it from the others."""
     for release in releases:
-        cells = release.cells_when_out if wanted.until == (OUT,) else release.cells
-        is_wanted = not {release.row, release.value}.isdisjoint(wanted.only) if wanted.only else cells.keys() <= set(columns)
-        used: set[str] = set()
-        for dates in _periods(release, wanted) if is_wanted else ():
-            superseded = "-projected" if dates.until else "-without-end"
-            row_id = release.row + superseded if dates.withdrawn else release.row
-            if row_id in used:
+        cells = release.cells_when_out if request.until == (OUT,) else release.cells
+        is_wanted = not {release.row, release.value}.isdisjoint(request.only) if request.only else cells.keys() <= set(columns)
+        used_ids: set[str] = set()
+        for dates in _periods(release, request) if is_wanted else ():
+            suffix = "-projected" if dates.until else "-without-end"
+            row_id = release.row + suffix if dates.withdrawn else release.row
+            if row_id in used_ids:
                 row_id += f"-{dates.published}"
-            used.add(row_id)
+            used_ids.add(row_id)
             in_columns = tuple(cells.get(column) for column in columns)
             row = Row(row_id, in_columns, dates=dates, imported=bool(release.revision), follows_source=bool(release.as_of))
-            if dates.until and _choose_end(release, wanted) in release.planned:
+            if dates.until and _choose_end(release, request) in release.planned:
                 with_grace = dates._replace(until=add_days(dates.until, GRACE_DAYS))
                 row = row._replace(dates=with_grace, planned_end=dates.until)
             yield row
 
 
-def _choose_end(release: DatedRelease, wanted: RowsFrom) -> str:
-    return next((name for name in wanted.until if name in release.ends), "")
+def _choose_end(release: DatedRelease, request: RowsFrom) -> str:
+    return next((name for name in request.until if name in release.ends), "")
 
 
-def _periods(release: DatedRelease, wanted: RowsFrom) -> list[Dates]:
-    if wanted.until == (OUT,):
+def _periods(release: DatedRelease, request: RowsFrom) -> list[Dates]:
+    if request.until == (OUT,):
         return [Dates(until=add_days(release.out, -1))] if release.out else []
-    history = release.ends.get(_choose_end(release, wanted), ())
-    if not wanted.after:
+    history = release.ends.get(_choose_end(release, request), ())
+    if not request.after:
         return list(history)
-    earlier_end = release.ends[wanted.after][-1].until if wanted.after in release.ends else None
+    earlier_end = release.ends[request.after][-1].until if request.after in release.ends else None
     if earlier_end is None:
         return []
     return [dates._replace(since=next_date(earlier_end)) for dates in history if dates.until is None or dates.until > earlier_end]
