@@ -1,30 +1,5 @@
 """The exceptions of `supportable`: each says what could not be done, where, and what to do.
 
-    SupportableError              message, place, hint
-    ├── UsageError                incorrect usage or an unknown name (exit code 2)
-    ├── EvidenceError             one file of evidence cannot be used
-    │   └── UnreadableEvidence    its reader failed; carries the line where it is known
-    ├── WrittenEvidenceError      a hand-written file among the evidence has problems; carries all of them
-    │   ├── DeploymentFileError   a deployment file
-    │   └── WaiverFileError       a file of waivers
-    ├── PackError                 a pack has problems; carries all of them
-    ├── LifeCycleError            a file with life cycles has problems; carries all of them
-    ├── CatalogueError            a catalogue or its mapping has problems; carries all of them
-    ├── CostFileError             a model of changes has problems; carries all of them
-    ├── ContradictionError        the evidence for a plan contradicts itself; carries the answer's headline
-    ├── LabError                  a lab file has problems; carries all of them
-    ├── TrialsError               trials cannot be run, saved or resumed
-    ├── EventError                a value cannot be an event, or a text is not one
-    ├── StoreError                a store of cases cannot be used; acknowledged writes are intact
-    │   ├── CaseConflict          another writer appended first; nothing was saved
-    │   └── UnknownCase           the store has no case of that name
-    ├── MappingError              a mapping of an inventory, or a table of names, has problems; carries all of them
-    ├── InventoryError            an inventory cannot be read, or not through this mapping
-    ├── OutputError               the rows of a fleet cannot be written; existing output is unchanged
-    ├── CaseFileError             an exported case has problems; carries all of them
-    ├── CaseError                 a case cannot record what it was given
-    └── EngineError               an engine cannot check a fleet; no result was saved
-
 An outcome of the domain (unsupported, undecided) is a value, never an exception.
 """
 
@@ -100,7 +75,7 @@ class SupportableError(Exception):
 
 
 class UsageError(SupportableError):
-    """The command was called with invalid arguments."""
+    """The command was called with invalid arguments or an unknown name (exit code 2)."""
 
 
 class ContradictionError(SupportableError):
@@ -118,42 +93,44 @@ class UnreadableEvidence(EvidenceError):
 
 
 class _ManyProblems(SupportableError):
+    """An error whose `problems` has every mistake of a file, not only the first."""
+
     def __init__(self, problems: Iterable[ErrorDetail]) -> None:
-        found = tuple(problems)
-        super().__init__(found[0].message, found[0].place, found[0].hint)
-        self.problems = found
+        all_problems = tuple(problems)
+        super().__init__(all_problems[0].message, all_problems[0].place, all_problems[0].hint)
+        self.problems = all_problems
 
 
 class WrittenEvidenceError(_ManyProblems):
-    """A hand-written file among the evidence has errors; `problems` holds all of them."""
+    """A hand-written file among the evidence has errors."""
 
 
 class DeploymentFileError(WrittenEvidenceError):
-    """A deployment file has problems; `problems` holds all of them."""
+    """A deployment file has problems."""
 
 
 class WaiverFileError(WrittenEvidenceError):
-    """A file of waivers has problems; `problems` holds all of them."""
+    """A file of waivers has problems."""
 
 
 class PackError(_ManyProblems):
-    """A pack has problems; `problems` holds all of them."""
+    """A pack has problems."""
 
 
 class LifeCycleError(_ManyProblems):
-    """A file with life cycles has problems, and nothing of it was imported; `problems` holds all of them."""
+    """A file with life cycles has problems, and nothing of it was imported."""
 
 
 class CatalogueError(_ManyProblems):
-    """A catalogue or its mapping has problems, and nothing of it was imported; `problems` holds all of them."""
+    """A catalogue or its mapping has problems, and nothing of it was imported."""
 
 
 class CostFileError(_ManyProblems):
-    """A model of changes and their prices has problems, and no plan was made; `problems` holds all of them."""
+    """A model of changes and their prices has problems, and no plan was made."""
 
 
 class LabError(_ManyProblems):
-    """A lab file has problems; `problems` holds all of them."""
+    """A lab file has problems."""
 
 
 class TrialsError(SupportableError):
@@ -177,7 +154,7 @@ class UnknownCase(StoreError):
 
 
 class MappingError(_ManyProblems):
-    """A mapping of an inventory, or a table of names, has problems; `problems` holds all of them."""
+    """A mapping of an inventory, or a table of names, has problems."""
 
 
 class InventoryError(SupportableError):
@@ -189,7 +166,7 @@ class OutputError(SupportableError):
 
 
 class CaseFileError(_ManyProblems):
-    """An exported case has errors and was not imported; `problems` holds all of them."""
+    """An exported case has errors and was not imported."""
 
 
 class CaseError(SupportableError):
@@ -220,9 +197,9 @@ def unknown_word(text: str, known: Iterable[str], what: str) -> UsageError:
     hint: did you mean `full`? one of full, limited
     """
     words = list(known)
-    near, listed = nearest(text, words), f"one of {', '.join(words)}"
+    closest, listed = nearest(text, words), f"one of {', '.join(words)}"
     article = "an" if what[:1] in "aeiou" else "a"
-    return UsageError(f"`{text}` is not {article} {what}", None, f"did you mean `{near}`? {listed}" if near else listed)
+    return UsageError(f"`{text}` is not {article} {what}", hint=f"did you mean `{closest}`? {listed}" if closest else listed)
 
 
 def nearest(text: str, candidates: Iterable[str], alike: float = 0.6) -> str | None:

@@ -19,9 +19,9 @@ def source(tmp_path, monkeypatch) -> Path:
     file = tmp_path / "package" / "pack" / "pack.yaml"
     file.parent.mkdir(parents=True)
     file.write_text("first")
-    monkeypatch.setattr(cache, "_INSIDE", str(tmp_path / "package"))
+    monkeypatch.setattr(cache, "_PACKAGE_PREFIX", str(tmp_path / "package"))
     monkeypatch.setattr(cache, "PREBUILT", tmp_path / "package" / "prebuilt")
-    monkeypatch.setattr(cache, "_OWN_STAMPS", {})
+    monkeypatch.setattr(cache, "_PACKAGE_STAMPS", {})
     monkeypatch.setattr(cache, "__file__", str(file))
     file.chmod(0o644)
     file.parent.chmod(0o755)
@@ -31,7 +31,7 @@ def source(tmp_path, monkeypatch) -> Path:
 
 def entries(folder: Path | None, source: Path, also: object = None) -> Entries:
     """The entries as a new process finds them."""
-    cache._OWN_STAMPS.clear()
+    cache._PACKAGE_STAMPS.clear()
     return Entries(folder, [str(source.parent)], also)
 
 

@@ -102,7 +102,7 @@ def _compile_anyway(monkeypatch):
     """Simulate a defect with a function that raises, because a pack that fails type checking cannot be compiled."""
     from supportable.policy.engine import compile as compiler
 
-    original = compiler._Writer._emit_matrix
+    original = compiler._CodeWriter._emit_matrix
 
     def emit(self, name, target, depth):
         if any(matrix.id == name for matrix in self.pack.matrices):
@@ -110,7 +110,7 @@ def _compile_anyway(monkeypatch):
         else:
             self.line(depth, f"{target} = listings[{self.constant(name)}]")
 
-    monkeypatch.setattr(compiler._Writer, "_emit_matrix", emit)
+    monkeypatch.setattr(compiler._CodeWriter, "_emit_matrix", emit)
 
 
 def test_each_issuer_has_its_own_verdict():

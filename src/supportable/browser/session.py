@@ -105,9 +105,9 @@ class Session:
         The box has a `number` that changes with its contents, `text`, `as_of`, and `files` with `name` and `size`. `read` returns the
         contents of a file, by its place in that list. `inputs` is null for a box that was just submitted.
         """
-        sent = json.loads(request)
+        message = json.loads(request)
         try:
-            subject, inputs = self._subject_of(sent["box"], read), sent["inputs"] or {}
+            subject, inputs = self._subject_of(message["box"], read), message["inputs"] or {}
             if inputs.get("part"):
                 subject = subject.part(self._advisor, inputs["part"])
             elif subject.systems:
@@ -123,26 +123,26 @@ class Session:
     def _subject_of(self, box: Mapping[str, Any], read: Callable[[int], bytes | None]) -> Subject:
         if box["number"] != self._box_number:
             as_of = check_inputs(box, (AS_OF,), strict=False)["as_of"]
-            files = [File(file["name"], file["size"], partial(read, place)) for place, file in enumerate(box["files"])]
+            files = [File(file["name"], file["size"], partial(read, index)) for index, file in enumerate(box["files"])]
             self._subject = subject_of(self._advisor, box["text"], files, as_of)
             self._box_number = box["number"]
         return self._subject
 
-    def _reply_to(self, subject: Subject, sent: Mapping[str, str]) -> dict[str, str]:
+    def _reply_to(self, subject: Subject, inputs: Mapping[str, str]) -> dict[str, str]:
         try:
-            step = self._read_step(subject, sent)
-            if step.given["save"]:
-                return {"file": step.given["save"], "text": _file_text(step)}
-            return self._show(step, sent, None, VALUES[View(step.given["view"])](step))
+            request = self._read_step(subject, inputs)
+            if request.given["save"]:
+                return {"file": request.given["save"], "text": _file_text(request)}
+            return self._show(request, inputs, refused=None, values=VALUES[View(request.given["view"])](request))
         except SupportableError as error:
-            step = self._read_step(subject, {field.name: sent.get(field.name, "") for field in _SCREEN_INPUTS})
+            request = self._read_step(subject, {field.name: inputs.get(field.name, "") for field in _SCREEN_INPUTS})
             # The answer stays on the screen with its forms. Any other view would fail again, so only its form is shown.
-            values = VALUES[View.ANSWER](step) if step.given["view"] == View.ANSWER else {}
-            return self._show(step, sent, error, values)
+            values = VALUES[View.ANSWER](request) if request.given["view"] == View.ANSWER else {}
+            return self._show(request, inputs, error, values)
 
-    def _read_step(self, subject: Subject, sent: Mapping[str, str]) -> Step:
+    def _read_step(self, subject: Subject, inputs: Mapping[str, str]) -> Step:
         """Validate the inputs, and answer for the system, with any answer that the user has just typed or pasted as a command's output."""
-        form = _Form(check_inputs(sent, _INPUTS, strict=False))
+        form = _Form(check_inputs(inputs, _INPUTS, strict=False))
         advice = subject.advice(self._advisor, answers_of(form), form.given["rule"])
         if form.given["output"]:
             typed: Answers = read_pasted_output(form, advice, lambda read: read()).require_answers()
@@ -152,31 +152,31 @@ class Session:
             advice = subject.advice(self._advisor, with_later(advice.answers, typed), form.given["rule"])
         return Step(self._advisor, subject, advice, form.given)
 
-    def _show(self, step: Step, sent: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]) -> dict[str, str]:
-        view, advice = View(step.given["view"]), step.advice
+    def _show(self, request: Step, inputs: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]) -> dict[str, str]:
+        view, advice = View(request.given["view"]), request.advice
         # The other tabs are offered only for a system that got a verdict: the facts of any other text may have been misread.
-        is_system = advice.answer.kind == VERDICT and not step.given["rule"] and has_facts(advice.judgement.deployment)
-        shared = {"view": view, "subject": step.subject, "advice": advice, "kept": step.kept, "fields": form_fields(view)}
-        shared |= about_the_box(step)
-        html = self._render(**{**shared, **values}, has_tabs=is_system or view != View.ANSWER, sent=sent, refused=refused)
+        is_system = advice.answer.kind == VERDICT and not request.given["rule"] and has_facts(advice.judgement.deployment)
+        shared = {"view": view, "subject": request.subject, "advice": advice, "kept": request.kept, "fields": form_fields(view)}
+        shared |= about_the_box(request)
+        html = self._render(**{**shared, **values}, has_tabs=is_system or view != View.ANSWER, sent=inputs, refused=refused)
         return {"html": html, "style": values.get("style", "")}
 
     def _render(self, **values: Any) -> str:
         return self._templates.get_template("browser/result.html.jinja").render(values)
 
 
-def _file_text(step: Step) -> str:
-    match Saved(step.given["save"]):
+def _file_text(request: Step) -> str:
+    match Saved(request.given["save"]):
         case Saved.REPORT:
-            return step.advice.render("html")
+            return request.advice.render("html")
         case Saved.PLAN:
-            return plan_report(step)["html"]
+            return plan_report(request)["html"]
         case Saved.CHANGE:
-            return change_report(step)
+            return change_report(request)
         case Saved.ADVICE:
-            return demand_report(step)
+            return demand_report(request)
         case Saved.FACTS:
-            return step.advice.deployment_file(Saved.FACTS)
+            return request.advice.deployment_file(Saved.FACTS)
 
 
 def start(templates: str) -> Callable[[str, Callable[[int], Any]], str]:
@@ -186,8 +186,8 @@ def start(templates: str) -> Callable[[str, Callable[[int], Any]], str]:
     session = Session(Path(templates))
 
     def reply(request: str, read_array: Callable[[int], Any]) -> str:
-        def read(place: int) -> bytes | None:
-            array = read_array(place)
+        def read(index: int) -> bytes | None:
+            array = read_array(index)
             return None if array is None else bytes(array.to_bytes())
 
         return session.reply(request, read)

@@ -44,7 +44,7 @@ TEXT_ALONE = "text"
 """The name of a part of the box (see `Subject.part`): its words without its files."""
 SHORTER = "shorter"
 """The name of a part of the box: its question without the words that prevented a verdict."""
-_WHAT_TO_GIVE = "add the files that a collector writes on each node, paste the output of a command, or describe the system in words"
+_INPUT_HINT = "add the files that a collector writes on each node, paste the output of a command, or describe the system in words"
 
 
 class File(NamedTuple):
@@ -90,8 +90,8 @@ class Subject(NamedTuple):
             return self.plain
         if self.evidence is None:
             return advisor.ask(self.words, answers=answers, as_of=self.as_of or None, rule=rule or None)
-        known = merging.apply_answers(Knowledge(self.evidence), answers)
-        advice = advisor.check(known.reading, answers=dict.fromkeys(known.marked_unknown), as_of=self.as_of or None)
+        evidence = merging.apply_answers(Knowledge(self.evidence), answers)
+        advice = advisor.check(evidence.reading, answers=dict.fromkeys(evidence.marked_unknown), as_of=self.as_of or None)
         return advice._replace(answers=answers, judgement=advice.judgement._replace(asked=redact_with_accounts(self.words)))
 
     def reading(self, advisor: Advisor, answers: Answers) -> Reading:
@@ -112,7 +112,7 @@ def subject_of(advisor: Advisor, text: str, files: Sequence[File], as_of: str) -
     text = text.encode(errors="replace").decode()  # A browser's string can hold half of a surrogate pair.
     words = " ".join(redact_typed(text).split())
     if not words and not files:
-        raise UsageError("there is nothing to check yet", hint=_WHAT_TO_GIVE)
+        raise UsageError("there is nothing to check yet", hint=_INPUT_HINT)
     pasted = [File(PASTED, len(text), text.encode)] if words else []
     if files:
         typed = split_text(text)
@@ -124,7 +124,7 @@ def subject_of(advisor: Advisor, text: str, files: Sequence[File], as_of: str) -
         if intake.has_facts(reading.deployment):
             return _subject_of_evidence(advisor, reading, split_text(text).words, as_of)
         if is_long or reading.has_several_clusters or reading.inventories:
-            return _subject_of_evidence(advisor, reading, "", as_of)
+            return _subject_of_evidence(advisor, reading, words="", as_of=as_of)
         return _subject_of_question(advisor, words, as_of).subject
     # The question comes first, because a reader of evidence could find a release in the line and pass over the rest.
     question, is_answered = _subject_of_question(advisor, words, as_of)
@@ -142,16 +142,16 @@ def _subject_of_evidence(advisor: Advisor, reading: Reading, words: str, as_of: 
 
 
 def _subject_with_words(advisor: Advisor, reading: Reading, words: str, as_of: str) -> Subject:
-    both = with_words(reading, words, today=advisor.question(as_of or None).as_of)
-    if both.changes:
-        opening = _change_inputs(both.changes)
-    elif both.demand:
-        opening = _demand_inputs(both.demand)
-    elif both.has_unclear_demand:
+    combined = with_words(reading, words, today=advisor.question(as_of or None).as_of)
+    if combined.changes:
+        opening = _change_inputs(combined.changes)
+    elif combined.demand:
+        opening = _demand_inputs(combined.demand)
+    elif combined.has_unclear_demand:
         opening = {"view": "demand"}
     else:
         opening = {}
-    return Subject(both.day or as_of, words, both.reading, opening, lookup=both.lookup)
+    return Subject(combined.day or as_of, words, combined.reading, opening, lookup=combined.lookup)
 
 
 def _change_inputs(changes: Sequence[str]) -> dict[str, str]:
@@ -213,5 +213,5 @@ def _require_facts(reading: Reading, *, accept_mentions: bool = True) -> Reading
     if intake.has_facts(reading.deployment) or (accept_mentions and reading.asides.mentioned):
         return reading
     refuse_several_systems(reading)
-    no_facts = ErrorDetail("no facts were found, so nothing was checked", None, _WHAT_TO_GIVE)
+    no_facts = ErrorDetail("no facts were found, so nothing was checked", hint=_INPUT_HINT)
     raise with_problems(422, [no_facts, *intake.why_no_facts(reading)])

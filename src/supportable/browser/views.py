@@ -5,7 +5,7 @@
 - Change: what a planned change, such as an upgrade, would do.
 - Demand: whether the vendor's support may demand something, such as removing a third party's product.
 
-`VALUES` has a function for each tab. It takes a `Step`, which is one request, and returns the values for `result.html.jinja`.
+`VALUES` has a function for each tab. It takes one request, and returns the values for `result.html.jinja`.
 The functions named `..._report` make the files that the user can save.
 """
 
@@ -114,10 +114,10 @@ def overview(advisor: Advisor, box: Subject) -> dict[str, Any]:
     return {"systems": systems, "left": unread_by_all, "has_words": bool(box.words)}
 
 
-def about_the_box(step: Step) -> dict[str, Any]:
+def about_the_box(request: Step) -> dict[str, Any]:
     """Return the values that say which part of the box is shown, and how it was read."""
-    subject, deployment = step.subject, step.advice.judgement.deployment
-    values: dict[str, Any] = {"is_text_alone": step.given["part"] == TEXT_ALONE, "title": system_title(deployment)}
+    subject, deployment = request.subject, request.advice.judgement.deployment
+    values: dict[str, Any] = {"is_text_alone": request.given["part"] == TEXT_ALONE, "title": system_title(deployment)}
     values["read_as"] = describe_values(context_in(deployment)) if subject.opening else ""
     values["shorter"] = {"part": SHORTER}
     if subject.evidence and subject.words:
@@ -125,14 +125,14 @@ def about_the_box(step: Step) -> dict[str, Any]:
     return values
 
 
-def _answer_tab(step: Step) -> dict[str, Any]:
-    advice, rule, part = step.advice, step.given["rule"], step.given["part"]
-    values = answer_values(step.advisor, advice, Target("#", {**step.kept, "rule": rule}, is_saved=False), _policy_page)
+def _answer_tab(request: Step) -> dict[str, Any]:
+    advice, rule, part = request.advice, request.given["rule"], request.given["part"]
+    values = answer_values(request.advisor, advice, Target("#", {**request.kept, "rule": rule}, is_saved=False), _policy_page)
     undo_links = [(text, address(rule=rule, part=part, answers=json.dumps(rest))) for text, rest in answers_to_undo(advice.answers)]
     values |= {"undo_links": undo_links, "given": {"words": "", "as_of": "", "rule": rule, "kept": {"part": part}}}
-    if step.subject.lookup:
-        values["looked_up"] = step.advisor.ask(step.subject.lookup, as_of=advice.judgement.as_of).answer
-    if (evidence := step.subject.evidence) is not None:
+    if request.subject.lookup:
+        values["looked_up"] = request.advisor.ask(request.subject.lookup, as_of=advice.judgement.as_of).answer
+    if (evidence := request.subject.evidence) is not None:
         values["facts"] = {group: [_without_partial_form(row) for row in rows] for group, rows in values["facts"].items()}
         values["folder"] = common_folder([file for file, _ in (*evidence.read, *evidence.unread)])
     return values
@@ -143,81 +143,86 @@ def _without_partial_form(row: FactRow) -> FactRow:
     return row._replace(form=None) if row.items and row.sources else row
 
 
-def plan_report(step: Step) -> tasks.Report:
+def plan_report(request: Step) -> tasks.Report:
     """Return the plan in each format. Without evidence, the words may also say what the plan should achieve."""
-    question, until = step.question, step.given["until"]
-    requested = None if step.subject.evidence else read_request(step.subject.words, question)
-    subject = step.subject._replace(evidence=requested.reading) if requested else step.subject
-    reading = subject.reading(step.advisor, step.advice.answers)
+    question, until = request.question, request.given["until"]
+    requested = None if request.subject.evidence else read_request(request.subject.words, question)
+    subject = request.subject._replace(evidence=requested.reading) if requested else request.subject
+    reading = subject.reading(request.advisor, request.advice.answers)
     if until and until <= question.as_of:
         raise UsageError(f"{until} is not after {question.as_of}", hint="specify a later date for the plan")
     # The plan itself quotes the unread words of a description.
     if not list_unread_words(reading.deployment):
-        _refuse_deciding_unknown_words(step, reading, question.as_of)
-    order, in_place, ignore_unread = step.given["order"], step.given["in_place"], step.given["ignore_unread"]
+        _refuse_deciding_unknown_words(request, reading, question.as_of)
+    order, in_place, ignore_unread = request.given["order"], request.given["in_place"], request.given["ignore_unread"]
     return tasks.plan(reading, question, until=until, path=order, in_place=in_place, ignore_unread=ignore_unread, requested=requested)
 
 
-def _refuse_deciding_unknown_words(step: Step, reading: Reading, as_of: str) -> None:
+def _refuse_deciding_unknown_words(request: Step, reading: Reading, as_of: str) -> None:
     """A plan ignores words that were not recognised. Raise `UsageError` if the answer's status would differ without them."""
     deployment = reading.deployment
     unrecognised = [f"`{word.words}`" for word in deployment.words if word.is_unread]
     if not unrecognised:
         return
     without_words = deployment.with_words(())
-    facts_alone = step.advisor.check(reading._replace(deployment=without_words), as_of=as_of)
-    if facts_alone.answer.status != step.advice.answer.status:
+    facts_alone = request.advisor.check(reading._replace(deployment=without_words), as_of=as_of)
+    if facts_alone.answer.status != request.advice.answer.status:
         message = f"the answer depends on {', '.join(unrecognised)}, which a plan would ignore"
         raise UsageError(message, hint="write it differently, or leave it out if it is irrelevant")
 
 
-def _plan_tab(step: Step) -> dict[str, Any]:
-    report, deployment = plan_report(step), step.reading.deployment
+def _plan_tab(request: Step) -> dict[str, Any]:
+    report, deployment = plan_report(request), request.reading.deployment
     style, parts = report_parts(report["html"])
     questions, assumed = json.loads(report.get(tasks.OPEN_QUESTIONS, "[[], []]"))
-    unknown = [field for field, answer in step.advice.answers.items() if answer is None]
-    options = {"view": View.PLAN, **{option.name: step.given[option.name] for option in PLAN_INPUTS}}
+    unknown = [field for field, answer in request.advice.answers.items() if answer is None]
+    options = {"view": View.PLAN, **{option.name: request.given[option.name] for option in PLAN_INPUTS}}
     return {
         "style": style,
         "parts": parts,
         "questions": question_forms([OpenQuestion(*fields) for fields in questions], deployment, unknown),
         "assumptions": with_forms([Assumption(*entry) for entry in assumed], deployment),
-        "target": Target("#", {**step.kept, **options}, is_saved=False),
+        "target": Target("#", {**request.kept, **options}, is_saved=False),
     }
 
 
-def _change_tab(step: Step) -> dict[str, Any]:
-    return comparison_values(step.advisor, step.question, step.reading, step.given["planned"])
+def _change_tab(request: Step) -> dict[str, Any]:
+    return comparison_values(request.advisor, request.question, request.reading, request.given["planned"])
 
 
-def change_report(step: Step) -> str:
+def change_report(request: Step) -> str:
     """Return the comparison as the command prints it."""
-    changes = changes_in(step.given["planned"])
+    changes = changes_in(request.given["planned"])
     if not changes:
         raise UsageError("there is no change to save", hint="enter the planned changes first")
-    return compare(step.reading, changes, step.question, lambda query, _: step.advisor.packs(query), with_plan=False).render()
+    return compare(request.reading, changes, request.question, lambda query, _: request.advisor.packs(query), with_plan=False).render()
 
 
-def demand_report(step: Step) -> str:
+def demand_report(request: Step) -> str:
     """Return the whole advice and its reply as the command prints them."""
     from supportable.case.advice.advice_forms import as_text
 
-    if not step.given["demand"]:
+    if not request.given["demand"]:
         raise UsageError("there is no advice to save", hint="choose what support told you first")
-    return as_text(_demand_tab(step)["demand"], _TEXT_WIDTH, full=True)
+    return as_text(_demand_tab(request)["demand"], _TEXT_WIDTH, full=True)
 
 
-def _demand_tab(step: Step) -> dict[str, Any]:
+def _demand_tab(request: Step) -> dict[str, Any]:
     """Return the advice on the chosen demand or, before one is chosen, the table of all kinds of demand."""
     # Imported lazily: the rules of a case take long to load, and other views do not need them.
     from supportable.case.advice import advice_forms, table_forms
 
-    given = step.given
-    about = {"component": given["component"], "kind": given["component_kind"], "issuer": given["issuer"], "as_of": step.question.as_of}
-    link = partial(address, view=View.DEMAND, **step.kept, **{field.name: given[field.name] for field in DEMAND_INPUTS})
+    given = request.given
+    advice_options = {
+        "component": given["component"],
+        "kind": given["component_kind"],
+        "issuer": given["issuer"],
+        "as_of": request.question.as_of,
+    }
+    link = partial(address, view=View.DEMAND, **request.kept, **{field.name: given[field.name] for field in DEMAND_INPUTS})
     if not given["demand"]:
-        return {"table": step.advisor.list_rulings(step.reading, **about), "table_forms": table_forms, "link": link}
-    advice = step.advisor.advise(step.reading, given["demand"], ticket=given["ticket"], **about)
+        return {"table": request.advisor.list_rulings(request.reading, **advice_options), "table_forms": table_forms, "link": link}
+    advice = request.advisor.advise(request.reading, given["demand"], ticket=given["ticket"], **advice_options)
     return {"demand": advice, "forms": advice_forms, "link": link}
 
 

@@ -27,8 +27,8 @@ Texts = str | Iterable[str]
 
 def wrong_type(name: str, value: object, wanted: str) -> UsageError:
     """Return the error for an argument. It does not repeat the value, which may hold a secret."""
-    given = "`None`" if value is None else f"a value of type `{type(value).__name__}`"
-    return UsageError(f"`{name}` does not take {given}", hint=f"pass {wanted}")
+    description = "`None`" if value is None else f"a value of type `{type(value).__name__}`"
+    return UsageError(f"`{name}` does not take {description}", hint=f"pass {wanted}")
 
 
 def require_type(name: str, value: object, kind: type[_Kind], wanted: str) -> _Kind:
@@ -85,7 +85,7 @@ def as_texts(name: str, value: object) -> tuple[str, ...]:
     >>> as_texts("issuers", "microsoft"), as_texts("issuers", ["suse", "sap"]), as_texts("issuers", None)
     (('microsoft',), ('suse', 'sap'), ())
     """
-    if _is_left_out(value):
+    if _is_omitted(value):
         return ()
     return as_several(name, value, str, "a string, or a list of strings")
 
@@ -103,7 +103,7 @@ def as_paths(name: str, value: object) -> tuple[str, ...]:
     >>> as_paths("paths", "/evidence/a.yaml")
     ('/evidence/a.yaml',)
     """
-    if _is_left_out(value):
+    if _is_omitted(value):
         return ()
     if isinstance(value, (str, os.PathLike)):
         return (as_path(name, value),)
@@ -136,7 +136,7 @@ def as_day(name: str, value: str | date | None, default: str | None = None) -> s
 
     from supportable.facts.written_dates import read_date_argument
 
-    if default is not None and _is_left_out(value):
+    if default is not None and _is_omitted(value):
         return default
     if isinstance(value, date):
         return date.isoformat(value)
@@ -162,7 +162,7 @@ def as_day_or_period(name: str, value: str | date | None, default: str) -> str:
     return as_day(name, value, default)
 
 
-def _is_left_out(value: object) -> bool:
+def _is_omitted(value: object) -> bool:
     return value is None or (isinstance(value, str) and not value)
 
 

@@ -33,8 +33,8 @@ def code_folders(*packages: str) -> tuple[str, ...]:
     """Return the folders of packages and of their subpackages, because a stamp covers the files of only one folder."""
     folders = []
     for package in packages:
-        for folder, inner, _ in os.walk(PACKAGE / package):
-            inner[:] = sorted(name for name in inner if name != "__pycache__")
+        for folder, subfolders, _ in os.walk(PACKAGE / package):
+            subfolders[:] = sorted(name for name in subfolders if name != "__pycache__")
             folders.append(folder)
     return tuple(folders)
 
@@ -43,10 +43,10 @@ PARSER = code_folders("policy", "facts", "language", "files")
 """The folders of the code that parses and compiles packs. Everything built from packs depends on them."""
 
 _Result = TypeVar("_Result")
-_INSIDE = f"{PACKAGE}{os.sep}"
-_SOURCES = (".yaml", ".py", ".txt", ".onnx")
+_PACKAGE_PREFIX = f"{PACKAGE}{os.sep}"
+_SOURCE_SUFFIXES = (".yaml", ".py", ".txt", ".onnx")
 _GROUP_OR_OTHERS_WRITE, _OTHERS_WRITE = 0o022, 0o002
-_OWN_STAMPS: dict[str, str] = {}
+_PACKAGE_STAMPS: dict[str, str] = {}
 """Stamps of the package's own folders, computed once per process."""
 
 
@@ -85,7 +85,7 @@ class Entries:
             self._folder, self._sources, stamps = None, (), []
         # Only what follows the dot is the stamp. `_write` removes the files that have the same name up to there.
         identity = crc32(os.pathsep.join([*sources, *variant]).encode(errors="replace"))
-        self._ending = f"-{identity:08x}.{fingerprint((sys.version, also, stamps))}"
+        self._name_suffix = f"-{identity:08x}.{fingerprint((sys.version, also, stamps))}"
 
     def load(self, name: str) -> Any:
         """Return the value of an entry, or `None`."""
@@ -113,28 +113,28 @@ class Entries:
         """Write an entry's file and remove its versions with other stamps."""
         if self._prebuilding and (prebuilt := self._prebuilt_path(name)):
             _write(prebuilt, data, private=False)
-        elif own_path := self._own_path(name):
+        elif user_path := self._user_path(name):
             with suppress(OSError):
-                _write(Path(own_path), data, private=True)
+                _write(Path(user_path), data, private=True)
 
     def _find_trusted(self, name: str) -> str:
         """Return the path of a trusted file for the entry, or "". A prebuilt one is also copied to the user's folder."""
-        own_path = self._own_path(name)
-        if own_path and _is_private(own_path) and _is_private(str(self._folder)):
-            return own_path
+        user_path = self._user_path(name)
+        if user_path and _is_private(user_path) and _is_private(str(self._folder)):
+            return user_path
         prebuilt = self._prebuilt_path(name)
         if prebuilt is None:
             return ""
         program = Path(__file__)
         if not (_is_as_safe(prebuilt, program) and _is_as_safe(PREBUILT, program.parent)):
             return ""
-        if own_path:
+        if user_path:
             with suppress(OSError):
-                _write(Path(own_path), prebuilt.read_bytes(), private=True)
+                _write(Path(user_path), prebuilt.read_bytes(), private=True)
         return str(prebuilt)
 
-    def _own_path(self, name: str) -> str:
-        return "" if self._folder is None or self._prebuilding else f"{self._folder}{os.sep}{name}{self._ending}"
+    def _user_path(self, name: str) -> str:
+        return "" if self._folder is None or self._prebuilding else f"{self._folder}{os.sep}{name}{self._name_suffix}"
 
     def _prebuilt_path(self, name: str) -> Path | None:
         return PREBUILT / f"{name}.{self._content_stamp}" if self._content_stamp else None
@@ -143,7 +143,7 @@ class Entries:
     def _content_stamp(self) -> str:
         """The content-based stamp, or an empty string if no prebuilt entry can exist."""
         with suppress(OSError):
-            is_all_shipped = self._sources and all(source.startswith(_INSIDE) for source in self._sources)
+            is_all_shipped = self._sources and all(source.startswith(_PACKAGE_PREFIX) for source in self._sources)
             if is_all_shipped and (self._prebuilding or PREBUILT.is_dir()):
                 return fingerprint((self._also, [_digest(source, stamp_of(source)) for source in self._sources]))
         return ""
@@ -167,7 +167,7 @@ def fingerprint(value: Any) -> str:
 
 def stamp_of(folder: str, seen: dict[str, str] | None = None) -> str:
     """Return the metadata stamp of a folder's files (empty if there are none), using `seen` as a cache."""
-    stamps = _OWN_STAMPS if folder.startswith(_INSIDE) else seen
+    stamps = _PACKAGE_STAMPS if folder.startswith(_PACKAGE_PREFIX) else seen
     if stamps is None:
         stamps = {}
     if folder not in stamps:
@@ -178,7 +178,7 @@ def stamp_of(folder: str, seen: dict[str, str] | None = None) -> str:
 
 def stamped_folders() -> set[str]:
     """Return the folders of this package that were stamped so far. Changing a file in one invalidates entries that this process used."""
-    return set(_OWN_STAMPS)
+    return set(_PACKAGE_STAMPS)
 
 
 def _file_states(folder: str) -> list[tuple[str, int, int]]:
@@ -188,15 +188,15 @@ def _file_states(folder: str) -> list[tuple[str, int, int]]:
     except (FileNotFoundError, NotADirectoryError):
         return []
     with entries:
-        files = [(entry.name, entry.stat()) for entry in entries if entry.name.endswith(_SOURCES)]
+        files = [(entry.name, entry.stat()) for entry in entries if entry.name.endswith(_SOURCE_SUFFIXES)]
     return sorted([(name, state.st_size, state.st_mtime_ns) for name, state in files])
 
 
 @lru_cache(maxsize=1024)
 def _digest(folder: str, _stamp: str) -> str:
     """Return the content stamp of a folder. Its metadata stamp is only the key of the cache."""
-    place, files = Path(folder), _file_states(folder)
-    return fingerprint((place.name, [(name, (place / name).read_bytes()) for name, _, _ in files])) if files else ""
+    path, files = Path(folder), _file_states(folder)
+    return fingerprint((path.name, [(name, (path / name).read_bytes()) for name, _, _ in files])) if files else ""
 
 
 def _is_private(path: str) -> bool:

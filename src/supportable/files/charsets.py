@@ -12,7 +12,7 @@ _REFUSED_CODECS = ("idna", "punycode", "unicode-escape", "raw-unicode-escape")
 
 
 def decode_as_labelled(data: bytes, charset: str) -> str:
-    """Return bytes as text. A label that is unknown, or that the bytes contradict, states nothing.
+    """Return bytes as text. If the character set is unknown, or the bytes do not fit it, the encoding is detected instead.
 
     >>> decode_as_labelled("Ошибка".encode("koi8-r"), "koi8-r"), decode_as_labelled("Viele Grüße".encode(), "us-ascii")
     ('Ошибка', 'Viele Grüße')

@@ -30,8 +30,8 @@ def earlier_folders(environment: Mapping[str, str]) -> list[Path]:
     """Return the other folders in which an earlier version may have stored data."""
     if sys.platform != "win32" or _has_data_home(environment):
         return []
-    places = {"HOME": _BELOW_HOME, "LOCALAPPDATA": Path("supportable")}
-    return [Path(environment[variable], below) for variable, below in places.items() if environment.get(variable)]
+    path_by_variable = {"HOME": _BELOW_HOME, "LOCALAPPDATA": Path("supportable")}
+    return [Path(environment[variable], relative_path) for variable, relative_path in path_by_variable.items() if environment.get(variable)]
 
 
 def databases_folder(environment: Mapping[str, str]) -> Path:

@@ -61,26 +61,26 @@ def decoded(data: bytes) -> Decoded:
 
 
 def find_encoding(data: bytes, stated: str | None = None) -> Encoding:
-    """Return the encoding of a file, given all of it or its start. One that the user `stated` yields only to the file's own mark."""
-    marked = next((Encoding(codec, mark) for codec, mark in _MARKS.items() if data.startswith(mark)), None)
+    """Return the encoding of a file, given all of it or its start. Only a byte order mark overrides one that the user `stated`."""
+    from_mark = next((Encoding(codec, mark) for codec, mark in _MARKS.items() if data.startswith(mark)), None)
     if stated is not None:
-        return marked or Encoding(stated)
-    if marked is not None and marked.codec in _WIDE:
-        # The mark states it. For one damaged character, the library would rule it out, and redaction would miss every secret.
-        return marked
+        return from_mark or Encoding(stated)
+    if from_mark is not None and from_mark.codec in _WIDE:
+        # Trust the mark. After one damaged character, the library would reject the encoding, and redaction would miss every secret.
+        return from_mark
     # A stray zero in other text is damage.
     start = data[:200].rstrip(b"\0")
     has_zeros = 10 * start.count(0) > len(start)
-    offered = _ENCODINGS + _WIDE if has_zeros else _ENCODINGS
+    candidates = _ENCODINGS + _WIDE if has_zeros else _ENCODINGS
     # Imported lazily for fast startup: a question has no file.
     from charset_normalizer import from_bytes
 
-    # With this threshold, no text is too messy, so there is always a match. A declaration within the text is no reason to prefer one.
-    matches = from_bytes(_whole_characters(data, has_zeros), cp_isolation=offered, threshold=1000, preemptive_behaviour=False)
+    # With this threshold, no text is too messy, so there is always a match. An encoding that the text itself declares is ignored.
+    matches = from_bytes(_whole_characters(data, has_zeros), cp_isolation=candidates, threshold=1000, preemptive_behaviour=False)
     codecs_that_fit = [match.encoding for match in matches]
     # The library ranks Windows-1252 first for UTF-8 with many symbols or no-break spaces, but such bytes never fit UTF-8 by chance.
     codec = "utf_8" if "utf_8" in codecs_that_fit and not has_zeros else codecs_that_fit[0]
-    return Encoding(codec, marked.mark if marked else b"")
+    return Encoding(codec, from_mark.mark if from_mark else b"")
 
 
 def _whole_characters(data: bytes, has_zeros: bool) -> bytes:

@@ -28,12 +28,12 @@ def install_command(extra: str) -> str:
     needs_uv = find_spec("pip") is None and _is_installed_by_uv()
     installer = ["uv", "pip", "install", "--python", sys.executable] if needs_uv else [sys.executable, "-m", "pip", "install"]
     if _single_file() or needs_uv:
-        wanted = sorted(_requirements(extra))
+        targets = sorted(_requirements(extra))
     elif (_ROOT / "src" / "supportable").is_dir() and (_ROOT / "pyproject.toml").is_file():
-        wanted = ["--editable", f"{_ROOT}[{extra}]"]
+        targets = ["--editable", f"{_ROOT}[{extra}]"]
     else:
-        wanted = [f"supportable[{extra}]"]
-    return " ".join(map(shell_word, [*installer, *wanted]))
+        targets = [f"supportable[{extra}]"]
+    return " ".join(map(shell_word, [*installer, *targets]))
 
 
 def shell_word(word: str) -> str:

@@ -1,4 +1,4 @@
-"""Words the error of a parser for a refusal."""
+"""Turns a parser's exception into a reason for an error message."""
 
 TOO_DEEP = "nested too deeply"
 

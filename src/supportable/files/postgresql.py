@@ -96,9 +96,9 @@ def configure_session(connection: Connection[Any], busy_s: float, settings: Mapp
     """Limit waiting for locks, make commits durable, and apply further settings; refuse a database that is not in UTF-8."""
     info = connection.info
     if (encoding := info.parameter_status("server_encoding")) != "UTF8":
-        shown = server_shown({"host": info.host, "port": info.port, "dbname": info.dbname})
+        server = server_shown({"host": info.host, "port": info.port, "dbname": info.dbname})
         connection.close()
-        raise StoreError(f"{shown}: the database has the encoding {encoding}, but UTF8 is needed", hint="create one with ENCODING 'UTF8'")
+        raise StoreError(f"{server}: the database has the encoding {encoding}, but UTF8 is needed", hint="create one with ENCODING 'UTF8'")
     values = {"lock_timeout": f"{busy_s * 1000:.0f}ms", **(settings or {})}
     # With synchronous_commit off, the server acknowledges what is not on its disk yet. So `off` becomes `on`, and other values stay.
     durable = "set_config('synchronous_commit', coalesce(nullif(current_setting('synchronous_commit'), 'off'), 'on'), false)"

@@ -12,13 +12,14 @@ import signal
 import subprocess
 import time
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple, Protocol
 
 GRACE_S = 5
 """The seconds between SIGTERM and SIGKILL. A killed `rpm` leaves locks in its database, which make every later `rpm` and `yum` fail."""
 
-_PIECE = 65_536  # The bytes of one read.
+_CHUNK_BYTES = 65_536  # The bytes of one read.
 _PIPE_MAX = 1_048_576  # The most that a pipe is taken to hold.
 _WAIT_S = 0.05
 # The three lines of the guard:
@@ -41,6 +42,9 @@ class OutputSink(Protocol):
         """Receive the next chunk."""
 
 
+_Sinks = tuple[OutputSink, OutputSink]  # For standard output and standard error.
+
+
 class ProcessResult(NamedTuple):
     """The result of a process: `exit_code` if it exited normally, otherwise `None` and the reason in `why`."""
 
@@ -59,7 +63,7 @@ def run_process(
     arguments: Sequence[str],
     folder: Path,
     environment: Mapping[str, str],
-    outputs: tuple[OutputSink, OutputSink],
+    outputs: _Sinks,
     limit_s: float,
     is_cancelled: Callable[[], bool],
 ) -> ProcessResult:
@@ -76,11 +80,11 @@ def run_process(
             start_new_session=True,
         )
     except (OSError, ValueError) as error:
-        return ProcessResult(None, f"could not be started: {getattr(error, 'strerror', None) or error}")
+        return ProcessResult(exit_code=None, why=f"could not be started: {getattr(error, 'strerror', None) or error}")
     try:
         why, timed_out = _supervise(process, outputs, started + limit_s, is_cancelled, limit_s)
     except BaseException:
-        _end(process, outputs)
+        _terminate(process, outputs)
         raise
     finally:
         for stream in (process.stdin, process.stdout, process.stderr):
@@ -93,11 +97,7 @@ def run_process(
 
 
 def _supervise(
-    process: subprocess.Popen[bytes],
-    outputs: tuple[OutputSink, OutputSink],
-    deadline: float,
-    is_cancelled: Callable[[], bool],
-    limit_s: float,
+    process: subprocess.Popen[bytes], outputs: _Sinks, deadline: float, is_cancelled: Callable[[], bool], limit_s: float
 ) -> tuple[str, bool]:
     """Collect output until the command ends; return why it was killed (`""` if it was not) and whether it timed out."""
     with selectors.DefaultSelector() as selector:
@@ -109,11 +109,12 @@ def _supervise(
             # The selector's map has the pipes that are still open.
             if selector.get_map():
                 for key, _ in selector.select(_WAIT_S):
-                    is_at_end = _read(key.fd, key.data) is False
+                    is_at_end = _read_chunk(key.fd, key.data) is False
                     if is_at_end:
                         selector.unregister(key.fileobj)
             if not selector.get_map() and process.poll() is None:
-                _wait(process)
+                with suppress(subprocess.TimeoutExpired):
+                    process.wait(_WAIT_S)
             if process.poll() is not None:
                 why, timed_out = "", False
             elif is_cancelled():
@@ -123,7 +124,7 @@ def _supervise(
             else:
                 continue
             if why:
-                _end(process, outputs)
+                _terminate(process, outputs)
             _drain(selector)
             return why, timed_out
 
@@ -131,29 +132,22 @@ def _supervise(
 def _drain(selector: selectors.BaseSelector) -> None:
     """Read what the pipes hold now, but do not follow a background process that keeps writing."""
     for key in selector.get_map().values():
-        for _ in range(_PIPE_MAX // _PIECE):
-            if not _read(key.fd, key.data):
+        for _ in range(_PIPE_MAX // _CHUNK_BYTES):
+            if not _read_chunk(key.fd, key.data):
                 break
 
 
-def _wait(process: subprocess.Popen[bytes]) -> None:
-    try:
-        process.wait(_WAIT_S)
-    except subprocess.TimeoutExpired:
-        pass
-
-
-def _read(stream: int, output: OutputSink) -> bool | None:
+def _read_chunk(stream: int, output: OutputSink) -> bool | None:
     """Read a chunk of output. Return `False` at EOF and `None` if no data is available yet."""
     try:
-        piece = os.read(stream, _PIECE)
+        piece = os.read(stream, _CHUNK_BYTES)
     except BlockingIOError:
         return None
     output.add(piece)
     return bool(piece)
 
 
-def _end(process: subprocess.Popen[bytes], outputs: tuple[OutputSink, OutputSink]) -> None:
+def _terminate(process: subprocess.Popen[bytes], outputs: _Sinks) -> None:
     """Ask the process group to end, and kill what is left of it after the grace period."""
     if process.poll() is not None:
         return
@@ -166,7 +160,7 @@ def _end(process: subprocess.Popen[bytes], outputs: tuple[OutputSink, OutputSink
             for stream, output in zip((process.stdout, process.stderr), outputs, strict=True):
                 assert stream is not None
                 os.set_blocking(stream.fileno(), False)
-                _read(stream.fileno(), output)
+                _read_chunk(stream.fileno(), output)
             has_members = process.poll() is None or _signal_group(process, 0)
     finally:
         # The id of a group is not reused while it has a member.

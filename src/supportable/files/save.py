@@ -58,11 +58,11 @@ def keep_copy(path: Path) -> Path:
 
 def save_files(files: Sequence[tuple[Path, bytes]], replace: bool = False, *, private: bool = True) -> None:
     """Write several files. None appears before all are on the disk, and then they appear in their order."""
-    with ExitStack() as waiting:
+    with ExitStack() as stack:
         # A file appears when its context is left, and the stack leaves the last one first.
         for path, data in reversed(files):
-            waiting.enter_context(_explain_errors(path))
-            temporary = waiting.enter_context(write_atomically(path, replace=replace, private=private))
+            stack.enter_context(_explain_errors(path))
+            temporary = stack.enter_context(write_atomically(path, replace=replace, private=private))
             _write(temporary, data)
 
 

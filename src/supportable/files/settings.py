@@ -70,13 +70,13 @@ def settings_of(text: str, file: str) -> Settings:
     import tomllib
 
     try:
-        found = tomllib.loads(text)
+        user_values = tomllib.loads(text)
     except (tomllib.TOMLDecodeError, RecursionError) as error:
         reason = describe_parse_error(error)
         raise UsageError(f"the settings file is not valid TOML: {reason}", Place(file), 'for example: `color = "never"`') from None
     default = Settings()
     defaults: dict[str, Any] = {"color": default.color, "width": default.width, "full": default.full, "store": default.store}
-    for name, value in found.items():
+    for name, value in user_values.items():
         if name in _COMMAND_LINE_ONLY:
             hint = "pass it on the command line, so that the same command gives everyone the same answer"
             raise UsageError(f"`{name}` is not a setting", Place(file), hint)
@@ -88,7 +88,7 @@ def settings_of(text: str, file: str) -> Settings:
         if type(value) is not expected_type:
             kind = {str: "a quoted string", int: "a whole number", bool: "true or false"}[expected_type]
             raise UsageError(f"`{name}` must be {kind}", Place(file))
-    values = defaults | found
+    values = defaults | user_values
     parsed = Settings(color=values["color"], width=values["width"], full=values["full"], store=values["store"])
     if parsed.color not in WHEN:
         raise UsageError(f"`{parsed.color}` is not a value of `color`", Place(file), f"use one of {', '.join(WHEN)}")

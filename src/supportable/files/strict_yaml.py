@@ -20,7 +20,7 @@ GIVE_UP_DEPTH = 200
 """The nesting depth at which parsing stops, because the parser's time is quadratic in the depth."""
 NODES_MAX = 500_000
 
-_BEGINS = (yaml.ScalarEvent, yaml.SequenceStartEvent, yaml.MappingStartEvent)
+_NODE_START_EVENTS = (yaml.ScalarEvent, yaml.SequenceStartEvent, yaml.MappingStartEvent)
 # JSON escapes characters above U+FFFF as surrogate pairs (RFC 8259, section 7), which YAML rejects.
 # The groups are: any escaped backslashes before it, the high half, and the low half if there is one.
 _SURROGATE_PAIR = re.compile(r"(?<!\\)((?:\\\\)*)\\u([dD][89abAB][0-9a-fA-F]{2})(?:\\u([dD][c-fC-F][0-9a-fA-F]{2}))?")
@@ -44,21 +44,21 @@ def read_marked(text: str, file: str) -> tuple[Node | None, list[ErrorDetail]]:
 
         mark = error.problem_mark or error.context_mark
         place = Place(file, mark.line + 1, mark.column + 1) if mark else Place(file)
-        what = " ".join(part for part in (error.context, error.problem) if part)
-        general = ErrorDetail(f"invalid YAML or JSON: {what}", place, "check the indentation, quotes and brackets near this line")
+        cause = " ".join(part for part in (error.context, error.problem) if part)
+        generic_problem = ErrorDetail(f"invalid YAML or JSON: {cause}", place, "check the indentation, quotes and brackets near this line")
         # The parser looks ahead along a line, and so can reach its own limit before ours.
-        if "nesting depth" in what:
+        if "nesting depth" in cause:
             return None, [*problems, ErrorDetail(TOO_MANY_LEVELS, place, "flatten this part")]
-        problems.append(hidden_cause(text, place) or general)
+        problems.append(hidden_cause(text, place) or generic_problem)
     except (yaml.YAMLError, UnicodeError, ValueError) as error:
-        what = str(error).splitlines()[0] if str(error) else "unknown cause"
-        problems.append(ErrorDetail(f"invalid YAML or JSON: {what}", Place(file), "save the file as UTF-8 text"))
+        cause = str(error).splitlines()[0] if str(error) else "unknown cause"
+        problems.append(ErrorDetail(f"invalid YAML or JSON: {cause}", Place(file), "save the file as UTF-8 text"))
     return None, problems
 
 
-def _join_surrogates(found: re.Match[str]) -> str:
+def _join_surrogates(match: re.Match[str]) -> str:
     """Convert a surrogate pair to a YAML escape. A lone surrogate becomes U+FFFD."""
-    backslashes, high, low = found.groups()
+    backslashes, high, low = match.groups()
     if low is None:
         return backslashes + r"\ufffd"
     code_point = 0x10000 + ((int(high, 16) - 0xD800) << 10) + int(low, 16) - 0xDC00
@@ -92,7 +92,7 @@ class _Builder:
         loader = getattr(yaml, "CBaseLoader", yaml.BaseLoader)(text)
         # Event types are tested in order of frequency.
         for event in iter(loader.get_event, None):
-            if isinstance(event, _BEGINS):
+            if isinstance(event, _NODE_START_EVENTS):
                 count += 1
                 if count > NODES_MAX:
                     self.add_problem(f"more than {NODES_MAX} values", event, "split the file")
@@ -122,7 +122,7 @@ class _Builder:
             self.add_problem("anchors and tags are not allowed", event, "write the plain value")
         place = self.place(event)
         if isinstance(event, yaml.ScalarEvent):
-            self.attach(Scalar(event.value, place, event.style in ("'", '"')))
+            self.attach(Scalar(event.value, place, quoted=event.style in ("'", '"')))
         elif len(self.stack) >= DEPTH_MAX:
             self.add_problem(TOO_MANY_LEVELS, event, "flatten this part")
             self.attach(Scalar("", place))

@@ -27,9 +27,9 @@ def temporary_folder(below: Path) -> Iterator[Path]:
     # Others must not read a file before it has its mode. On Windows it would keep a private folder's rights, so there it inherits.
     folder.mkdir(0o777 if os.name == "nt" else 0o700)
     try:
-        with ExitStack() as held:
+        with ExitStack() as stack:
             with suppress(*_NO_LOCKS):
-                held.enter_context(_mark_as_in_use(folder))
+                stack.enter_context(_mark_as_in_use(folder))
             yield folder
     finally:
         shutil.rmtree(folder, ignore_errors=True)

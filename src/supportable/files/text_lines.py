@@ -31,7 +31,7 @@ _OPENING_QUOTE = re.compile(r'(^|[,;\t|])\s*"')
 
 
 class Record(NamedTuple):
-    """One record on one line; line breaks inside cells become `LINE_BREAK`. `wrong` explains why a line is not a valid record."""
+    """One record on one line; line breaks inside cells become `LINE_BREAK`. The last field says why a line is not a valid record."""
 
     line: int
     text: str
@@ -99,20 +99,20 @@ def records(path: Path, encoding: Encoding, delimiter: str | None, columns: int 
     ahead: deque[tuple[int, str]] = deque()
     lines = enumerate(_read_lines(path, encoding), 1)
 
-    def line_at(place: int) -> tuple[int, str] | None:
-        while len(ahead) <= place:
+    def line_at(index: int) -> tuple[int, str] | None:
+        while len(ahead) <= index:
             following = next(lines, None)
             if following is None:
                 return None
             ahead.append(following)
-        return ahead[place]
+        return ahead[index]
 
     def find_closing_line() -> int:
         """Return the place in `ahead` of the next line with an odd number of quotes, or 0 if there is none."""
-        for place in range(1, LINES_IN_A_CELL):
-            later = line_at(place)
+        for index in range(1, LINES_IN_A_CELL):
+            later = line_at(index)
             if later is not None and later[1].count('"') & 1:
-                return place
+                return index
         return 0
 
     while (first := line_at(0)) is not None:

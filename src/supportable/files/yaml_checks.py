@@ -21,7 +21,7 @@ class Problems(list[ErrorDetail]):
 
 
 def near(text: str, candidates: Iterable[str], otherwise: str) -> str:
-    """Return a hint that suggests the closest candidate, if any, followed by `otherwise`."""
+    """Return a hint that suggests the closest candidate, if there is one, and then always gives the general advice `otherwise`."""
     closest = nearest(text, candidates)
     return f"did you mean `{closest}`? {otherwise}" if closest else otherwise
 

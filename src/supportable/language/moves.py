@@ -6,17 +6,17 @@ import re
 
 _MOVE = r"(?<!live[ -])(?:upgrad|updat|migrat|mov|switch)(?:e|ed|ing|ion)?"
 _MOVED = r"(?:upgraded|updated|migrated|moved|switched|went|came)"
-_OVER = r"(?:finished|completed|done)"
+_FINISHED = r"(?:finished|completed|done)"
 
-_CLAUSE = re.compile(r"(?i)(?:(?!\b(?:and|but)\b)[^,;:?!().]|\.(?=\w)|[,:(](?= ?" + _OVER + r"))+")
+_CLAUSE = re.compile(r"(?i)(?:(?!\b(?:and|but)\b)[^,;:?!().]|\.(?=\w)|[,:(](?= ?" + _FINISHED + r"))+")
 _BETWEEN_SYSTEMS = re.compile(rf"(?i)\b(?:{_MOVE}|go|going|went)\b.{{0,120}}\b(?:to|from|off)\b|(?:\bto\b|->|→).{{0,120}}\b{_MOVE}\b")
 _GONE = re.compile(
     r"(?i)\b(?:it|this|which|that) replaced\b|\bused to (?:run|be|have)\b"
     r"|\b(?:we|was|were|been|have)(?: \w+)? (?:retired|decommissioned)\b|\b(?:is|are)(?: \w+)? gone\b"
 )
 _PAST = re.compile(
-    rf"(?i)\b{_MOVED}\b|\b(?:since|after|did|{_OVER})(?: (?!we\b)[\w.-]+){{0,6}} {_MOVE}\b"
-    rf"|\b{_MOVE}\b.{{0,80}}\b(?:{_OVER}|complete)\b"
+    rf"(?i)\b{_MOVED}\b|\b(?:since|after|did|{_FINISHED})(?: (?!we\b)[\w.-]+){{0,6}} {_MOVE}\b"
+    rf"|\b{_MOVE}\b.{{0,80}}\b(?:{_FINISHED}|complete)\b"
     # The time must follow the release: what "was due last year" or "approved last week" is still to come.
     rf"|\b{_MOVE}\b(?:(?!\bdue\b).){{0,80}}(?:\d[a-z]{{0,2}}|(?-i:[A-Z]{{2}})) last (?:week|month|year)\b"
 )
@@ -25,11 +25,11 @@ _NOT_YET = re.compile(
     r"|\b(?:failed|postponed|started|began|planned)\b"
 )
 _NUMBER = r"(?:\d{1,3}|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w+teen|(?:twen|thir|for|fif|six)ty(?:-\w+)?)"
-_SHARE = rf"(?<!all )(?:{_NUMBER}|first|second|third|some|most|half|part|several|many|few)"
+_SOME = rf"(?<!all )(?:{_NUMBER}|first|second|third|some|most|half|part|several|many|few)"
 _NODES = r"(?:node|host|server|member|replica)s?"
 _SOME_NODES = re.compile(
-    rf"(?i)\b(?:{_SHARE}(?: out)? of (?:[\w.-]+ ){{0,5}}?{_NODES}"  # "two of our four Hyper-V hosts"
-    rf"|{_SHARE}(?: (?:[\w-]+ )?{_NODES})?(?: out)? of (?:our |the )?{_NUMBER}(?![.\d])"  # "two hosts out of four"
+    rf"(?i)\b(?:{_SOME}(?: out)? of (?:[\w.-]+ ){{0,5}}?{_NODES}"  # "two of our four Hyper-V hosts"
+    rf"|{_SOME}(?: (?:[\w-]+ )?{_NODES})?(?: out)? of (?:our |the )?{_NUMBER}(?![.\d])"  # "two hosts out of four"
     rf"|{_NUMBER} (?:more )?to go$)\b"
 )
 _FIRST_TO_MOVE = re.compile(
@@ -38,7 +38,7 @@ _FIRST_TO_MOVE = re.compile(
 )
 """These are only some of the nodes if their clause tells of a move."""
 _IN_PART = re.compile(r"(?i)\b(?:most(?:ly)?|some|half(?:way)?|partly|partially|one|only|almost|nearly|so far|\d+ of)\b")
-_LEFT_OVER = re.compile(r"(?i)\b(?:except|yet|to go$|still(?! (?:support|ok))|but (?:not|one|some|only)|rolled back)\b")
+_WORK_REMAINS = re.compile(r"(?i)\b(?:except|yet|to go$|still(?! (?:support|ok))|but (?:not|one|some|only)|rolled back)\b")
 _ORIGIN = re.compile(r"(?i)\b(?:from|off)\b(?:(?! to ).)*")
 _BEFORE_TARGET = re.compile(r"^.*(?= to (?:[A-Za-z]+ ){0,2}(?:\d|[A-Z]{2}$))")
 
@@ -55,16 +55,16 @@ def find_some_nodes(text: str) -> str:
     ('two of our four hosts', '')
     """
     for clause in _CLAUSE.findall(text):
-        found = _SOME_NODES.search(clause)
-        if found is None and names_move(clause):
-            found = _FIRST_TO_MOVE.search(clause)
-        if found:
-            return found[0]
+        match = _SOME_NODES.search(clause)
+        if match is None and names_move(clause):
+            match = _FIRST_TO_MOVE.search(clause)
+        if match:
+            return match[0]
     return ""
 
 
 def is_move_finished(text: str) -> bool:
-    """Return whether a text says that a move is over, and tells of none that is not.
+    """Return whether a text mentions at least one move, and all its moves are finished.
 
     >>> is_move_finished("We upgraded Acme 8 to 9"), is_move_finished("Acme 8 to 9 upgrade")
     (True, False)
@@ -74,7 +74,7 @@ def is_move_finished(text: str) -> bool:
 
 
 def remove_former_systems(text: str) -> str:
-    """Return a text without the words on what its finished moves left behind.
+    """Return the text without the old systems that finished moves have replaced.
 
     >>> remove_former_systems("Acme 9, migrated from Acme 8"), remove_former_systems("We upgraded Acme 8 to Acme 9")
     ('Acme 9, migrated ', ' to Acme 9')
@@ -99,4 +99,4 @@ def _is_finished(clause: re.Match[str]) -> bool:
     # A later "not" is about something else: "after the upgrade it does not start".
     up_to_verb = words[: past.end()].removesuffix("used to be")
     rest_of_sentence = clause.string[clause.start() :].partition(". ")[0]
-    return not (_NOT_YET.search(up_to_verb) or _IN_PART.search(words) or find_some_nodes(words) or _LEFT_OVER.search(rest_of_sentence))
+    return not (_NOT_YET.search(up_to_verb) or _IN_PART.search(words) or find_some_nodes(words) or _WORK_REMAINS.search(rest_of_sentence))

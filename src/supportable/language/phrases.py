@@ -1,4 +1,7 @@
-"""The data of a vocabulary's phrases. They turn words into facts, and never decide a verdict."""
+"""The records and keywords of *phrases*: patterns in a pack that turn words, such as "fencing off", into facts.
+
+A *slot* is a gap in a pattern, such as `{number}`. A *cue* is a phrase's grammatical role, such as denying the next fact.
+"""
 
 from __future__ import annotations
 
@@ -19,14 +22,8 @@ COUNTS = (NODES, NODES_ADDED, NODES_IN_THE_END)
 AMOUNTS = ("number", "ordinal", "year", "version", "version-month", "gb", "ms", "days", "domain", "town", "other-town")
 """The slots that are not fields."""
 
-CLUSTER, DENIES_NEXT, DENIES_PREVIOUS, TOWARDS, OR_LATER, OR_EARLIER = (
-    "cluster",
-    "denies-next",
-    "denies-previous",
-    "towards",
-    "or-later",
-    "or-earlier",
-)
+CLUSTER, DENIES_NEXT, DENIES_PREVIOUS = "cluster", "denies-next", "denies-previous"
+TOWARDS, OR_LATER, OR_EARLIER = "towards", "or-later", "or-earlier"
 WHICH, END_OF_SUPPORT, MOST_NODES, SKIPS_CLAUSE = "which", "end-of-support", "most-nodes", "skips-clause"
 UNDOES_NEXT, UNDOES_PREVIOUS, CHANGE, OTHER_THING = "undoes-next", "undoes-previous", "change", "other-thing"
 DOUBTS = (UNDOES_NEXT, UNDOES_PREVIOUS, CHANGE, OTHER_THING)
@@ -36,13 +33,14 @@ CUES = (CLUSTER, DENIES_NEXT, DENIES_PREVIOUS, TOWARDS, OR_LATER, OR_EARLIER, WH
 NEUTRAL, BESIDE_PARTS = "neutral", "beside-parts"
 AS_WITNESS, AFTER_WITNESS, AFTER_FENCING, AFTER_STORAGE = "as-witness", "after-witness", "after-fencing", "after-storage"
 PART_CUES = (NEUTRAL, BESIDE_PARTS, AS_WITNESS, AFTER_WITNESS, AFTER_FENCING, AFTER_STORAGE)
-"""Where an entry of `parts` may stand that is no part by itself."""
+"""For an entry of `parts` that names no part by itself: the contexts in which it is accepted."""
 
 KEEPS = ("target", "newer", "older", "first", "last", "asked", "both")
+"""Which of two values of one field an entry of `pairs` keeps."""
 
 FEATURE_KEY, NAME_KEY, NAMES_KEY, AMOUNT_KEY = "features", "name", "names", "amount"
 KEY_KINDS = (FEATURE_KEY, NAME_KEY, NAMES_KEY, AMOUNT_KEY)
-"""What may stand under a descriptive key of a deployment file."""
+"""The kinds of value that a descriptive key of a deployment file may have."""
 
 
 class Formula(NamedTuple):

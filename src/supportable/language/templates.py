@@ -90,7 +90,7 @@ def _parse_piece(piece: str, terms: Mapping[str, Template]) -> Template:
         return terms[piece[1:-1]]
     if piece == COMMA:
         return ((WORD, COMMA),)
-    if any(sign in piece for sign in "\\*^$?"):
+    if any(character in piece for character in "\\*^$?"):
         raise TemplateError(f"`{piece}` looks like a regular expression")
     return _parse_word(piece)
 

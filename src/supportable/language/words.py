@@ -32,7 +32,7 @@ def is_plain(word: str) -> bool:
 
 
 def is_part(word: str) -> bool:
-    """Return whether a plain word names a part that any system has."""
+    """Return whether a filler word names a part that every system has."""
     return not word_list("parts").isdisjoint(forms_of(word))
 
 

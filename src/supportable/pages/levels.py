@@ -62,10 +62,10 @@ def levels_in_words(levels: Mapping[str, int]) -> str:
     return ", ".join(f"{number(count)} {level_words(level)}" for level, count in by_level(levels)) or "no systems"
 
 
-def sum_levels(counted: Iterable[Mapping[str, int]]) -> dict[str, int]:
+def sum_levels(all_counts: Iterable[Mapping[str, int]]) -> dict[str, int]:
     """Sum several sets of counts by level."""
     totals: dict[str, int] = {}
-    for levels in counted:
+    for levels in all_counts:
         for level, count in levels.items():
             totals[level] = totals.get(level, 0) + count
     return totals

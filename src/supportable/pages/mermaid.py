@@ -11,7 +11,7 @@ from collections.abc import Iterable
 
 from supportable.pages.words import printable
 
-_LONGEST = 1000
+_LINE_LENGTH_MAX = 1000
 _UNSAFE = re.compile(r"[^\w .,()/:;-]")
 COLOURS = {
     "full": "fill:#edf5f0,stroke:#1a6638,color:#1a6638",
@@ -34,7 +34,7 @@ def label(lines: Iterable[str]) -> str:
 
 def _escape_line(text: str) -> str:
     """Escape everything that Mermaid or Markdown would interpret, including a leading list marker."""
-    shown = printable(text) if len(text) <= _LONGEST else printable(text[:_LONGEST]) + " ..."
+    shown = printable(text) if len(text) <= _LINE_LENGTH_MAX else printable(text[:_LINE_LENGTH_MAX]) + " ..."
     # A NUL stands in for `;`, which also ends each entity. `printable` has left no other NUL.
     safe = _UNSAFE.sub(lambda match: f"#{ord(match.group())};", shown.replace(";", "\0")).replace("#0;", "#59;")
     if safe[:1].isalpha() or safe[:1] == "#":

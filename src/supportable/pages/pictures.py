@@ -1,7 +1,6 @@
 """Lays out stacked bars and time axes for SVG charts.
 
-Positions are percentages, so a chart scales with the page. They are computed as integers, in thousandths of a per cent, and `written`
-formats them.
+Positions are percentages, so a chart scales with the page. They are computed as integers, in thousandths of a per cent, and formatted last.
 """
 
 from __future__ import annotations
@@ -50,11 +49,11 @@ def written(thousandths: int) -> str:
 def bar(parts: Iterable[tuple[str, Fraction | int]], whole: Fraction | int) -> tuple[Part, ...]:
     """Return the segments of a stacked bar, omitting those that are zero or negative."""
     segments: list[Part] = []
-    before, edge = Fraction(0), 0
+    total_so_far, edge = Fraction(0), 0
     for name, count in parts:
         if count > 0:
-            before += count
-            end = percent(before, whole)
+            total_so_far += count
+            end = percent(total_so_far, whole)
             segments.append(Part(name, written(edge), written(end - edge)))
             edge = end
     return tuple(segments)

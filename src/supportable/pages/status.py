@@ -19,7 +19,7 @@ LABELS = {
     CONDITIONAL: "Supported, with conditions",
     "supported": "Supported",
 }
-"""By shown status, the worst first. They are true of a group of systems; `label_of` is more exact for one."""
+"""The label of each shown status, the worst first. They suit a group of systems; `label_of` is more exact for a single one."""
 
 TONES = {
     "not-supported": "unsupported",

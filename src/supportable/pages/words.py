@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from supportable.facts.dates import MONTHS
 
-_IN_NAMES = frozenset("\xa0\u202f\u205f\u3000\u200c\u200d") | frozenset(map(chr, range(0x2000, 0x200B)))
+_ALLOWED_IN_NAMES = frozenset("\xa0\u202f\u205f\u3000\u200c\u200d") | frozenset(map(chr, range(0x2000, 0x200B)))
 """No-break, narrow and wide spaces, and the joiners of Persian and Indic scripts. Names have them, so they are not escaped."""
 
 
@@ -24,7 +24,7 @@ def printable(text: str) -> str:
 
 
 def _escape(character: str) -> str:
-    return character if character.isprintable() or character in _IN_NAMES else character.encode("unicode_escape").decode()
+    return character if character.isprintable() or character in _ALLOWED_IN_NAMES else character.encode("unicode_escape").decode()
 
 
 class Piece(NamedTuple):
@@ -42,8 +42,8 @@ def pieces(text: str) -> tuple[Piece, ...]:
     """
     parts = text.split("`")
     if len(parts) % 2 == 0:
-        return (Piece(text, False),)
-    return tuple(Piece(part, number % 2 == 1) for number, part in enumerate(parts) if part)
+        return (Piece(text, code=False),)
+    return tuple(Piece(part, code=number % 2 == 1) for number, part in enumerate(parts) if part)
 
 
 def id_from_name(name: str) -> str:
@@ -117,7 +117,7 @@ def shortened(words: Sequence[str], most: int, *, spare: int = 0) -> list[str]:
 
 
 def and_more(items: Sized, shown: int, noun: str = "") -> str:
-    """Return what follows the first items of a list that is already written; nothing if these are all.
+    """Return the ending for a list of which only the first `shown` items are written, or "" if those are all.
 
     >>> and_more("abcde", 3), and_more("abcd", 3, "source"), and_more("abc", 3)
     (' and 2 more', ' and 1 more source', '')
@@ -140,7 +140,7 @@ def joined(words: Sequence[str], last: str = "and") -> str:
 
 
 # Matches the space between digit groups, where a line must not break.
-_GROUPED = re.compile(r"(?<=\d) (?=\d{3}(?!\w))")
+_DIGIT_GROUP_SPACE = re.compile(r"(?<=\d) (?=\d{3}(?!\w))")
 _COMMAND = re.compile(r"`(?:supportable |--)[^`]*`|(?<=\b[Rr]un )`[^`]*`|(?<=: )supportable [a-z].*[^.]$")
 """What a reader copies into a shell: our command or option, any command after "run", and ours without backticks after a colon."""
 
@@ -170,8 +170,8 @@ def wrap_lines(text: str, width: int, first: int = 0, rest: int = 0) -> list[str
     ['To see why, run', "`supportable facts 'my file'`", 'again']
     """
     # A NUL stands for a space at which no line may break, here and in `unbroken_code`.
-    held = _COMMAND.sub(lambda command: command[0].replace(" ", "\0"), _GROUPED.sub("\0", text))
-    lines = wrap(held, width, initial_indent=" " * first, subsequent_indent=" " * rest, break_long_words=False, break_on_hyphens=False)
+    protected = _COMMAND.sub(lambda command: command[0].replace(" ", "\0"), _DIGIT_GROUP_SPACE.sub("\0", text))
+    lines = wrap(protected, width, initial_indent=" " * first, subsequent_indent=" " * rest, break_long_words=False, break_on_hyphens=False)
     return [line.replace("\0", " ") for line in lines]
 
 

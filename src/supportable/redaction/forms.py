@@ -43,12 +43,12 @@ _FOREIGN_LABEL = r"(mot[ _]?de[ _]?passe|contrase[^\s][^\s]?a|senha|wachtwoord|h
 _ARGUMENT = r"[^\s]+ +"
 _QUOTE = r"""n?["'][^\s]"""
 # Letters next to a digit or around a symbol, or five digits: `sommer12`, `a!b`, `12345`.
-_NO_WORD = r"[^\s]*([a-z][_.-]?[0-9]|[0-9][a-z]|[a-z0-9][!#$%&*+@^][a-z0-9])|[0-9][0-9][0-9][0-9][0-9]"
-_UNUSUAL = f"{_QUOTE}|{_NO_WORD}"
+_NOT_A_WORD = r"[^\s]*([a-z][_.-]?[0-9]|[0-9][a-z]|[a-z0-9][!#$%&*+@^][a-z0-9])|[0-9][0-9][0-9][0-9][0-9]"
+_UNUSUAL = f"{_QUOTE}|{_NOT_A_WORD}"
 # Unusual, but no password: `30s`, `sha-256`, `node1`, `name=value`.
 _TECHNICAL = rf"[-(<=:]|@[\w.-]+ *=|[\w.-]+=[^\s=]|https?:|([0-9]+m?s|md5|(scram-)?sha-?[0-9]+|node[0-9]+){WORD_END}"
 # What a sentence says about a password: "the password is wrong", "the password was changed".
-_STATE = (
+_REMARK_ON_PASSWORD = (
     f"({SMALL_WORD}|[a-z][a-z][a-z]+ed|[a-z][a-z][a-z][a-z]+ly|[a-z]+[ai]ble|already|also|always|bad"
     "|being|blank|correct|different|empty|expiring|fine|given|hidden|identical|incorrect|invalid"
     "|kept|known|long|lost|mandatory|missing|never|new|now|ok|old|only|optional|present|read|reset"
@@ -107,7 +107,7 @@ FORMS = (
     Form(("net use",), rf"(net user +|[\s]/user:){_ARGUMENT}", unless="/"),
     # Db2: `connect to orders user ann using SECRET`
     Form(("connect to",), f" user +{_ARGUMENT}using +"),
-    Form(("crm", "cibsecret", "hares"), rf" (set|-modify) +({_ARGUMENT})?{PASSWORD} +", unless=_STATE),
+    Form(("crm", "cibsecret", "hares"), rf" (set|-modify) +({_ARGUMENT})?{PASSWORD} +", unless=_REMARK_ON_PASSWORD),
     Form(("pass",), rf"""{PASSWORD}(_in)?["']? +(-v|--?value|--parameter-value)[ =]+"""),
     # `echo ann:SECRET | chpasswd`
     Form(("chpasswd",), r"""echo +["']?[\w.-]+:"""),
@@ -123,7 +123,7 @@ FORMS = (
     Form(("@value=",), f"{PASSWORD}']: +@value="),
     Form(("cdata",), rf"{PASSWORD}><!\[cdata\[", unless=r"\[secret", value=r"[^>\n]*[^]>\n]"),
     # Tables, Markdown, and YAML's anchors and tags.
-    Form(_PASSWORDS, rf"{PASSWORD}(:?</t[dh]> *<td>|:[*][*] +|[*][*]: +|( ?[.])+ *: +)", unless=_STATE),
+    Form(_PASSWORDS, rf"{PASSWORD}(:?</t[dh]> *<td>|:[*][*] +|[*][*]: +|( ?[.])+ *: +)", unless=_REMARK_ON_PASSWORD),
     Form(_PASSWORDS, rf"{PASSWORD}: +", only_if=r"(&[\w-]+|!!str) [^\s]", value=r"[^\r\n]+"),
     # Configuration files without a separator.
     Form(
@@ -145,17 +145,22 @@ FORMS = (
         _PASSWORDS,
         rf"\n[ \t]*[\w]*{PASSWORD}(:| =) +",
         only_if=rf"[a-z]+{_MORE_PARTS}\r?\n",
-        unless=f"{_STATE}[a-z]+{WORD_END}$|{SMALL_WORD} ",
+        unless=f"{_REMARK_ON_PASSWORD}[a-z]+{WORD_END}$|{SMALL_WORD} ",
         value=r"[^\r\n]+",
         is_prose=True,
     ),
     Form(
-        _PASSWORDS, rf"\n +[\w]*{PASSWORD}: +", only_if=rf"[\w]{_PART}{_MORE_PARTS}\r?\n", unless=_STATE, value=r"[^\r\n]+", is_prose=True
+        _PASSWORDS,
+        rf"\n +[\w]*{PASSWORD}: +",
+        only_if=rf"[\w]{_PART}{_MORE_PARTS}\r?\n",
+        unless=_REMARK_ON_PASSWORD,
+        value=r"[^\r\n]+",
+        is_prose=True,
     ),
     # Only as a whole word: "senha" is also in "Eisenhart".
-    Form(_FOREIGN_WORDS, rf"""[\s"'(_.-]{_FOREIGN_LABEL}["']? ?[:=] *""", unless=_STATE, is_prose=True),
+    Form(_FOREIGN_WORDS, rf"""[\s"'(_.-]{_FOREIGN_LABEL}["']? ?[:=] *""", unless=_REMARK_ON_PASSWORD, is_prose=True),
     # Sentences.
-    Form(_PASSWORDS, f"{PASSWORD}{_WHOSE} (is|was|ist|lautet)( now| still)?:? +", unless=_STATE, is_prose=True),
+    Form(_PASSWORDS, f"{PASSWORD}{_WHOSE} (is|was|ist|lautet)( now| still)?:? +", unless=_REMARK_ON_PASSWORD, is_prose=True),
     Form(
         _PASSWORDS,
         rf"({PASSWORD}|[\s]pw)({_WHOSE}(:| [|]| ->?|( is| was)?( set| reset| changed)? to))?[ \t]+",
@@ -171,7 +176,7 @@ FORMS = (
         unless=_TECHNICAL,
         is_prose=True,
     ),
-    Form(("community",), "(snmp community|community string)(:| is) +", unless=_STATE, is_prose=True),
+    Form(("community",), "(snmp community|community string)(:| is) +", unless=_REMARK_ON_PASSWORD, is_prose=True),
 )
 
 ACCOUNT_FORMS = (

@@ -38,7 +38,7 @@ _ATTRIBUTE = r"""(?<![\w:.-])([\w:.-]++)(\s*=\s*)("[^"]*"|'[^']*')"""
 _ELEMENT = r"<([A-Za-z][\w.-]*+)((?:\s[^<>]*+)?)>([^<>]++)</\1\s*>"
 _NAMING_ATTRIBUTE = r"""\s(?:name|Name|N|key)\s*=\s*["']([^"']*)"""
 # A name and its separator (`name = `, `"name": `, `name (u32) = `, `name @node = `), or an option.
-_NAMED = (
+_SETTING_LABEL = (
     r"""(?<![\w.-])(?:(?P<name>[\w.-]++)(?:\\?["'])?[ \t]*+(?:\([a-z0-9]++\)[ \t]*+)?"""
     r"(?:(?:@[\w.-]++[ \t]*+)?=>?|:=?)[ \t]*+"
     r"|(?P<option>-[\w.-]++)[ \t]++(?!-))"
@@ -178,9 +178,9 @@ class Redactor:
                 text = self._hide_all(pattern, text)
         return text
 
-    def _redact_tag(self, found: re.Match[str]) -> str:
+    def _redact_tag(self, match: re.Match[str]) -> str:
         """Hide each attribute that is named for a secret, and `value` if the tag is."""
-        tag = found[0]
+        tag = match[0]
         # The recipient of a Pacemaker alert may be a webhook, whose address is its secret.
         is_recipient = tag.startswith("<recipient")
         if not is_recipient and not _has_any(tag.lower(), settings.NAME_WORDS):
@@ -201,13 +201,13 @@ class Redactor:
 
         return _pattern(_ATTRIBUTE).sub(redact_attribute, tag)
 
-    def _redact_element(self, found: re.Match[str]) -> str:
-        name, attributes, content = found.groups()
+    def _redact_element(self, match: re.Match[str]) -> str:
+        name, attributes, content = match.groups()
         # PowerShell exports a secure string as `SS`.
         if name == "SS" or self._is_secret(name, content) or self._is_secret(_setting_of(attributes), content):
-            end_tag = found.string[found.end(3) : found.end()]
+            end_tag = match.string[match.end(3) : match.end()]
             return f"<{name}{attributes}>{self._hide(content)}{end_tag}"
-        return found[0]
+        return match[0]
 
     def _redact_line(self, line: str, forms: Iterable[Form]) -> str:
         """Apply the forms to one line, in their order. The name and version in a line of dpkg's list are kept."""
@@ -231,9 +231,9 @@ class Redactor:
         while label := _pattern(form.label).search(searched, position):
             start = position = label.end()
             following = lower[start : start + LOOK_AHEAD]
-            if not _starts(following, form.only_if) or _starts(following, settings.HARMLESS_VALUE):
+            if not _starts_with(following, form.only_if) or _starts_with(following, settings.HARMLESS_VALUE):
                 continue
-            if form.unless and _starts(following, form.unless):
+            if form.unless and _starts_with(following, form.unless):
                 continue
             if not form.value:
                 position = _value_end(line, start)
@@ -254,7 +254,7 @@ class Redactor:
     def _find_settings(self, text: str) -> Iterator[_Span]:
         """Yield the start and end of the value of each setting or option that is named for a secret."""
         position = 0
-        while label := _pattern(_NAMED).search(text, position):
+        while label := _pattern(_SETTING_LABEL).search(text, position):
             start = position = label.end()
             name = (label["name"] or label["option"]).lower()
             following = text[start : start + LOOK_AHEAD].lower()
@@ -274,23 +274,23 @@ class Redactor:
         if not names_secret(name, accounts=self._accounts):
             return False
         value = value[:LOOK_AHEAD].lower()
-        if _pattern(settings.TAKES_NUMBERS).search(name.lower()) and _starts(value, settings.NUMBER):
+        if _pattern(settings.TAKES_NUMBERS).search(name.lower()) and _starts_with(value, settings.NUMBER):
             return False
-        return not _starts(value, settings.HARMLESS_VALUE)
+        return not _starts_with(value, settings.HARMLESS_VALUE)
 
     def _is_fact(self, text: str, start: int, end: int) -> bool:
         if self._states_fact is None or not text[start:end][:1].isalnum():
             return False
         return self._states_fact(text[start : start + LOOK_AHEAD], end - start)
 
-    def _hide_if_named(self, found: re.Match[str]) -> str:
-        if not self._is_secret(found["name"], found["value"]):
-            return found[0]
-        return found[0].removesuffix(found["value"]) + self._hide(found["value"])
+    def _hide_if_named(self, match: re.Match[str]) -> str:
+        if not self._is_secret(match["name"], match["value"]):
+            return match[0]
+        return match[0].removesuffix(match["value"]) + self._hide(match["value"])
 
     def _hide_all(self, pattern: str, text: str) -> str:
         """Hide the group `value` of each match."""
-        return self._hide_spans(text, (found.span("value") for found in _pattern(pattern).finditer(text)))
+        return self._hide_spans(text, (match.span("value") for match in _pattern(pattern).finditer(text)))
 
     def _hide_spans(self, text: str, spans: Iterable[_Span]) -> str:
         parts: list[str] = []
@@ -302,9 +302,9 @@ class Redactor:
 
     def _hide(self, value: str) -> str:
         """Return the placeholder for a secret, with its quotes and its number of lines."""
-        plain = value.strip("\"'").strip()
+        unquoted = value.strip("\"'").strip()
         # A bracket starts a nested structure, whose settings are checked one by one.
-        if plain in ("", SECRET, ADDRESS, "{", "[", "(", "\\", "|", "|-", ">", ">-"):
+        if unquoted in ("", SECRET, ADDRESS, "{", "[", "(", "\\", "|", "|-", ">", ">-"):
             return value
         self.count += 1
         quote = value[0] if value[0] in "\"'" and value[-1] == value[0] else ""
@@ -325,16 +325,16 @@ def _value_end(text: str, start: int) -> int:
 
 def _continues_sentence(name: str, following: str) -> bool:
     """Whether the text after a label reads as prose, as in "lost the token: both nodes"."""
-    if _starts(following, f"{settings.SMALL_WORD} [a-z]"):
+    if _starts_with(following, f"{settings.SMALL_WORD} [a-z]"):
         return True
-    return _starts(name, settings.EVERYDAY_NAME) and _starts(following, settings.TWO_WORDS)
+    return _starts_with(name, settings.EVERYDAY_NAME) and _starts_with(following, settings.TWO_WORDS)
 
 
 def _setting_of(tag: str) -> str:
     """Return the name of the setting whose value an XML tag holds, or an empty string."""
-    found = _pattern(_NAMING_ATTRIBUTE).search(tag)
+    match = _pattern(_NAMING_ATTRIBUTE).search(tag)
     # In a PowerShell export, `Key` is the name of a hash table's entry.
-    return found[1][:LOOK_AHEAD] if found and found[1] != "Key" else ""
+    return match[1][:LOOK_AHEAD] if match and match[1] != "Key" else ""
 
 
 def _to_lower(text: str) -> str:
@@ -346,7 +346,7 @@ def _has_any(text: str, words: Iterable[str]) -> bool:
     return any(map(text.__contains__, words))
 
 
-def _starts(text: str, pattern: str) -> bool:
+def _starts_with(text: str, pattern: str) -> bool:
     return _pattern(pattern).match(text) is not None
 
 

@@ -118,7 +118,7 @@ def _list_added_releases(document: str, own: Sequence[DatedRelease]) -> list[Dat
 
 
 def releases_by_row(document: str, own_releases: Sequence[DatedRelease]) -> list[DatedRelease]:
-    """Return the latest entry for each row of a document, or a pack's `own_releases`. A copy that lacks a row or an end does not remove it."""
+    """Return the latest entry for each row of a document; `own_releases` win. A copy that lacks a row or an end does not remove it."""
     by_row: dict[str, DatedRelease] = {}
     for releases in (*release_date_tables(), own_releases):
         for release in _dated_by(document, releases):
