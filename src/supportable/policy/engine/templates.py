@@ -34,7 +34,7 @@ def placeholders_of(text: str) -> list[str]:
 
 
 def _is_name(alternative: str, placeholder: str) -> bool:
-    """Whether an alternative of the placeholder `placeholder` names a value, rather than being fallback text.
+    """Whether an alternative of a placeholder names a value, rather than being fallback text.
 
     >>> _is_name("it", "workload.release|it"), _is_name("it", "it")
     (False, True)

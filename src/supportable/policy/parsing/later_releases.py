@@ -47,7 +47,7 @@ def _find_recent_releases() -> dict[str, str]:
 
 
 def _open_requirement(requires: Condition | None, cited_clause: Clause, pack: Pack) -> Condition | None:
-    """Return a requirement that is unknown for the releases that came after the document of the clause `cited_clause`."""
+    """Return a requirement that is unknown for the releases that came after the document of `cited_clause`."""
     if requires is None or cited_clause.life_cycle:
         return requires
     tests = list(_list_positive_tests(requires))

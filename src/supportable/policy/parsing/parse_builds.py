@@ -63,9 +63,8 @@ def parse_rules_of_builds(file: Table) -> Iterator[Rule]:
     """Yield the rules that derive the release, the updates and a preview from a build. `parse_builds` reports mistakes."""
     for release in parse_builds(file, Problems()):
         is_product = (PRODUCT, Is(PRODUCT, (release.product,)))
-        yield _make_rule(RELEASE, (is_product, _match_range(VERSION, release.start, release.end)), _RELEASE_REASONS)._replace(
-            value=release.release
-        )
+        has_version = _match_range(VERSION, release.start, release.end)
+        yield _make_rule(RELEASE, (is_product, has_version), _RELEASE_REASONS)._replace(value=release.release)
         is_release = (RELEASE, Is(RELEASE, (release.release,)))
         for field, reasons in _REASONS_BY_BUILD_FIELD.items():
             for target in (*release.levels, PREVIEW):

@@ -22,10 +22,8 @@ def parse_collect(entry: Table, problems: Problems) -> str:
     """Return all collection methods of an entry as one text."""
     if isinstance(entry.get("collect"), Scalar):
         return optional_text(entry, "collect") or ASK
-    methods = entries_of(entry, "collect", "how", problems)
-    return describe_methods(
-        CollectionMethod(text_of(method, "how", problems), special=method.get("when") is not None) for method in methods
-    )
+    items = entries_of(entry, "collect", "how", problems)
+    return describe_methods(CollectionMethod(text_of(item, "how", problems), special=item.get("when") is not None) for item in items)
 
 
 def parse_platforms(file: Table, problems: Problems) -> list[tuple[str, Condition]]:
@@ -40,10 +38,8 @@ def parse_ways(file: Table, platforms: Mapping[str, Condition], problems: Proble
     ignored_problems = Problems()
     for name, entry in (pair for key in ("listings", "fields") for pair in mappings_of(file, key, ignored_problems)):
         if not isinstance(entry.get("collect"), Scalar | None):
-            yield (
-                name.text,
-                tuple(_parse_method(method, platforms, problems) for method in entries_of(entry, "collect", "how", ignored_problems)),
-            )
+            methods = entries_of(entry, "collect", "how", ignored_problems)
+            yield name.text, tuple(_parse_method(method, platforms, problems) for method in methods)
 
 
 def _parse_method(entry: Table, platforms: Mapping[str, Condition], problems: Problems) -> CollectionMethod:

@@ -17,7 +17,7 @@ from supportable.policy.parsing.parse_entries import facts_of, number_of, table_
 from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 
-_EVIDENCE_NAME_KEYS = ("packages", "modules", "drivers", "services", "libraries")
+_NAME_KEYS = ("packages", "modules", "drivers", "services", "libraries")
 _DEFAULT_RANK = 1000
 
 COMPONENT_KIND: Keys = {
@@ -45,7 +45,7 @@ THIRD_PARTY_PRODUCT: Keys = {
     "fact": PAIRS,
     "when": CONDITION,
     "implies": PAIRS,
-    **dict.fromkeys(_EVIDENCE_NAME_KEYS, TEXTS),
+    **dict.fromkeys(_NAME_KEYS, TEXTS),
     "source": TEXT,
 }
 
@@ -80,15 +80,10 @@ def parse_third_party_products(file: Table, problems: Problems) -> list[Product]
             problems.add(
                 "a product needs a `name` and `kinds`", entry.place, "write `{id: acme-shield, name: Acme Shield, kinds: antivirus}`"
             )
-        fact, when, implies = (
-            _parse_facts(entry, "fact", problems),
-            _parse_optional_scope(entry, "when", problems),
-            _parse_facts(entry, "implies", problems),
-        )
+        fact, when = _parse_facts(entry, "fact", problems), _parse_optional_scope(entry, "when", problems)
+        implies = _parse_facts(entry, "implies", problems)
         product = Product(_parse_id(entry, problems), name, noun, aliases, kinds, maker, issuer, shipped_by, fact, when, implies)
-        packages, modules, drivers, services, libraries = (
-            tuple(map(str.casefold, texts_of(entry, key, problems))) for key in _EVIDENCE_NAME_KEYS
-        )
+        packages, modules, drivers, services, libraries = (tuple(map(str.casefold, texts_of(entry, key, problems))) for key in _NAME_KEYS)
         product = product._replace(packages=packages, modules=modules, drivers=drivers, services=services, libraries=libraries)
         products.append(product._replace(source=text_or_empty(entry, "source")))
     return products

@@ -19,17 +19,15 @@ EXAMPLES: Keys = dict.fromkeys(("holds", "fails", "unknown", "not-applicable"), 
 
 def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
     """Return the examples of a clause."""
-    by_outcome = entry.get("examples")
-    if by_outcome is None:
+    by_kind = entry.get("examples")
+    if by_kind is None:
         return ()
-    if not isinstance(by_outcome, Table):
-        problems.add(
-            "`examples` must be a mapping", by_outcome.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments"
-        )
+    if not isinstance(by_kind, Table):
+        problems.add("`examples` must be a mapping", by_kind.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments")
         return ()
-    known_keys(by_outcome, EXAMPLES, problems)
+    known_keys(by_kind, EXAMPLES, problems)
     examples: list[Example] = []
-    for kind, node in by_outcome.pairs:
+    for kind, node in by_kind.pairs:
         if not isinstance(node, Items):
             problems.add(f"`{kind.text}` must be a list of deployments", node.place, "write `- {field: value, ...}`")
             continue
