@@ -213,16 +213,11 @@ def _demand_tab(request: Step) -> dict[str, Any]:
     from supportable.case.advice import advice_forms, table_forms
 
     given = request.given
-    advice_options = {
-        "component": given["component"],
-        "kind": given["component_kind"],
-        "issuer": given["issuer"],
-        "as_of": request.question.as_of,
-    }
+    options = {"component": given["component"], "kind": given["component_kind"], "issuer": given["issuer"], "as_of": request.question.as_of}
     link = partial(address, view=View.DEMAND, **request.kept, **{field.name: given[field.name] for field in DEMAND_INPUTS})
     if not given["demand"]:
-        return {"table": request.advisor.list_rulings(request.reading, **advice_options), "table_forms": table_forms, "link": link}
-    advice = request.advisor.advise(request.reading, given["demand"], ticket=given["ticket"], **advice_options)
+        return {"table": request.advisor.list_rulings(request.reading, **options), "table_forms": table_forms, "link": link}
+    advice = request.advisor.advise(request.reading, given["demand"], ticket=given["ticket"], **options)
     return {"demand": advice, "forms": advice_forms, "link": link}
 
 

@@ -25,9 +25,7 @@ _TENS = range(20, 61, 10)
 _ARTICLES = frozenset({"a", "an", "the", "our", "my", "its", "their", "your", "der", "die", "den", "dem", "ein", "eine", "einem", "einer"})
 _SIGNS = {"->": "to", "→": "to", "&": "and", "+": "and", ";": COMMA, "?": STOP, "!": STOP}
 _IRREGULAR_NEGATIONS = {"can't": "can", "cannot": "can", "won't": "will"}
-_UNINFLECTED = frozenset(
-    {"has", "was", "his", "this", "yes", "does", "thing", "string", "spring", "during", "need", "speed", "seed", "plus"}
-)
+_NO_ENDING = frozenset({"has", "was", "his", "this", "yes", "does", "thing", "string", "spring", "during", "need", "speed", "seed", "plus"})
 """Words that only seem to have an ending."""
 _AMERICAN = (("isation", "ization"), ("ise", "ize"), ("ising", "izing"), ("centre", "center"), ("fibre", "fiber"), ("licence", "license"))
 _DOMAIN = r"(?<![\w./@-])(?:[A-Za-z][\w-]{0,62}\.){1,6}(?i:com|net|org|local|lan|corp|int|internal|example|de)(?![\w-]|[/.]\w)"
@@ -116,9 +114,9 @@ def stem_of(word: str) -> str:
         for british, american in _AMERICAN:
             word = word.replace(british, american)
     looks_plural = len(word) > 2 and word.endswith("s") and not word.endswith("ss")
-    if looks_plural and word not in _UNINFLECTED:
+    if looks_plural and word not in _NO_ENDING:
         word = f"{word[:-3]}y" if word.endswith("ies") else word[:-1]
-    if word.endswith(("ing", "ed")) and word not in _UNINFLECTED:
+    if word.endswith(("ing", "ed")) and word not in _NO_ENDING:
         word = _remove_verb_ending(word)
     return word.removesuffix("e") if len(word) > 3 else word
 

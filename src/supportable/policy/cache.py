@@ -246,7 +246,5 @@ def _catalogue_stamp() -> str:
     """Return a fingerprint of the parts of the catalogue that affect compilation."""
     fields = (*FIELDS.values(), *(topic for topic in TOPICS.values() if topic.kind != "boolean"))
     # A table can take its rows from the releases in any vocabulary.
-    dated_vocabularies = [loaded.digest for loaded in vocabulary.all_vocabularies() if vocabulary.RELEASE_DATES in dict(loaded.tables)]
-    return fingerprint(
-        [dated_vocabularies, *displaced_names(), *((field.name, field.kind, field.families, field.none_is) for field in fields)]
-    )
+    dated = [loaded.digest for loaded in vocabulary.all_vocabularies() if vocabulary.RELEASE_DATES in dict(loaded.tables)]
+    return fingerprint([dated, *displaced_names(), *((field.name, field.kind, field.families, field.none_is) for field in fields)])

@@ -28,15 +28,13 @@ def load_copy(data: bytes) -> Pack:
     """Load a pack from the output of `copy_pack`."""
     try:
         format_name, name, files = json.loads(data)
-        decoded_files = (
-            [(str(file), str(text).encode("utf-8", "surrogateescape")) for file, text in files] if format_name == _FORMAT else None
-        )
+        decoded = [(str(file), str(text).encode("utf-8", "surrogateescape")) for file, text in files] if format_name == _FORMAT else None
     except ValueError:
-        decoded_files = None
-    if decoded_files is None:
+        decoded = None
+    if decoded is None:
         raise StoreError("the policy that this case was opened under is stored in a format that this version does not support")
     if (SHIPPED / name).is_dir():
         # The catalogue only grows, so the built-in vocabulary suffices unless the copy is of a newer or edited pack.
         with suppress(PackError):
-            return parse_files([file for file in decoded_files if not is_vocabulary(file[0])], name, examples=False)
-    return parse_files(decoded_files, name, examples=False)
+            return parse_files([file for file in decoded if not is_vocabulary(file[0])], name, examples=False)
+    return parse_files(decoded, name, examples=False)

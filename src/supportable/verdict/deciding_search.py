@@ -149,10 +149,8 @@ class Search:
         if not fact_refs:
             return so_far
         # An earlier value still matters only if an undecided clause reads it together with a fact that is yet to be assigned.
-        pending_clauses = frozenset[int]().union(*(self.readers[fact_ref] for fact_ref in fact_refs)) & probe.unknown
-        relevant_values = tuple(
-            (fact_ref, value) for fact_ref, value in so_far.items() if not self.readers[fact_ref].isdisjoint(pending_clauses)
-        )
+        pending_clauses = frozenset[int]().union(*(self.readers[ref] for ref in fact_refs)) & probe.unknown
+        relevant_values = tuple((ref, value) for ref, value in so_far.items() if not self.readers[ref].isdisjoint(pending_clauses))
         state = (fact_refs, probe, relevant_values)
         if state in tried:
             return None

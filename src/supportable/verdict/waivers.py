@@ -38,14 +38,14 @@ def status_of(waivers: Collection[Waiver], packs: Sequence[Pack], deployment: st
 
 
 def _check_waiver(
-    waiver: Waiver, pack_and_clause: tuple[Pack, Clause] | None, set_aside: str | None, deployment: str, question: PolicyQuery
+    waiver: Waiver, rule: tuple[Pack, Clause] | None, set_aside: str | None, deployment: str, question: PolicyQuery
 ) -> WaiverStatus:
-    if pack_and_clause is None and set_aside is not None:
+    if rule is None and set_aside is not None:
         return _refuse(waiver, f"the rule is not checked: {set_aside}")
-    if pack_and_clause is None:
+    if rule is None:
         reason = f"no rule `{waiver.clause}` is checked for this system"
         return _refuse(waiver, "no rule with this id is checked", reason)
-    pack, clause = pack_and_clause
+    pack, clause = rule
     vendor = issuer_name(pack.issuer)
     if waiver.issuer != pack.issuer:
         why = f"{waiver.issuer} cannot waive a rule of {pack.issuer}"

@@ -9,7 +9,7 @@ from supportable.facts.fields import FIELDS
 from supportable.policy.engine.clauses import Clause, Pack, fields_in, matrices_read
 from supportable.policy.engine.compile import Compiled, compile_pack
 
-_RELEASE_FIELD_GROUPS = (
+_RELEASE_FIELDS = (
     {"workload.product", "workload.release", "workload.edition", "workload.service_pack", "workload.cumulative_update"},
     {"nodes.os.release", "nodes.os.edition", "nodes.os.service_pack", "nodes.os.minor_release"},
 )
@@ -29,7 +29,7 @@ def is_life_cycle(clause: Clause, matrices: tuple[Matrix, ...], declared: Mappin
     has_end_dates = any(row.listed and row.dates.until for table in tables for row in table.rows)
     names_read = {*fields_in(clause.applies, matrices), *fields_in(clause.requires, matrices)}
     tested_fields = {field for field in names_read if field in FIELDS}
-    return clause.kind == "requirement" and has_end_dates and any(tested_fields <= product for product in _RELEASE_FIELD_GROUPS)
+    return clause.kind == "requirement" and has_end_dates and any(tested_fields <= product for product in _RELEASE_FIELDS)
 
 
 def life_cycle_parts(packs: Iterable[Compiled]) -> tuple[Compiled, ...]:

@@ -119,12 +119,10 @@ def revision_in(head: bytes) -> str:
 
 def newer_than_shipped(files: Sequence[tuple[str, bytes]], name: str) -> list[ErrorDetail]:
     """For an invalid pack that is newer than its built-in counterpart, return the advice to upgrade the program."""
-    built_in_revision = revision_of(SHIPPED / name)
+    built_in = revision_of(SHIPPED / name)
     revision = next((revision_in(data) for file, data in files if file.endswith("/pack.yaml")), "")
-    if not built_in_revision or revision <= built_in_revision:
+    if not built_in or revision <= built_in:
         return []
     hint = "install a newer version of supportable, or remove the pack (`supportable policy update --undo` if an update installed it)"
-    message = (
-        f"this version of supportable cannot load revision {revision} of the pack `{name}`; its built-in revision is {built_in_revision}"
-    )
+    message = f"this version of supportable cannot load revision {revision} of the pack `{name}`; its built-in revision is {built_in}"
     return [ErrorDetail(message, Place(f"{name}/pack.yaml"), hint)]
