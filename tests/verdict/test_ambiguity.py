@@ -71,7 +71,7 @@ def test_with_everything_known_both_readings_are_decided(data, pack, deployment)
     search = search_for(deployment, [compiled])
     assignment = {slot: data.draw(st.sampled_from(search.domain(slot))) for slot in search.unknown}
 
-    look = search.given_look(assignment)
+    look = search.make_probe(assignment)
     values, listings = assigned(deployment, assignment)
     codes = zip(pack.clauses, compiled.run(values, listings).outcomes, strict=True)
 

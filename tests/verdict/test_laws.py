@@ -113,13 +113,13 @@ def test_the_deciding_set_is_sufficient_and_minimal(pack, deployment):
         return found and (found[0].level, found[1].level, found[2])
 
     def settles(chosen):
-        return all(search.given_look(assignment).decided for assignment in choices(chosen))
+        return all(search.make_probe(assignment).decided for assignment in choices(chosen))
 
     if prod(len(search.domain(slot)) for slot in search.unknown) > 400:
         return
     rest = [slot for slot in search.unknown if slot not in deciding.slots]
     for assignment in choices(deciding.slots):
-        assert search.given_look(assignment).decided
+        assert search.make_probe(assignment).decided
         assert len({ends({**assignment, **others}) for others in choices(rest)}) == 1
     all_ends = [ends(assignment) for assignment in choices(search.unknown)]
     assert deciding.decides == all(ends is None or (ends[2] and ends[0] == ends[1]) for ends in all_ends)

@@ -59,7 +59,7 @@ class Search:
     ) -> None:
         self.unknown = unknown
         self.domain = domain
-        self._make_probe = look
+        self.make_probe = look
         self.readers = {fact_ref: readers(fact_ref) for fact_ref in unknown}
         self.may_be_open = may_be_open
         self.tests = 0
@@ -134,7 +134,7 @@ class Search:
         self.tests += 1
         if self.tests > self.tests_at_most:
             raise _OutOfBudget
-        probe = self._make_probe(assignment)
+        probe = self.make_probe(assignment)
         self.left_open.update(probe.left_open)
         return probe
 
