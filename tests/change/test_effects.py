@@ -8,7 +8,7 @@ import pytest
 import judgements
 from plain_records import DAY, ENDED, EXTENDABLE, FAULT, FENCING, GRAVE_FAULT, cluster, rule, table
 from supportable import Advisor, check_change
-from supportable.answer.answer import Answer
+from supportable.answer.answer import Answer, TypedWords
 from supportable.answer.coverage.completeness import Gap
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
@@ -101,7 +101,7 @@ RESULTS = {
     "nor one whose fact is set": (with_gap(), with_gap(node={MINOR: 4}), UNKNOWN),
     "nor one whose fact is dropped": (with_gap(node={MINOR: 4}), with_gap(), UNKNOWN),
     "nor beside a missing fact": (with_gap(), with_gap(needs_facts=True), UNKNOWN),
-    "nor beside an unread word": (with_gap(), with_gap(not_understood=["Zork"]), UNKNOWN),
+    "nor beside an unread word": (with_gap(), with_gap(typed_words=TypedWords(not_understood=("Zork",))), UNKNOWN),
     "an unchecked application always counts": (with_gap(), with_gap(stack=[UNCHECKED]), UNKNOWN),
     "an unchecked component does not": (with_gap(), with_gap(stack=[UNCHECKED._replace(layer=Layer.COMPONENT)]), SAME),
 }

@@ -176,7 +176,7 @@ def _find_moves(
 
 
 def _rank_product(product: _Product) -> tuple[bool, bool]:
-    """Sort the application first, as `Targets` needs it, and then the operating system."""
+    """Sort the application first, as `TargetChooser` needs it, and then the operating system."""
     return product.field != RELEASE, product.field != SYSTEM
 
 

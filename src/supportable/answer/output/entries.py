@@ -104,7 +104,7 @@ def validity(answer: Answer) -> str:
 
 
 def describe_expiry(answer: Answer) -> str:
-    """Return the `validity`, unless the headline or a row says the same."""
+    """Return until when the answer is valid, unless the headline or a row says the same."""
     if not answer.shows_validity or answer.in_headline.life_cycle:
         return ""
     if answer.outlook.ending_release:

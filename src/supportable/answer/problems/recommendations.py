@@ -41,7 +41,7 @@ def leaves_full_support(outcome: ClauseOutcome) -> bool:
 
 
 def advice_of(outcomes: Iterable[ClauseOutcome], deployment: Deployment) -> tuple[Passage, ...]:
-    """Return a sentence for each clause that is `not_followed`."""
+    """Return a sentence for each clause that only gives advice, and is not followed."""
     passages: dict[str, Passage] = {}
     for outcome in not_followed(outcomes, deployment):
         text, in_short = _write_note(outcome.clause, outcome.pack, deployment)

@@ -1,15 +1,15 @@
 """Part of step 4: gives each product of a system its row in the stack, with a status, and finds what no rule covers.
 
 The stack is the table below the headline. One row reads: `Windows Server 2022  Microsoft  supported until 14 October 2031`.
-`Stack` gives a row its status, by the rules about its product:
+A row gets its status from the rules about its product:
 
     one fails               not supported, or limited
     one waits for a fact    open
     one passes              supported
     none applies            not checked
 
-`--issuer` can select vendors. For SQL Server on RHEL with `--issuer microsoft`, the context has Red Hat as `left_out`, and so the
-operating system as checked elsewhere (`os_elsewhere`). With `--issuer suse`, SUSE is also `uninvolved`: it has no product there.
+`--issuer` can select vendors. For SQL Server on RHEL with `--issuer microsoft`, Red Hat is not selected, and so the operating
+system is not checked. With `--issuer suse`, SUSE is also `uninvolved`: it has no product there.
 """
 
 from collections.abc import Sequence
