@@ -154,8 +154,9 @@ def _visible_texts(message: Message) -> Iterator[str]:
             yield from _visible_texts(part)
     elif kind in ("text/plain", "text/html") and message.get_content_disposition() != "attachment":
         payload = message.get_payload(decode=True)
-        charset = re.search(r"(?i)charset=\"?([\w-]{1,40})", _read_header(message, "content-type"))
-        text = decode_as_labelled(payload, charset[1] if charset else "")[:TEXT_MAX] if isinstance(payload, bytes) else ""
+        label = re.search(r"(?i)charset=\"?([\w-]{1,40})", _read_header(message, "content-type"))
+        charset = label[1] if label else ""
+        text = decode_as_labelled(payload, charset)[:TEXT_MAX] if isinstance(payload, bytes) else ""
         yield text_of_html(text) if kind == "text/html" else text
 
 
