@@ -157,7 +157,7 @@ class Actions(NamedTuple):
 
 
 class DeploymentAnswer(NamedTuple):
-    """One deployment with the headline of its answer. The field names are JSON keys."""
+    """One deployment with the headline of its answer."""
 
     key: str
     whose: str | None

@@ -14,7 +14,7 @@ from typing import Any
 
 from supportable.answer.gate import GateResult
 from supportable.answer.groups import Group
-from supportable.fleet.answered import KEYS_MAX, EndOfSupport, FleetAnswers, ProblemCount
+from supportable.fleet.answered import KEYS_MAX, AnswerChange, DeploymentAnswer, EndOfSupport, FleetAnswers, ProblemCount
 from supportable.fleet.answers_compared import SystemChange
 from supportable.fleet.reports.words import CAUSES, total_causes
 from supportable.fleet.results import (
@@ -49,8 +49,8 @@ def render_check(fleet: FleetCheck) -> str:
             "known": fleet.known,
             "deployments": fleet.report.deployments,
             "answers": answers,
-            "ended": [_with_groups(problem) for problem in fleet.ended],
-            "losses": [_with_groups(loss) for loss in fleet.losses],
+            "ended": [_problem(problem) for problem in fleet.ended],
+            "losses": [_end_of_support(loss) for loss in fleet.losses],
             "issuers": issuers,
             **data_quality(fleet.report),
         }
@@ -80,8 +80,8 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
         {"value": name, "statuses": dict(counts), "conditional": answers.conditional_by_group.get(name, 0)}
         for name, counts in answers.groups
     ]
-    problems = [_with_groups(problem) for problem in answers.problems]
-    each = [answered._asdict() for answered in answers.each]
+    problems = [_problem(problem) for problem in answers.problems]
+    each = [_system_answer(system) for system in answers.each]
     return {
         **statuses(answers),
         "by_group": by_urgency,
@@ -98,6 +98,17 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
     }
 
 
+def _system_answer(system: DeploymentAnswer) -> dict[str, Any]:
+    return {
+        "key": system.key,
+        "whose": system.whose,
+        "status": system.status,
+        "headline": system.headline,
+        "conditions": system.conditions,
+        "group": system.group,
+    }
+
+
 def counted_texts(texts: Iterable[tuple[str, int]]) -> list[dict[str, Any]]:
     """Return each text with the number of deployments that it concerns."""
     return [{"text": text, "deployments": count} for text, count in texts]
@@ -108,11 +119,17 @@ def statuses(answers: FleetAnswers) -> dict[str, Any]:
     return {"statuses": dict(answers.statuses), "conditional": answers.conditional}
 
 
-def _with_groups(item: ProblemCount | EndOfSupport) -> dict[str, Any]:
-    """Convert a problem or an end of support to plain values."""
-    groups = [{"value": name, "deployments": count} for name, count in item.groups]
-    plain = {name: value for name, value in item._asdict().items() if name != "fixes"}
-    return {**plain, "keys": list(item.keys[:KEYS_MAX]), "groups": groups}
+def _problem(problem: ProblemCount) -> dict[str, Any]:
+    return {"status": problem.status, "text": problem.text, "fix": problem.fix, **_affected_systems(problem), "unless": problem.unless}
+
+
+def _end_of_support(end: EndOfSupport) -> dict[str, Any]:
+    return {"day": end.day, "text": end.text, **_affected_systems(end)}
+
+
+def _affected_systems(item: ProblemCount | EndOfSupport) -> dict[str, Any]:
+    owners = [{"value": name, "deployments": count} for name, count in item.groups]
+    return {"deployments": item.deployments, "keys": list(item.keys[:KEYS_MAX]), "groups": owners}
 
 
 def render_forecast(forecast: FleetForecast) -> str:
@@ -128,7 +145,7 @@ def render_forecast(forecast: FleetForecast) -> str:
             "known": forecast.known,
             "deployments": forecast.report.deployments,
             "answers": answers,
-            "losses": [_with_groups(loss) for loss in forecast.losses],
+            "losses": [_end_of_support(loss) for loss in forecast.losses],
             "issuers": issuers,
             **data_quality(forecast.report),
         }
@@ -159,7 +176,7 @@ def render_diff(diff: FleetDiff) -> str:
     changed = None
     systems = None
     if diff.changed is not None:
-        changed = [{**change._asdict(), "keys": list(change.keys)} for change in diff.changed]
+        changed = [_answer_change(change) for change in diff.changed]
         systems = [_system_change(change) for change in diff.systems]
     gate = _gate(diff) if diff.fail_on else None
     inventories = [{"deployments": report.deployments, **data_quality(report)} for report in diff.reports]
@@ -186,6 +203,10 @@ def _issuer_diff(issuer: IssuerDiff, says: Mapping[str, str]) -> dict[str, Any]:
         "owed_to": _shares(total_causes(issuer.changes)),
         "because": [{"kind": kind, "clauses": _reasons(reasons, says)} for kind, reasons in issuer.because.items()],
     }
+
+
+def _answer_change(change: AnswerChange) -> dict[str, Any]:
+    return {"kind": change.kind, "why": change.why, "deployments": change.deployments, "keys": list(change.keys), "groups": change.groups}
 
 
 def _system_change(change: SystemChange) -> dict[str, Any]:

@@ -14,6 +14,7 @@ from supportable.fleet.plan_results import OUTCOMES, ChangeReport, FleetPlan, Li
 from supportable.fleet.plan_schedule import Job
 from supportable.fleet.reports.json import counted_texts, data_quality, document, statuses
 from supportable.fleet.reports.plan_words import change_words
+from supportable.plan.output.step_summary import StepSummary
 
 SCHEMA = "supportable/fleet-plan/1"
 
@@ -62,9 +63,23 @@ def render(planned: FleetPlan) -> str:
 
 
 def _job(job: Job) -> dict[str, Any]:
-    plain = {name: value for name, value in job._asdict().items() if name not in ("all_keys", "checks", "hosts", "waiting", "short")}
-    checklists = [{"heading": step.heading, "checklist": step.checklist._asdict(), "guide": step.guide} for step in job.checklists]
-    return {**plain, "why": counted_texts(job.why), "groups": counted_texts(job.groups), "checklists": checklists}
+    return {
+        "by": job.by,
+        "steps": job.steps,
+        "how": job.how,
+        "why": counted_texts(job.why),
+        "deployments": job.deployments,
+        "keys": job.keys,
+        "groups": counted_texts(job.groups),
+        "hours": job.hours,
+        "checklists": [_checklist(step) for step in job.checklists],
+    }
+
+
+def _checklist(step: StepSummary) -> dict[str, Any]:
+    checklist = step.checklist
+    parts = {"warnings": checklist.warnings, "before": checklist.before, "do": checklist.do, "after": checklist.after}
+    return {"heading": step.heading, "checklist": parts, "guide": step.guide}
 
 
 def _lift(lift: Lift) -> dict[str, Any]:
