@@ -14,7 +14,7 @@ from __future__ import annotations
 import tempfile
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from functools import cached_property, partial
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -28,9 +28,9 @@ from supportable.facts.fact import Source
 from supportable.files.arguments import as_day_or_period, as_path, as_paths, as_texts
 from supportable.fleet.actions import fleet_actions
 from supportable.fleet.answer_tables import answers_output
-from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STRICT_VERDICTS, Actions, ranked
+from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STRICT_VERDICTS, Actions
 from supportable.fleet.engines.answer_processes import on_all_cores
-from supportable.fleet.engines.answers import LISTED_MAX, AnswerCollector
+from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import rows_in_effect, schema_with_doubts, with_doubts
 from supportable.fleet.inventory.formats.opening import open_mapped
@@ -44,28 +44,21 @@ from supportable.fleet.inventory.rows.normal_form import NormalFleet, is_normali
 from supportable.fleet.left_out import write_left_out
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, open_output, refuse_shared_duckdb_file
-from supportable.fleet.results import FleetCheck, IssuerSummary
+from supportable.fleet.results import FleetCheck
 from supportable.fleet.row_answers import Distribute
 from supportable.fleet.rows import KEY, doubted_deployment
 from supportable.fleet.statement import FindAccepted
-from supportable.pages.levels import LEVELS, Group
+from supportable.fleet.support_levels import LevelCounter, choose_engine, clause_texts, list_grouping_columns
 from supportable.pages.numbers import many, number
 from supportable.pages.words import joined, shortened
-from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled
-from supportable.policy.engine.topics import compiled_with_topics
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
-from supportable.policy.tables.required_questions import involved_issuers
 from supportable.policy.vocabularies import load_vocabularies
 
 if TYPE_CHECKING:
-    from supportable.fleet.engines.issuers import EngineMaker, IssuerCounts, IssuerJudge
+    from supportable.fleet.engines.issuers import EngineMaker
 
-GROUPS = ("workload.product", "workload.release")
-"""The fields by which the summary breaks its counts down, in addition to the labels."""
-LABEL = "|label"
-"""Ends the name of a column that is only passed on, such as the customer."""
 SEARCHES = 50
 NORMAL = NO_MAPPING
 """Used in place of a mapping file. Normalised Parquet needs none, and for any other inventory a mapping is proposed."""
@@ -154,45 +147,31 @@ def check_fleet(
     compiled = compiled_packs(asked.question(cache))
     # Commit the output last, after closing the inventory: both may be tables of the same database.
     with _levels_output(output) as writer, answers_output(answers, asked.as_of) as answer_writer, opened_fleet(asked) as (fleet, folder):
-        from supportable.fleet.engines.derived import possible_topics, with_derived
-
         refuse_to_overwrite_inventory(fleet, output)
-        groups = (*GROUPS, *(name for name in fleet.schema.names if name.endswith(LABEL)))
-        maker, batches = _choose_engine(engine, rows_in_effect(fleet, asked.as_of))
-        searching = asked.alone or bool(asked.searches and writer)
-        levels = _LevelJudges(compiled, possible_topics(fleet.schema), groups, maker, searching=searching)
-        needs_levels = asked.shows_levels or asked.alone or writer is not None
-        # The table names the deciding facts, which are known only after the last row. Until then, its rows wait on disk.
-        buffer = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
         refuse_to_overwrite_inventory(fleet, answers)
+
+        # One pass over the rows feeds three counters: the vendors' levels, the answers and the ends of support.
+        make_engine, batches = choose_engine(engine, rows_in_effect(fleet, asked.as_of))
+        levels = _start_levels(asked, compiled, fleet, make_engine, writer, folder)
         answering = answering_for_check(asked, compiled, list_each=answers is not None)
         endings = EndOfSupportCounter(compiled, asked.as_of, asked.known)
-        # This set grows as the rows are read. A normalised file has no statuses.
-        retired = fleet.retired_rows.keys if isinstance(fleet, Fleet) else set()
+        _count_rows(fleet, answer_writer.passing(batches), levels, answering, endings, on_progress)
 
-        done = 0
-        for stated_batch in answer_writer.passing(batches):
-            batch = with_derived(stated_batch)
-            endings.take(batch)
-            if answering is not None:
-                answering.take(stated_batch, retired=retired)
-            levels.waiting.append(batch)
-            done += batch.num_rows
-            if needs_levels or done > LISTED_MAX:
-                levels.judge_waiting(buffer, writer)
-            on_progress(done)
-
-        if buffer is not None and writer is not None:
-            _write_rows(buffer, writer, levels.judges, asked.searches, on_progress)
+        # The levels, with the missing facts that would decide the undecided ones.
+        levels.write_buffered_rows(asked.searches, on_progress)
         if asked.alone:
             on_progress("looking for single facts that decide a result")
-        issuers = levels.summarise(alone=asked.alone) if needs_levels else ()
+        issuers = levels.summarise(alone=asked.alone) if levels.are_requested else ()
+
+        # The answers. Unless one of them fails, the exit code depends on the levels, even if nobody asked to see those.
         fleet_answers = answering.found(on_progress) if answering is not None else None
-        if not needs_levels and not (fleet_answers and fleet_answers.has_failure):
+        has_failure = fleet_answers is not None and fleet_answers.has_failure
+        if not levels.are_requested and not has_failure:
             issuers = levels.summarise(alone=False)
         if answering is not None:
             answer_writer.add_environments(fleet)
             answer_writer.write(answering, bool(fleet.tally.left_out))
+
         return FleetCheck(
             where=asked.inventory,
             issuers=issuers,
@@ -208,53 +187,46 @@ def check_fleet(
         )
 
 
-class _LevelJudges:
-    """The judges of all issuers. Their lookup tables cost more than the answers of a small fleet, so they are built on first use."""
+def _start_levels(
+    asked: FleetQuestion, compiled: Sequence[Compiled], fleet: Fleet | NormalFleet, engine: EngineMaker, writer: Output | None, folder: Path
+) -> LevelCounter:
+    from supportable.fleet.engines.derived import possible_topics
 
-    def __init__(
-        self, compiled: Sequence[Compiled], topics: Sequence[str], groups: Sequence[str], engine: EngineMaker, *, searching: bool
-    ) -> None:
-        self._compiled, self._topics, self._groups, self._engine, self._searching = compiled, topics, groups, engine, searching
-        self.waiting: list[Any] = []
-        """The batches that have not been judged."""
-
-    @cached_property
-    def packs(self) -> list[Compiled]:
-        """The packs with their rules on the fleet's topics."""
-        return compiled_with_topics(self._compiled, self._topics)
-
-    @cached_property
-    def judges(self) -> list[IssuerJudge]:
-        """One for each issuer that assigns levels."""
-        from supportable.fleet.engines.issuers import IssuerJudge
-
-        packs_by_issuer = with_levels(self.packs).items()
-        return [IssuerJudge(issuer, packs, self._groups, self._engine, searching=self._searching) for issuer, packs in packs_by_issuer]
-
-    def judge_waiting(self, buffer: JudgedRows | None = None, writer: Output | None = None) -> None:
-        """Evaluate the waiting batches. Rows are buffered in `buffer` only if deciding facts are still to be searched for."""
-        for batch in self.waiting:
-            for place, judge in enumerate(self.judges):
-                rows = judge.judge_batch(batch, writer is not None)
-                if buffer is not None:
-                    buffer.write(place, rows)
-                elif writer is not None:
-                    writer.write(judge.with_deciding_facts(rows, {}))
-        self.waiting = []
-
-    def summarise(self, *, alone: bool) -> tuple[IssuerSummary, ...]:
-        """Return each issuer's summary of all batches; with `alone`, also the single facts that would decide its results."""
-        self.judge_waiting()
-        return tuple(summary_of(judge.issuer, judge.final_counts() if alone else judge.partial_counts()) for judge in self.judges)
+    # The table names the deciding facts, which are known only after the last row. Until then, its rows wait on disk.
+    buffer = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
+    return LevelCounter(
+        compiled,
+        possible_topics(fleet.schema),
+        list_grouping_columns(fleet.schema.names),
+        engine,
+        are_requested=asked.shows_levels or asked.alone or writer is not None,
+        searching=asked.alone or buffer is not None,
+        writer=writer,
+        buffer=buffer,
+    )
 
 
-def _write_rows(buffer: JudgedRows, writer: Output, judges: Sequence[IssuerJudge], searches: int, on_progress: Progress) -> None:
-    """Search for deciding facts, then write the buffered rows with them."""
-    on_progress("looking for the facts that decide the most common undecided results")
-    decided_by = [judge.undecided.search(searches) for judge in judges]
-    on_progress("writing the rows")
-    for place, rows in buffer.read():
-        writer.write(judges[place].with_deciding_facts(rows, decided_by[place]))
+def _count_rows(
+    fleet: Fleet | NormalFleet,
+    batches: Iterable[Any],
+    levels: LevelCounter,
+    answering: AnswerCollector | None,
+    endings: EndOfSupportCounter,
+    on_progress: Progress,
+) -> None:
+    from supportable.fleet.engines.derived import with_derived
+
+    # This set grows as the rows are read. A normalised file has no statuses.
+    retired_keys = fleet.retired_rows.keys if isinstance(fleet, Fleet) else set()
+    rows_read = 0
+    for stated_batch in batches:
+        batch = with_derived(stated_batch)
+        endings.take(batch)
+        if answering is not None:
+            answering.take(stated_batch, retired=retired_keys)
+        levels.take(batch)
+        rows_read += batch.num_rows
+        on_progress(rows_read)
 
 
 @contextmanager
@@ -290,17 +262,6 @@ def list_topics(fleet: Fleet | NormalFleet) -> list[str]:
     return fleet.mapping.possible_topics if isinstance(fleet, Fleet) else possible_topics(fleet.schema)
 
 
-def _choose_engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[Any]]:
-    """Return an engine, and the batches in the size that suits it."""
-    if name == "duckdb":
-        from supportable.fleet.engines.duckdb_masks import by_duckdb, regrouped
-
-        return by_duckdb, regrouped(batches)
-    from supportable.fleet.engines.issuers import by_tables
-
-    return by_tables, batches
-
-
 def normalise(question: FleetQuestion, output: Path) -> InventoryReport:
     """Write an inventory atomically as normalised Parquet, and return the report on its rows."""
     with opened_fleet(question) as (fleet, _):
@@ -309,43 +270,6 @@ def normalise(question: FleetQuestion, output: Path) -> InventoryReport:
         refuse_to_overwrite_inventory(fleet, output)
         save_parquet(with_doubts(fleet), schema_with_doubts(fleet), output, lambda: write_left_out(fleet.tally.left_out))
         return fleet.report()
-
-
-def summary_of(issuer: str, found: IssuerCounts) -> IssuerSummary:
-    """Convert an engine's counts for one issuer into a summary."""
-    groups = {name.removesuffix(LABEL): _rank_groups(values) for name, values in found.groups.items()}
-    return IssuerSummary(
-        issuer=issuer,
-        levels=_count_by_level(found.states),
-        failed=ranked(found.failed),
-        unknown=ranked(found.unknown),
-        deciding=ranked(found.alone),
-        searched=found.searched,
-        groups=groups,
-    )
-
-
-def _count_by_level(states: Mapping[int, int]) -> dict[str, int]:
-    from supportable.fleet.engines.issuers import level_word
-
-    levels = dict.fromkeys(LEVELS, 0)
-    for state, count in states.items():
-        levels[level_word(state)] += count
-    return levels
-
-
-def _rank_groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group, ...]:
-    groups = (Group(value, _count_by_level(states)) for value, states in values.items())
-    return tuple(sorted(groups, key=lambda group: (-group.deployments, group.value is None, group.value or "")))
-
-
-def clause_texts(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled]) -> dict[str, str]:
-    """Return the text of each clause that fails or is unknown."""
-    named = {clause for issuer in issuers for clause, _ in (*issuer.failed, *issuer.unknown)}
-    texts: dict[str, str] = {}
-    for prepared in compiled:
-        texts |= {clause.id: clause.says for clause in prepared.pack.clauses if clause.id in named}
-    return texts
 
 
 def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgement:
@@ -391,31 +315,6 @@ def start_mapping(where: str) -> str:
     """Generate a starter mapping from the columns of an inventory."""
     with open_unmapped(where) as inventory:
         return propose_mapping(inventory)
-
-
-def by_issuer(compiled: Iterable[Compiled]) -> dict[str, list[Compiled]]:
-    """Group packs by issuer."""
-    packs_by_issuer: dict[str, list[Compiled]] = {}
-    for prepared in compiled:
-        packs_by_issuer.setdefault(prepared.pack.issuer, []).append(prepared)
-    return packs_by_issuer
-
-
-def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
-    """Group packs by issuer, keeping only the issuers that assign support levels."""
-    wanted = issuers_of_fleets([prepared.pack for prepared in compiled])
-    return by_issuer(prepared for prepared in compiled if prepared.pack.issuer in wanted)
-
-
-def issuers_of_fleets(packs: Sequence[Pack]) -> set[str]:
-    """Return the issuers that assign support levels, omitting built-in ones that only answer questions and have no requirements."""
-    involved = involved_issuers()
-    issuers = set()
-    for pack in packs:
-        only_answers_questions = involved.get(pack.issuer) == ()
-        if not only_answers_questions or any(clause.kind == "requirement" for clause in pack.clauses):
-            issuers.add(pack.issuer)
-    return issuers or {pack.issuer for pack in packs}
 
 
 def answering_for(

@@ -24,6 +24,7 @@ from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.opening import is_within_reach
 from supportable.fleet.inventory.rows.normal_form import NormalFleet, report_of_normal
 from supportable.fleet.results import FleetCheck
+from supportable.fleet.support_levels import clause_texts, list_grouping_columns, summary_of, with_levels
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import compiled_with_topics
 from supportable.policy.load import compiled_packs
@@ -91,11 +92,11 @@ def check_fleet(
         if out is not None:
             refuse_existing(session, out)
         frame = frame_in_effect(read, asked.as_of, asked.inventory)
-        groups = (*judging.GROUPS, *(name for name in frame.columns if name.endswith(judging.LABEL)))
+        groups = list_grouping_columns(frame.columns)
         strict = compiled_with_topics(compiled, topics_of_frame(frame, asked.inventory))
-        judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in judging.with_levels(strict).items()]
+        judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in with_levels(strict).items()]
         counted = count_frame(session, frame, judges, asked.inventory, asked.alone)
-        issuers = tuple(judging.summary_of(judge.issuer, counts) for judge, counts in zip(judges, counted, strict=True))
+        issuers = tuple(summary_of(judge.issuer, counts) for judge, counts in zip(judges, counted, strict=True))
         deployments = sum(issuers[0].levels.values()) if issuers else 0
         if issuers and report is not None and deployments != report.deployments:
             lost = f"Spark checked only {deployments} of {report.deployments} deployments"
@@ -104,7 +105,7 @@ def check_fleet(
             decided_by = [judge.undecided.search(asked.searches) for judge in judges]
             write_rows(session, rows_frame(session, frame, judges, decided_by, asked.inventory), out)
         on_progress(deployments)
-        says = judging.clause_texts(issuers, strict)
+        says = clause_texts(issuers, strict)
         batches = _read_batches(asked, frame, local_file, each_answer=answers is not None)
         report = report or report_of_normal(deployments, asked.inventory)
         answering, endings = _compute_answers(asked, compiled, answer_writer.passing(batches), session, list_each=answers is not None)

@@ -32,7 +32,7 @@ from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.opening import open_mapped
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.proposing import mapping_for
-from supportable.fleet.judging import FleetQuestion, Progress, answering_for, issuers_of_fleets
+from supportable.fleet.judging import FleetQuestion, Progress, answering_for
 from supportable.fleet.known_fields import lost_between
 from supportable.fleet.level_changes import add_shares, count_levels, find_level_changes, rank_reasons
 from supportable.fleet.mask_patterns import (
@@ -53,6 +53,7 @@ from supportable.fleet.results import (
     Side,
 )
 from supportable.fleet.snapshots import join
+from supportable.fleet.support_levels import issuers_of_fleets
 from supportable.pages.levels import LEVELS
 from supportable.policy.engine.clauses import Pack, PackSelector
 from supportable.policy.engine.topics import with_topics

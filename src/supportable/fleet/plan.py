@@ -31,15 +31,7 @@ from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.workspace import require_libraries
-from supportable.fleet.judging import (
-    FleetQuestion,
-    Progress,
-    answering_for,
-    by_issuer,
-    list_topics,
-    opened_fleet,
-    refuse_to_overwrite_inventory,
-)
+from supportable.fleet.judging import FleetQuestion, Progress, answering_for, list_topics, opened_fleet, refuse_to_overwrite_inventory
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, is_workbook, open_output
 from supportable.fleet.output.workbook import Sheets, open_workbook
@@ -51,6 +43,7 @@ from supportable.fleet.reports.plan_words import own_name, row_words
 from supportable.fleet.sheet_columns import NameCollector
 from supportable.fleet.sheet_rows import fill_with_answers
 from supportable.fleet.statement import ListedSystem
+from supportable.fleet.support_levels import by_issuer
 from supportable.pages.words import joined
 from supportable.plan.make import Planning, Request
 from supportable.plan.output.words import named

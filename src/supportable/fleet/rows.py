@@ -71,6 +71,8 @@ from supportable.policy.engine.clauses import Pack, fields_in, fields_read
 
 KEY = "key"
 DOUBTS = "|doubts"
+LABEL_SUFFIX = "|label"
+"""Ends the name of a column that is only passed on, such as the customer. The first such column is the owner."""
 CONFIGURED_MARK = f"{SYSTEM}!configured"
 INFERRED_MARK = f"{SERVICE}!inferred"
 _ASSUMED = f"{SYSTEM}!assumed:"

@@ -24,7 +24,7 @@ from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.reports.headline import data_caveats, no_release
 from supportable.fleet.row_programs import is_about_machine
-from supportable.fleet.rows import DOUBTS, KEY, deployment_of_row, list_programs
+from supportable.fleet.rows import DOUBTS, KEY, LABEL_SUFFIX, deployment_of_row, list_programs
 from supportable.pages.numbers import many
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
@@ -153,6 +153,6 @@ def _without_empty(row: dict[str, Any]) -> dict[str, Any]:
 def _system_of_row(row: dict[str, Any], answer_number: int, columns: list[str]) -> JudgedSystem:
     """Return a row as it is stored; its owner is the first label of the mapping."""
     key = str(row[KEY])
-    label = next((name for name in columns if name.endswith(judging.LABEL)), "")
+    label = next((name for name in columns if name.endswith(LABEL_SUFFIX)), "")
     facts = json.dumps(row, separators=(",", ":"))
     return JudgedSystem(key=key, name=key, owner=str(row.get(label, "")), answer=answer_number, facts=facts, identity=identity_of_row(row))

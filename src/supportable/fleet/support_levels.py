@@ -1,0 +1,174 @@
+"""Counts the strict support *level*, such as "full" or "undecided", that each *issuer* (a vendor) gives the systems of a fleet.
+
+`engines/issuers.py` judges batches of rows by one issuer's rules (*clauses*). This module runs it for all issuers, and sums up its counts.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from supportable.fleet.answered import ranked
+from supportable.fleet.engines.answers import LISTED_MAX
+from supportable.fleet.output.judged_rows import JudgedRows
+from supportable.fleet.output.outputs import Output
+from supportable.fleet.results import IssuerSummary
+from supportable.fleet.rows import LABEL_SUFFIX
+from supportable.pages.levels import LEVELS, Group
+from supportable.policy.engine.clauses import Pack
+from supportable.policy.engine.compile import Compiled
+from supportable.policy.engine.topics import compiled_with_topics
+from supportable.policy.tables.required_questions import involved_issuers
+
+if TYPE_CHECKING:
+    from supportable.fleet.engines.issuers import EngineMaker, IssuerCounts, IssuerJudge
+
+_GROUPING_FIELDS = ("workload.product", "workload.release")
+
+
+class LevelCounter:
+    """Judges the batches of a fleet for all issuers, and writes the table of levels to `writer` if there is one.
+
+    Building the lookup tables costs more than answering a small fleet. So unless the levels `are_requested`, the batches of a small fleet
+    wait until `summarise` is called. With `searching`, undecided rows are kept, to find the missing facts that would decide them.
+    """
+
+    def __init__(
+        self,
+        compiled: Sequence[Compiled],
+        topics: Sequence[str],
+        grouping_columns: Sequence[str],
+        engine: EngineMaker,
+        *,
+        are_requested: bool,
+        searching: bool,
+        writer: Output | None,
+        buffer: JudgedRows | None,
+    ) -> None:
+        self._compiled, self._topics, self._grouping_columns, self._engine = compiled, topics, grouping_columns, engine
+        self.are_requested, self._searching = are_requested, searching
+        self._writer, self._buffer = writer, buffer
+        self._waiting_batches: list[Any] = []
+        self._rows_taken = 0
+
+    @cached_property
+    def packs(self) -> list[Compiled]:
+        """The packs with their rules on the fleet's topics."""
+        return compiled_with_topics(self._compiled, self._topics)
+
+    @cached_property
+    def _judges(self) -> list[IssuerJudge]:
+        from supportable.fleet.engines.issuers import IssuerJudge
+
+        by_name = with_levels(self.packs).items()
+        return [IssuerJudge(issuer, packs, self._grouping_columns, self._engine, searching=self._searching) for issuer, packs in by_name]
+
+    def take(self, batch: Any) -> None:
+        self._waiting_batches.append(batch)
+        self._rows_taken += batch.num_rows
+        if self.are_requested or self._rows_taken > LISTED_MAX:
+            self._judge_waiting_batches()
+
+    def _judge_waiting_batches(self) -> None:
+        for batch in self._waiting_batches:
+            for issuer_index, judge in enumerate(self._judges):
+                rows = judge.judge_batch(batch, rows_wanted=self._writer is not None)
+                if self._buffer is not None:
+                    self._buffer.write(issuer_index, rows)
+                elif self._writer is not None:
+                    self._writer.write(judge.with_deciding_facts(rows, {}))
+        self._waiting_batches = []
+
+    def write_buffered_rows(self, searches: int, on_progress: Callable[[str], None]) -> None:
+        """Search for the facts that decide the most common undecided rows, and then write the buffered rows with them."""
+        if self._buffer is None or self._writer is None:
+            return
+        on_progress("looking for the facts that decide the most common undecided results")
+        deciding_facts = [judge.undecided.search(searches) for judge in self._judges]
+        on_progress("writing the rows")
+        for issuer_index, rows in self._buffer.read():
+            self._writer.write(self._judges[issuer_index].with_deciding_facts(rows, deciding_facts[issuer_index]))
+
+    def summarise(self, *, alone: bool) -> tuple[IssuerSummary, ...]:
+        """Return each issuer's summary of all batches; with `alone`, also the single facts that would decide its results."""
+        self._judge_waiting_batches()
+        return tuple(summary_of(judge.issuer, judge.final_counts() if alone else judge.partial_counts()) for judge in self._judges)
+
+
+def list_grouping_columns(columns: Iterable[str]) -> tuple[str, ...]:
+    """Return the columns by which the summary breaks its counts down: the application, its release and the labels."""
+    return (*_GROUPING_FIELDS, *(name for name in columns if name.endswith(LABEL_SUFFIX)))
+
+
+def choose_engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Iterable[Any]]:
+    """Return an engine, and the batches in the size that suits it."""
+    if name == "duckdb":
+        from supportable.fleet.engines.duckdb_masks import by_duckdb, regrouped
+
+        return by_duckdb, regrouped(batches)
+    from supportable.fleet.engines.issuers import by_tables
+
+    return by_tables, batches
+
+
+def summary_of(issuer: str, found: IssuerCounts) -> IssuerSummary:
+    """Convert an engine's counts for one issuer into a summary."""
+    groups = {name.removesuffix(LABEL_SUFFIX): _rank_groups(values) for name, values in found.groups.items()}
+    return IssuerSummary(
+        issuer=issuer,
+        levels=_count_by_level(found.states),
+        failed=ranked(found.failed),
+        unknown=ranked(found.unknown),
+        deciding=ranked(found.alone),
+        searched=found.searched,
+        groups=groups,
+    )
+
+
+def _count_by_level(states: Mapping[int, int]) -> dict[str, int]:
+    from supportable.fleet.engines.issuers import level_word
+
+    levels = dict.fromkeys(LEVELS, 0)
+    for state, count in states.items():
+        levels[level_word(state)] += count
+    return levels
+
+
+def _rank_groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group, ...]:
+    groups = (Group(value, _count_by_level(states)) for value, states in values.items())
+    return tuple(sorted(groups, key=lambda group: (-group.deployments, group.value is None, group.value or "")))
+
+
+def clause_texts(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled]) -> dict[str, str]:
+    """Return the text of each clause that fails or is unknown."""
+    named = {clause for issuer in issuers for clause, _ in (*issuer.failed, *issuer.unknown)}
+    texts: dict[str, str] = {}
+    for prepared in compiled:
+        texts |= {clause.id: clause.says for clause in prepared.pack.clauses if clause.id in named}
+    return texts
+
+
+def by_issuer(compiled: Iterable[Compiled]) -> dict[str, list[Compiled]]:
+    """Group packs by issuer."""
+    packs_by_issuer: dict[str, list[Compiled]] = {}
+    for prepared in compiled:
+        packs_by_issuer.setdefault(prepared.pack.issuer, []).append(prepared)
+    return packs_by_issuer
+
+
+def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
+    """Group packs by issuer, keeping only the issuers that assign support levels."""
+    wanted = issuers_of_fleets([prepared.pack for prepared in compiled])
+    return by_issuer(prepared for prepared in compiled if prepared.pack.issuer in wanted)
+
+
+def issuers_of_fleets(packs: Sequence[Pack]) -> set[str]:
+    """Return the issuers that assign support levels, omitting built-in ones that only answer questions and have no requirements."""
+    involved = involved_issuers()
+    issuers = set()
+    for pack in packs:
+        only_answers_questions = involved.get(pack.issuer) == ()
+        if not only_answers_questions or any(clause.kind == "requirement" for clause in pack.clauses):
+            issuers.add(pack.issuer)
+    return issuers or {pack.issuer for pack in packs}
