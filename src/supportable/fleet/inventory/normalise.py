@@ -22,7 +22,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.proposal.profiles import likely_release_column
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import Tally, list_hidden_cells
 from supportable.fleet.inventory.rows.foreign_roles import doubt_foreign_roles
 from supportable.fleet.inventory.rows.grouping import batches_of_deployments, batches_of_nodes
 from supportable.fleet.inventory.rows.lost_rows import locate_cells, name_lost_rows
@@ -53,7 +53,7 @@ class Fleet(MappedRows):
                 doubt_foreign_roles(batch, self.tally)
                 yield batch
         self._record_left_out()
-        self.tally.places = locate_cells(self.inventory.sources, self.mapping, self.tally.list_hidden_cells())
+        self.tally.places = locate_cells(self.inventory.sources, self.mapping, list_hidden_cells(self.tally))
         if self.tally.places:
             self.tally.note("values that could be passwords are not shown, but named by the first line that has them")
         self.tally.unread_parts += self.retired_rows.describe()

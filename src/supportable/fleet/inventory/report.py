@@ -1,7 +1,7 @@
 """Collects what went wrong or was left out while an inventory was read: skipped rows, unrecognised values and conflicts.
 
 The readers call the methods of one `Tally`: `tally.unknown("OS", "Zorbix 4", 3)` records an unrecognised text in three rows. After the
-last batch, `Tally.report` gives the `InventoryReport`. Its size is bounded; only `Tally.disputed` and the positions of faulty rows grow
+last batch, `make_report` gives the `InventoryReport`. Its size is bounded; only `Tally.disputed` and the positions of faulty rows grow
 with the inventory.
 
 A deployment, or system, is one cluster or single machine, and its key is its name. The mapping is the user's file that says what each
@@ -134,59 +134,59 @@ class Tally:
         self.proposal: tuple[str, ...] = ()
         self.secrets: tuple[str, ...] = ()
         """Sentences about the columns of secrets."""
-        self._skipped_rows: list[SkippedRow] = []
+        self.skipped_rows: list[SkippedRow] = []
         self.malformed: list[Place] = []
         """The skipped lines, and files of one host, that may describe a system."""
         self.unusable: dict[Place, list[int]] = {}
         """For each file or table, the indices of the rows that were read, but lack a key or have a malformed list."""
         self.rejected_lines: dict[Place, dict[int, bool]] = {}
         """For each CSV file, the lines that do not fit its header, and whether each was read nonetheless."""
-        self._reasons: Counter[str] = Counter()
-        self._notes: dict[str, None] = {}
-        self._grouping: set[str] = set()
+        self.skipped_by_reason: Counter[str] = Counter()
+        self.notes: dict[str, None] = {}
+        self.grouping: set[str] = set()
         self.lost = False
         """Whether any skipped row could have been a node."""
-        self._unknown: Counter[tuple[str, str]] = Counter()
-        self._cell_of_unknown: dict[tuple[str, str], str] = {}
+        self.unknown_texts: Counter[tuple[str, str]] = Counter()
+        self.cell_of_unknown: dict[tuple[str, str], str] = {}
         self.places: Mapping[tuple[str, str], str] = {}
         """By column and cell, where those of `list_hidden_cells` first stand, such as `line 4`."""
-        self._not_listed = 0
+        self.names_not_listed = 0
         self.partly_read: Counter[str] = Counter()
         """For each column, the number of unrecognised cells that still gave a fact."""
         self.unchecked: Counter[tuple[str, str]] = Counter()
         """By column and text, the rows that name a release which is not used."""
-        self._called_other: Counter[str] = Counter()
-        self._installed: dict[str, dict[str, bool]] = {}
+        self.other_names: Counter[str] = Counter()
+        self.installed_programs: dict[str, dict[str, bool]] = {}
         self.unmatched: Counter[tuple[str, str, str]] = Counter()
         """By sheet, column and text, the rows for which a joined sheet has no value."""
-        self._duplicates = 0
+        self.duplicates = 0
         self.lists_in_doubt = 0
-        self._duplicate_keys: list[DuplicateKey] = []
+        self.duplicate_keys: list[DuplicateKey] = []
         self.disagreements: Counter[str] = Counter()
         self.disputed: dict[str, frozenset[str]] = {}
         """For each key, its entries of `|doubts`, such as the fields with conflicting or unrecognised values."""
         self._shared_mark_sets: dict[frozenset[str], frozenset[str]] = {}
         """One copy of each set in `disputed`, to save memory."""
         self.not_mapped = tuple(columns_not_mapped)
-        self._files_ignored = tuple(files_ignored)
+        self.files_ignored = tuple(files_ignored)
 
     def note(self, text: str) -> None:
         """Record a remark on how a file was read."""
-        self._notes[text] = None
+        self.notes[text] = None
 
     def note_grouping(self, case: str) -> None:
         """Record that some deployments are not whole clusters; `case` is a key of `GROUPING_NOTES`."""
-        self._grouping.add(case)
+        self.grouping.add(case)
         self.note(GROUPING_NOTES[case])
 
     def set_aside(self, place: Place, reason: str, kind: str | None = None, rows: int = 1, *, lost: bool = True) -> None:
         """Record a skipped row; rows with the same `kind` are counted together. Titles, totals and empty rows are not `lost`."""
         if not rows:
             return
-        self._reasons[kind or reason] += rows
+        self.skipped_by_reason[kind or reason] += rows
         self.lost |= lost
-        if len(self._skipped_rows) < EXAMPLES_AT_MOST:
-            self._skipped_rows.append(SkippedRow(place, reason))
+        if len(self.skipped_rows) < EXAMPLES_AT_MOST:
+            self.skipped_rows.append(SkippedRow(place, reason))
 
     def lose_line(self, place: Place, reason: str, kind: str | None = None) -> None:
         """Record a line that cannot be read. It counts as an unknown system."""
@@ -202,84 +202,27 @@ class Tally:
     def unknown(self, column: str, text: str, rows: int, cell: str = "") -> None:
         """Record an unrecognised text. If it is only a piece of a cell, `cell` is all of it."""
         key = (column, text[:SHOWN_AT_MOST])
-        if key in self._unknown or len(self._unknown) < DIFFERENT_AT_MOST:
-            self._unknown[key] += rows
-            self._cell_of_unknown.setdefault(key, cell or text)
+        if key in self.unknown_texts or len(self.unknown_texts) < DIFFERENT_AT_MOST:
+            self.unknown_texts[key] += rows
+            self.cell_of_unknown.setdefault(key, cell or text)
         else:
-            self._not_listed += rows
-
-    def list_hidden_cells(self) -> set[tuple[str, str]]:
-        """Return the column and cell of each unrecognised text that the report lists without showing it."""
-        return {(name.column, cell) for name, cell in self._show_unknown() if not is_shown(name.text)}
-
-    def _show_unknown(self) -> Iterator[tuple[UnknownName, str]]:
-        """Yield the most frequent unrecognised texts as they may be shown, each with its cell."""
-        for (column, text), rows in sorted(self._unknown.items(), key=lambda entry: (-entry[1], entry[0]))[:EXAMPLES_AT_MOST]:
-            cell = self._cell_of_unknown[column, text]
-            yield UnknownName(column, self.show(text, cell), rows), cell
-
-    def _list_unknown_names(self) -> list[UnknownName]:
-        """Return the unrecognised texts for the report, the most frequent first. A hidden one is named by its place."""
-        shown, hidden = [], []
-        for name, cell in self._show_unknown():
-            if is_shown(name.text):
-                shown.append(name)
-            elif place := self.places.get((name.column, cell)):
-                hidden.append(name._replace(text=f"{name.text.removesuffix(']')}: {place}]"))
-            else:
-                hidden.append(name)
-        # The order of the hidden texts would tell something about them.
-        hidden.sort(key=lambda name: (name.column, len(name.text), name.text))
-        return sorted([*shown, *hidden], key=lambda name: -name.rows)
+            self.names_not_listed += rows
 
     def count_installed(self, column: str, name: str, *, is_dated: bool) -> None:
-        names = self._installed.setdefault(column, {})
+        names = self.installed_programs.setdefault(column, {})
         if len(names) < DIFFERENT_AT_MOST:
             names[name] = is_dated
 
     def called_other(self, text: str, rows: int) -> None:
         """Record a name with a version that the mapping calls `other`."""
-        if text in self._called_other or len(self._called_other) < DIFFERENT_AT_MOST:
-            self._called_other[text] += rows
-
-    def _describe_omissions(self) -> Iterator[str]:
-        """Yield a sentence for each kind of thing that the inventory states but no answer uses, mostly with its commonest example."""
-        for column, name in list(self.found_in.items())[:_OTHERS_SHOWN]:
-            yield Advised(
-                f"The releases in `{column}` count too, such as `{name}`.",
-                f"If they do not run on these systems, add `{key_text(column)}: ignored` to the mapping's columns.",
-            )
-        for column, table in self.nameless_versions.items():
-            line = f"{key_text(column)}: {{names: {table}, of: PRODUCT}}"
-            advice = f"Add `{line}` to the mapping's columns."
-            yield Advised(f"Not checked: the column `{column}` has versions of an unnamed product.", advice)
-        if self.ignored_columns:
-            yield f"Not checked, because the mapping says `ignored`: {joined([f'`{name}`' for name in self.ignored_columns])}."
-        for (column, text), _ in self.unchecked.most_common(1):
-            yield (
-                f"Not checked: the further product or release in {many(self.unchecked.total(), 'cell')}, such as `{text}` in `{column}`. "
-                "To check it, map only that column."
-            )
-        for column, installed in self._installed.items():
-            dated = sum(installed.values())
-            if undated := len(installed) - dated:
-                yield f"Installed, in `{column}`: {many(dated, 'program')} dated, {number(undated)} not checked and changing no group."
-        if self._called_other:
-            names = [self.show(text, text) for text, _ in _most_frequent_first(self._called_other)[:_OTHERS_SHOWN]]
-            more = f" and {number(len(self._called_other) - len(names))} more" if len(self._called_other) > len(names) else ""
-            yield f"Not checked, because the mapping says `other`: {', '.join(names)}{more}."
-        for (sheet, column, text), _ in self.unmatched.most_common(1):
-            example = f"such as `{redact_with_accounts(text)}` in `{column}`" if text else f"such as those with an empty `{column}`"
-            yield (
-                f"The sheet `{sheet}` has no value for {many(self.unmatched.total(), 'row')}, {example}. "
-                "They were checked without it; export the whole sheet."
-            )
+        if text in self.other_names or len(self.other_names) < DIFFERENT_AT_MOST:
+            self.other_names[text] += rows
 
     def duplicate(self, key: str, rows: int, item: str | None = None) -> None:
         """Record a key or node that appears in several rows."""
-        self._duplicates += 1
-        if len(self._duplicate_keys) < EXAMPLES_AT_MOST:
-            self._duplicate_keys.append(DuplicateKey(key, rows, item))
+        self.duplicates += 1
+        if len(self.duplicate_keys) < EXAMPLES_AT_MOST:
+            self.duplicate_keys.append(DuplicateKey(key, rows, item))
 
     def dispute(self, field: str, keys: Iterable[str]) -> None:
         """Record the deployments that have conflicting or unrecognised values for a field."""
@@ -292,44 +235,107 @@ class Tally:
             merged = added.union(self.disputed.get(key, ()))
             self.disputed[key] = self._shared_mark_sets.setdefault(merged, merged)
 
-    def _count_instance_fields(self) -> Counter[str]:
-        """Count the fields in which the instances of a system differ. That is no disagreement, because each is judged."""
-        counted: Counter[str] = Counter()
-        for marks, systems in Counter(self.disputed.values()).items():
-            if has_instances(" ".join(marks)):
-                counted.update(dict.fromkeys(marks.intersection(INSTANCE_FIELDS), systems))
-        return counted
 
-    def report(self) -> InventoryReport:
-        """Return the counts, most frequent first."""
-        marks = Counter(chain.from_iterable(self.disputed.values()))
-        duplicate_keys = sorted(self._duplicate_keys, key=lambda duplicate: (-duplicate.rows, duplicate.key, duplicate.item or ""))
-        left_out_texts = [part.text for part in self.left_out]
-        return InventoryReport(
-            rows=self.rows,
-            deployments=self.deployments,
-            rows_set_aside=sum(self._reasons.values()),
-            set_aside=tuple(self._skipped_rows),
-            reasons=_most_frequent_first(self._reasons),
-            unknown_names=tuple(self._list_unknown_names()),
-            unknown_cells=sum(self._unknown.values()) + self._not_listed,
-            names_not_listed=self._not_listed,
-            duplicates=self._duplicates,
-            duplicate_keys=tuple(duplicate_keys),
-            disagreements=_most_frequent_first(self.disagreements - self._count_instance_fields()),
-            lists_in_doubt=self.lists_in_doubt,
-            columns_not_mapped=self.not_mapped,
-            files_ignored=self._files_ignored,
-            notes=tuple(self._notes),
-            without_release=self.without_release,
-            likely_column=self.likely_column,
-            grouping=frozenset(self._grouping),
-            proposal=self.proposal,
-            configured_only=marks[CONFIGURED_MARK],
-            assumptions=tuple(filter(None, [self.empty_cluster_note, *_describe_assumptions(marks)])),
-            left_out=tuple(self.left_out),
-            omissions=(*left_out_texts, *self.unread_parts, *self._describe_omissions(), *self.secrets),
+def make_report(tally: Tally) -> InventoryReport:
+    """Sort the counts, most frequent first, and put what was left out or assumed into words."""
+    marks = Counter(chain.from_iterable(tally.disputed.values()))
+    duplicate_keys = sorted(tally.duplicate_keys, key=lambda duplicate: (-duplicate.rows, duplicate.key, duplicate.item or ""))
+    left_out_texts = [part.text for part in tally.left_out]
+    return InventoryReport(
+        rows=tally.rows,
+        deployments=tally.deployments,
+        rows_set_aside=sum(tally.skipped_by_reason.values()),
+        set_aside=tuple(tally.skipped_rows),
+        reasons=_most_frequent_first(tally.skipped_by_reason),
+        unknown_names=tuple(_list_unknown_names(tally)),
+        unknown_cells=sum(tally.unknown_texts.values()) + tally.names_not_listed,
+        names_not_listed=tally.names_not_listed,
+        duplicates=tally.duplicates,
+        duplicate_keys=tuple(duplicate_keys),
+        disagreements=_most_frequent_first(tally.disagreements - _count_instance_fields(tally)),
+        lists_in_doubt=tally.lists_in_doubt,
+        columns_not_mapped=tally.not_mapped,
+        files_ignored=tally.files_ignored,
+        notes=tuple(tally.notes),
+        without_release=tally.without_release,
+        likely_column=tally.likely_column,
+        grouping=frozenset(tally.grouping),
+        proposal=tally.proposal,
+        configured_only=marks[CONFIGURED_MARK],
+        assumptions=tuple(filter(None, [tally.empty_cluster_note, *_describe_assumptions(marks)])),
+        left_out=tuple(tally.left_out),
+        omissions=(*left_out_texts, *tally.unread_parts, *_describe_omissions(tally), *tally.secrets),
+    )
+
+
+def list_hidden_cells(tally: Tally) -> set[tuple[str, str]]:
+    """Return the column and cell of each unrecognised text that the report lists without showing it."""
+    return {(name.column, cell) for name, cell in _show_unknown(tally) if not is_shown(name.text)}
+
+
+def _show_unknown(tally: Tally) -> Iterator[tuple[UnknownName, str]]:
+    """Yield the most frequent unrecognised texts as they may be shown, each with its cell."""
+    for (column, text), rows in sorted(tally.unknown_texts.items(), key=lambda entry: (-entry[1], entry[0]))[:EXAMPLES_AT_MOST]:
+        cell = tally.cell_of_unknown[column, text]
+        yield UnknownName(column, tally.show(text, cell), rows), cell
+
+
+def _list_unknown_names(tally: Tally) -> list[UnknownName]:
+    """Return the unrecognised texts for the report, the most frequent first. A hidden one is named by its place."""
+    shown, hidden = [], []
+    for name, cell in _show_unknown(tally):
+        if is_shown(name.text):
+            shown.append(name)
+        elif place := tally.places.get((name.column, cell)):
+            hidden.append(name._replace(text=f"{name.text.removesuffix(']')}: {place}]"))
+        else:
+            hidden.append(name)
+    # The order of the hidden texts would tell something about them.
+    hidden.sort(key=lambda name: (name.column, len(name.text), name.text))
+    return sorted([*shown, *hidden], key=lambda name: -name.rows)
+
+
+def _describe_omissions(tally: Tally) -> Iterator[str]:
+    """Yield a sentence for each kind of thing that the inventory states but no answer uses, mostly with its commonest example."""
+    for column, name in list(tally.found_in.items())[:_OTHERS_SHOWN]:
+        yield Advised(
+            f"The releases in `{column}` count too, such as `{name}`.",
+            f"If they do not run on these systems, add `{key_text(column)}: ignored` to the mapping's columns.",
         )
+    for column, table in tally.nameless_versions.items():
+        line = f"{key_text(column)}: {{names: {table}, of: PRODUCT}}"
+        advice = f"Add `{line}` to the mapping's columns."
+        yield Advised(f"Not checked: the column `{column}` has versions of an unnamed product.", advice)
+    if tally.ignored_columns:
+        yield f"Not checked, because the mapping says `ignored`: {joined([f'`{name}`' for name in tally.ignored_columns])}."
+    for (column, text), _ in tally.unchecked.most_common(1):
+        yield (
+            f"Not checked: the further product or release in {many(tally.unchecked.total(), 'cell')}, such as `{text}` in `{column}`. "
+            "To check it, map only that column."
+        )
+    for column, installed in tally.installed_programs.items():
+        dated = sum(installed.values())
+        if undated := len(installed) - dated:
+            yield f"Installed, in `{column}`: {many(dated, 'program')} dated, {number(undated)} not checked and changing no group."
+    if tally.other_names:
+        names = [tally.show(text, text) for text, _ in _most_frequent_first(tally.other_names)[:_OTHERS_SHOWN]]
+        more = f" and {number(len(tally.other_names) - len(names))} more" if len(tally.other_names) > len(names) else ""
+        yield f"Not checked, because the mapping says `other`: {', '.join(names)}{more}."
+    for (sheet, column, text), _ in tally.unmatched.most_common(1):
+        example = f"such as `{redact_with_accounts(text)}` in `{column}`" if text else f"such as those with an empty `{column}`"
+        yield (
+            f"The sheet `{sheet}` has no value for {many(tally.unmatched.total(), 'row')}, {example}. "
+            "They were checked without it; export the whole sheet."
+        )
+
+
+def _count_instance_fields(tally: Tally) -> Counter[str]:
+    """Count the fields in which the instances of a system differ. That is no disagreement, because each is judged."""
+    counted: Counter[str] = Counter()
+    for marks, systems in Counter(tally.disputed.values()).items():
+        if has_instances(" ".join(marks)):
+            counted.update(dict.fromkeys(marks.intersection(INSTANCE_FIELDS), systems))
+    return counted
 
 
 def is_shown(text: str) -> bool:

@@ -42,7 +42,7 @@ def test_every_encoding_gives_the_same_rows(tmp_path, name):
         rows, tally = read(save(tmp_path / name, (mark + text_of(ROWS, name)).encode(codec)))
 
         assert (rows, tally.rows) == (ROWS, 2), (codec, mark)
-        assert ("read as Windows-1252" in str(tally._notes)) == (codec == "cp1252")
+        assert ("read as Windows-1252" in str(tally.notes)) == (codec == "cp1252")
 
 
 @pytest.mark.parametrize("name", ["a.csv", "a.jsonl"])
@@ -63,7 +63,7 @@ def test_bytes_after_the_sampled_part_that_do_not_fit_keep_their_row(tmp_path, m
     rows, tally = read(save(tmp_path / name, data))
 
     assert [row["Site"] for row in rows] == ["Ulm", "K\ufffdln"]
-    assert "in 1 of its lines" in str(tally._notes)
+    assert "in 1 of its lines" in str(tally.notes)
 
 
 @pytest.mark.parametrize("codec", UNICODE)

@@ -24,7 +24,7 @@ from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
 from supportable.fleet.inventory.proposal.writing import ColumnProfile, proposed_mapping
-from supportable.fleet.inventory.report import Tally
+from supportable.fleet.inventory.report import Tally, make_report
 from supportable.fleet.inventory.rows.translator import Translator
 
 MAPPINGS = {"nodes": inventory.MAPPING_OF_NODES, "deployments": inventory.MAPPING_OF_DEPLOYMENTS}
@@ -100,7 +100,7 @@ def test_column_translation_matches_per_cell_translation(name, texts, worded):
 
     meanings = [column.meaning(text) if text is not None else {} for text in texts]
     assert _values(name, cells, codes) == [_plain((meaning or {}).get(name)) for meaning in meanings]
-    assert tally.report().unknown_cells == sum(meaning is None for meaning in meanings)
+    assert make_report(tally).unknown_cells == sum(meaning is None for meaning in meanings)
 
 
 def _plain(value):

@@ -139,7 +139,7 @@ def _explain_missing_rows(inventory: Inventory) -> InventoryError:
         # Reading any column fills the tally.
         first_column = list(source.columns())[:1]
         list(source.batches(first_column, {}, tally))
-    if skipped := tally.report().set_aside:
+    if skipped := tally.skipped_rows:
         first = skipped[0]
         return InventoryError(f"no row could be read; the first problem is: {first.reason}", first.place, "export it again")
     return InventoryError("the inventory has no rows", Place(inventory.where), "export it again with its rows")

@@ -30,7 +30,7 @@ from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.mapping.model import ROW_INDEX, Column, InventoryMapping, label_column
 from supportable.fleet.inventory.proposal.summary import describe_proposal
-from supportable.fleet.inventory.report import ALONE, INSTANCES, InventoryReport, Tally
+from supportable.fleet.inventory.report import ALONE, INSTANCES, InventoryReport, Tally, make_report
 from supportable.fleet.inventory.row_kinds import record_keyless_rows, without_headers, without_rows_left_out, without_totals
 from supportable.fleet.inventory.rows.batch_builder import BatchBuilder
 from supportable.fleet.inventory.rows.everywhere import Everywhere
@@ -102,7 +102,7 @@ class MappedRows:
 
     def report(self) -> InventoryReport:
         """Return the report on the rows read so far; it is complete once all batches have been consumed."""
-        return self.tally.report()
+        return make_report(self.tally)
 
     def read_batches(self) -> Iterator[tuple[RawBatch, Any]]:
         """Yield the rows of the inventory with their keys. Unmapped columns are searched for releases and statuses on the way."""

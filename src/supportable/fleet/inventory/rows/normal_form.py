@@ -15,7 +15,7 @@ from supportable.errors import InventoryError, Place
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 from supportable.fleet.inventory.formats.workspace import require_libraries
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
-from supportable.fleet.inventory.report import InventoryReport, Tally
+from supportable.fleet.inventory.report import InventoryReport, Tally, make_report
 from supportable.fleet.left_out import read_left_out
 from supportable.fleet.rows import KEY
 from supportable.pages.numbers import many
@@ -58,7 +58,7 @@ class NormalFleet:
 
     def report(self) -> InventoryReport:
         """Return the row counts."""
-        return self.tally.report()
+        return make_report(self.tally)
 
     def _unreadable(self, error: Exception) -> InventoryError:
         message = str(error).splitlines()[0] if str(error) else type(error).__name__
@@ -93,7 +93,7 @@ def report_of_normal(rows: int, where: str) -> InventoryReport:
     tally = Tally()
     tally.rows = tally.deployments = rows
     tally.left_out = read_left_out(_list_files(where))
-    return tally.report()
+    return make_report(tally)
 
 
 def _list_files(where: str) -> list[str]:
