@@ -3,8 +3,8 @@
 A condition is false (0), unknown (1) or true (2). So "and" is the minimum, "or" the maximum, and "not" is 2 minus the truth.
 
 An *input* is an array with a small number, a *code*, for each row. The usual input is the class of a field's value (`codes.py`): if the
-only test is "service pack at least 2", the codes 0, 1 and 2 mean unknown, below 2, and 2 or more. Each input is computed by a `Step`, and
-is known by that step's index. This module only plans the steps and fills the tables; `run_tables.py` runs them.
+only test is "service pack at least 2", the codes 0, 1 and 2 mean unknown, below 2, and 2 or more. Each input is computed by a `Step`
+(`lookup_steps.py`), and is known by that step's index. This module only plans the steps and fills the tables; `run_tables.py` runs them.
 
 `layer_of` is the entry point:
 
@@ -30,7 +30,6 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping
 from functools import reduce
 from math import prod
-from typing import Any as Anything
 from typing import NamedTuple
 
 import numpy as np
@@ -56,6 +55,19 @@ from supportable.facts.conditions import (
 )
 from supportable.facts.fields import FIELDS
 from supportable.fleet.engines.codes import smallest_type
+from supportable.fleet.engines.lookup_steps import (
+    AboveCodes,
+    FieldCodes,
+    Group,
+    JoinCodes,
+    Layer,
+    OddCodes,
+    SameCodes,
+    SizeCodes,
+    SlotCodes,
+    Step,
+    TableCodes,
+)
 from supportable.policy.engine.classes import Classes
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 
@@ -69,87 +81,6 @@ STATES_MAX = 1 << 13
 Truths = NDArray[np.uint8]
 _IDENTITY = np.array([0, 1, 2], np.uint8)
 """The truth for each code of an input whose codes are truths already."""
-
-
-class FieldCodes(NamedTuple):
-    """The class of a field's value."""
-
-    field: str
-
-
-class AboveCodes(NamedTuple):
-    """An input of the whole deployment, for each item of a listing."""
-
-    input: int
-
-
-class SizeCodes(NamedTuple):
-    """The size of a listing: twice the position of its item count among `bounds`, plus one if the listing is complete.
-
-    With the bounds (2, 3), the codes 0 and 1 mean fewer than 2 items, 2 and 3 exactly 2, and 4 and 5 at least 3.
-    """
-
-    listing: str
-    bounds: tuple[int, ...]
-
-
-class OddCodes(NamedTuple):
-    """The truth of "the listing has an odd number of items"."""
-
-    listing: str
-
-
-class SameCodes(NamedTuple):
-    """The truth of the condition `same`: all items of a listing have the same value in this field."""
-
-    field: str
-
-
-class SlotCodes(NamedTuple):
-    """The truth of one condition on the items of a listing, computed in the listing's own layer."""
-
-    listing: str
-    slot: int
-
-
-class TableCodes(NamedTuple):
-    """The table entry at the index given by the sum of each input's code times its stride."""
-
-    inputs: tuple[int, ...]
-    strides: tuple[int, ...]
-    table: NDArray[Anything]
-
-
-class JoinCodes(NamedTuple):
-    """The least (or the greatest) of several truths."""
-
-    inputs: tuple[int, ...]
-    least: bool
-
-
-Step = FieldCodes | AboveCodes | SizeCodes | OddCodes | SameCodes | SlotCodes | TableCodes | JoinCodes
-
-
-class Group(NamedTuple):
-    """A table with one row of words per combination of input codes: first the formulas that are not false, then those that are true."""
-
-    inputs: tuple[int, ...]
-    strides: tuple[int, ...]
-    table: NDArray[np.uint64]
-
-
-class Layer(NamedTuple):
-    """All that evaluates the conditions on the deployment, or those on the items of one listing.
-
-    `steps` compute the inputs, in order, and `sizes` says how many codes each has. `words` 64-bit words hold one bit for each formula.
-    `constant` is like a row of a group's table, for the parts that read no input.
-    """
-
-    steps: tuple[Step, ...]
-    sizes: tuple[int, ...]
-    groups: tuple[Group, ...]
-    words: int
-    constant: NDArray[np.uint64]
 
 
 class Formula(NamedTuple):

@@ -20,7 +20,7 @@ from numpy.typing import NDArray
 from supportable.errors import EngineError
 from supportable.facts.fields import FIELDS
 from supportable.fleet.engines.codes import Coder, Codes, Identities, flags_of, valid_of
-from supportable.fleet.engines.lookup import (
+from supportable.fleet.engines.lookup_steps import (
     AboveCodes,
     FieldCodes,
     Group,

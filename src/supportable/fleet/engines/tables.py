@@ -43,7 +43,8 @@ from supportable.facts.conditions import OPERATORS, Condition, Count, Every, Not
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.fleet.engines.codes import Coder
-from supportable.fleet.engines.lookup import Formula, Layer, Scope, formula_of, layer_of
+from supportable.fleet.engines.lookup import Formula, Scope, formula_of, layer_of
+from supportable.fleet.engines.lookup_steps import Layer
 from supportable.fleet.engines.run_tables import ItemLayer, Run, Words
 from supportable.fleet.rows import KEY, absent_column, columns_read, complete_column
 from supportable.policy.engine.classes import Classes, classes_read
