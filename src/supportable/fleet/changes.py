@@ -11,7 +11,7 @@ from collections.abc import Hashable, Mapping
 from fractions import Fraction
 from typing import TypeVar
 
-from supportable.fleet.results import KINDS, NOT_THERE, Shares
+from supportable.fleet.results import NOT_THERE, Shares
 from supportable.pages.levels import LEVELS
 
 State = TypeVar("State", bound=Hashable)
@@ -66,6 +66,3 @@ def kind_of(before: tuple[str, str], after: tuple[str, str]) -> str | None:
     if worst_before == best_before:
         return "becomes undecided"
     return "becomes decided" if worst_after == best_after else "moves within undecided"
-
-
-ORDER = {kind: number for number, kind in enumerate(KINDS)}

@@ -28,7 +28,6 @@ from supportable.pages.words import day_in_words, printable
 from supportable.plan.make import Planning
 from supportable.plan.output.offer_words import offer_words
 from supportable.plan.output.summary import PlanSummary, summary_of
-from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.due_dates import Deadline, earliest
 from supportable.plan.schedule.phases import slots_of
 from supportable.plan.schedule.planned import Planned
@@ -125,7 +124,6 @@ def plan_configuration(planning: Planning, deployment: Deployment, before: Answe
         if plan_for_rest is not None:
             return plan_for_rest
     planned = planning.plan(derive(deployment), among_many=True, before=before)
-    assert planned.advice is not None
     return with_urgent_work(summarise_plan(planned), planned.advice.before, planning.until)
 
 
@@ -171,10 +169,9 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
     """Extract the parts of a plan that fleet reports count."""
     search, advice = planned.plan, planned.advice
     described = summary_of(planned)
-    assert advice is not None
     outcome = _decide_outcome(planned)
     # From RHEL 4, the search finds no upgrade path. The user still gets a task: "Move to a release that is still supported".
-    if outcome == _NO_WAY and (task := _make_task_for_old_release(planned, advice)) is not None:
+    if outcome == _NO_WAY and (task := _make_task_for_old_release(planned)) is not None:
         return ConfigurationPlan(TOO_OLD, advice.before.status, tasks=(task,))
     early_end = _find_early_end(planned, outcome)
     if outcome == NOTHING_TO_DO and early_end:
@@ -225,11 +222,11 @@ def _list_questions(described: PlanSummary, *, skip_cluster_software: bool) -> t
     return (*for_vendor, *(printable(question.text) for question in for_user[:1]))
 
 
-def _make_task_for_old_release(planned: Planned, advice: Advice) -> Task | None:
+def _make_task_for_old_release(planned: Planned) -> Task | None:
     """Return the task for a system that has no plan only because its release is older than all that the vendors' rules list."""
-    if not _runs_unlisted_release(advice.start):
+    if not _runs_unlisted_release(planned.advice.start):
         return None
-    findings = advice.before.findings
+    findings = planned.advice.before.findings
     # Each rule that blocks the plan must be one that fails only because of the product or its release.
     failed_for_software = {finding.clause for finding in findings if _SOFTWARE_FIELDS.issuperset(finding.fields)}
     blockers = {blocker.requirement.clause.id for blocker in planned.plan.core}
@@ -255,7 +252,6 @@ def _runs_unlisted_release(deployment: Deployment) -> bool:
 def _find_early_end(planned: Planned, outcome: str) -> Deadline | None:
     """Return the first end before the target that remains after the plan."""
     advice = planned.advice
-    assert advice is not None
     ends: list[Deadline | None] = []
     if planned.plan.ways or planned.plan.met or outcome == NOTHING_TO_DO:
         ends.append(advice.expires)  # The first end after all steps.
@@ -268,7 +264,6 @@ def _find_early_end(planned: Planned, outcome: str) -> Deadline | None:
 def _decide_outcome(planned: Planned) -> str:
     """Return the outcome of the search. `summarise_plan` may refine it to `TOO_OLD` or `ENDS_EARLY`."""
     search = planned.plan
-    assert planned.advice is not None
     if planned.falls_short:
         return _NO_WAY  # A problem remains after the steps, or no safe order is known for them.
     if search.ways:

@@ -12,13 +12,8 @@ from collections.abc import Iterable
 from fractions import Fraction
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from supportable.fleet.changes import COMBINATIONS, ORDER, shares
-from supportable.fleet.results import (
-    KINDS,
-    LevelChange,
-    Reason,
-    Shares,
-)
+from supportable.fleet.changes import COMBINATIONS, shares
+from supportable.fleet.results import KINDS, LevelChange, Reason, Shares
 from supportable.pages.levels import LEVELS
 
 if TYPE_CHECKING:
@@ -59,7 +54,7 @@ def find_level_changes(
     moves = []
     for name, alike in grouped.items():
         moves.append((LevelChange(*name, deployments=int(counts[alike].sum()), key=str(keys[alike[0]])), alike))
-    moves.sort(key=lambda move: (ORDER[move[0].kind], -move[0].deployments, move[0].before, move[0].after))
+    moves.sort(key=lambda move: (KINDS.index(move[0].kind), -move[0].deployments, move[0].before, move[0].after))
 
     # For each kind of change, count the deployments for which each clause is a cause, and take the first as its example.
     because: dict[str, tuple[Reason, ...]] = {}

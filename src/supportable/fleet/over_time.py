@@ -16,13 +16,12 @@ from contextlib import contextmanager
 from functools import cache
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from supportable.answer.answer import Answer
 from supportable.errors import UsageError, unknown_word
 from supportable.facts.contracts import CONTRACTS
 from supportable.facts.deployment import derive
-from supportable.fleet.answered import NO_LIMIT
 from supportable.fleet.answers_compared import compare_answers, compare_systems
 from supportable.fleet.changes import COMBINATIONS
 from supportable.fleet.engines.answers import AnswerCollector
@@ -35,13 +34,7 @@ from supportable.fleet.inventory.proposing import mapping_for
 from supportable.fleet.judging import FleetQuestion, Progress, answering_for
 from supportable.fleet.known_fields import lost_between
 from supportable.fleet.level_changes import add_shares, count_levels, find_level_changes, rank_reasons
-from supportable.fleet.mask_patterns import (
-    BatchObserver,
-    collect_patterns,
-    masks_of_side,
-    pair_patterns,
-    save_masks,
-)
+from supportable.fleet.mask_patterns import BatchObserver, collect_patterns, masks_of_side, pair_patterns, save_masks
 from supportable.fleet.results import (
     AttributedChange,
     ChangeDate,
@@ -161,7 +154,7 @@ def _issuer_forecast(issuer: str, moment_tables: MomentTables, days: Sequence[st
     return IssuerForecast(issuer, tuple(steps), tuple(turns))
 
 
-def side_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[str]) -> tuple[tuple[Pack, ...], str]:
+def _choose_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[str]) -> tuple[tuple[Pack, ...], str]:
     """Return the packs for one side of a comparison, and their description.
 
     Each named pack (`PACK@REVISION`) replaces the pack in `whole` that has the same id.
@@ -177,54 +170,30 @@ ROWS_COMPARED = 1_000_000
 """The largest number of deployments whose answers are compared individually."""
 
 
-class ComparisonSide(NamedTuple):
-    """One side of a comparison: an inventory, its mapping, the unfiltered packs and the dates."""
-
-    inventory: str
-    mapping: Path
-    packs: tuple[Pack, ...]
-    description: str
-    as_of: str
-    known: str
-    different_max: int = NO_LIMIT
-
-
 def diff_fleets(
     before: FleetQuestion, after: FleetQuestion, named_before: Sequence[str], named_after: Sequence[str], on_progress: Progress
 ) -> FleetDiff:
-    """Compare two sides, with the named packs (`PACK@REVISION`) replacing the built-in ones."""
-    whole = whole_packs(before.packs, ())
-    sides = []
-    for question, named in ((before, named_before), (after, named_after)):
-        packs, description = side_packs(whole, named, question.documents)
-        sides.append(
-            ComparisonSide(
-                inventory=question.inventory,
-                mapping=question.mapping,
-                packs=packs,
-                description=description,
-                as_of=question.as_of,
-                known=question.known,
-                different_max=question.different_max,
-            )
-        )
-    return diff_fleet(sides[0], sides[1], on_progress)
+    """Evaluate both sides, and return the changes with the responsible clauses and the share of each cause.
 
-
-def diff_fleet(before: ComparisonSide, after: ComparisonSide, on_progress: Progress) -> FleetDiff:
-    """Evaluate both sides, and return the changes with the responsible clauses and the share of each cause."""
+    The named packs (`PACK@REVISION`) replace the built-in ones on their side.
+    """
+    all_packs = whole_packs(before.packs, ())
+    chosen_before, description_before = _choose_packs(all_packs, named_before, before.documents)
+    chosen_after, description_after = _choose_packs(all_packs, named_after, after.documents)
     mapping_before, mapping_after = (mapping_for(side.inventory, side.mapping) for side in (before, after))
     topics = {*mapping_before.possible_topics, *mapping_after.possible_topics}
-    packs_before = [with_topics(pack, topics) for pack in before.packs]
-    packs_after = [with_topics(pack, topics) for pack in after.packs]
+    packs_before = [with_topics(pack, topics) for pack in chosen_before]
+    packs_after = [with_topics(pack, topics) for pack in chosen_after]
     policies = [(packs_before, before.known), (packs_after, after.known)]
     issuers = sorted(issuers_of_fleets(packs_before + packs_after))
     issuer_tables = {issuer: _diff_tables(issuer, policies, (before.as_of, after.as_of)) for issuer in issuers}
 
-    observers = (_answer_collector(before), _answer_collector(after))
+    observers = (_answer_collector(before, chosen_before), _answer_collector(after, chosen_after))
     contracts_may_expire = before.as_of != after.as_of and CONTRACTS in mapping_before.listings
     if (before.inventory, before.mapping) == (after.inventory, after.mapping) and not contracts_may_expire:
-        pairs, reports = _collect_patterns_of_one(issuer_tables, before, on_progress, observers)
+        with _open_side(before) as fleet:
+            pairs = collect_patterns(issuer_tables, rows_in_effect(fleet, before.as_of), on_progress, observers)
+            reports: tuple[Any, ...] = (fleet.report(),)
     else:
         pairs, reports = _pair_patterns_of_two(issuer_tables, before, after, on_progress, observers)
 
@@ -233,17 +202,15 @@ def diff_fleet(before: ComparisonSide, after: ComparisonSide, on_progress: Progr
     for difference in differences:
         reasons += chain.from_iterable(difference.because.values())
     says = _clause_texts((packs_before, packs_after), reasons)
-    found = FleetDiff(before=_describe(before), after=_describe(after), issuers=differences, reports=reports, says=says)
+    earlier = Side(before.inventory, packs=description_before, as_of=before.as_of, known=before.known)
+    later = Side(after.inventory, packs=description_after, as_of=after.as_of, known=after.known)
+    found = FleetDiff(before=earlier, after=later, issuers=differences, reports=reports, says=says)
     return _with_answers(found, *observers, on_progress)
 
 
-def _answer_collector(side: ComparisonSide) -> AnswerCollector:
-    packs = prepare(side.packs, (), side.as_of, side.known)
+def _answer_collector(side: FleetQuestion, chosen_packs: Sequence[Pack]) -> AnswerCollector:
+    packs = prepare(chosen_packs, (), side.as_of, side.known)
     return AnswerCollector(packs, side.as_of, keys_max=ROWS_COMPARED, different_max=side.different_max)
-
-
-def _describe(side: ComparisonSide) -> Side:
-    return Side(where=side.inventory, packs=side.description, as_of=side.as_of, known=side.known)
 
 
 def _with_answers(found: FleetDiff, before: AnswerCollector, after: AnswerCollector, on_progress: Progress) -> FleetDiff:
@@ -284,16 +251,8 @@ def _diff_tables(issuer: str, policies: Sequence[tuple[Sequence[Pack], str]], da
     return compile_moments(join(issuer, moments))
 
 
-def _collect_patterns_of_one(
-    issuer_tables: Mapping[str, MomentTables], chosen: ComparisonSide, on_progress: Progress, observers: Sequence[BatchObserver]
-) -> tuple[dict[str, Any], tuple[Any, ...]]:
-    """Return each issuer's row patterns when both sides have the same inventory."""
-    with _open_side(chosen) as fleet:
-        return collect_patterns(issuer_tables, rows_in_effect(fleet, chosen.as_of), on_progress, observers), (fleet.report(),)
-
-
 @contextmanager
-def _open_side(side: ComparisonSide) -> Iterator[Fleet]:
+def _open_side(side: FleetQuestion) -> Iterator[Fleet]:
     mapping = mapping_for(side.inventory, side.mapping)
     with open_mapped(side.inventory, mapping) as inventory:
         yield Fleet(inventory, mapping)
@@ -301,8 +260,8 @@ def _open_side(side: ComparisonSide) -> Iterator[Fleet]:
 
 def _pair_patterns_of_two(
     issuer_tables: Mapping[str, MomentTables],
-    before: ComparisonSide,
-    after: ComparisonSide,
+    before: FleetQuestion,
+    after: FleetQuestion,
     on_progress: Progress,
     observers: Sequence[BatchObserver],
 ) -> tuple[dict[str, Any], tuple[Any, ...]]:

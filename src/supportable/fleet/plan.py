@@ -184,9 +184,7 @@ def _with_releases_named(answering: AnswerCollector, planned: Sequence[PlannedSy
 def _start_answers(question: FleetQuestion, request: Request, cache: Path | None, *, list_each: bool) -> AnswerCollector | None:
     """Return a collector of today's answers from the requested vendors."""
     packs = compiled_packs(question.question(cache))
-    if not request.issuers:
-        return answering_for(question, list(packs), list_each)
-    requested = [compiled for compiled in packs if compiled.pack.issuer in request.issuers]
+    requested = [compiled for compiled in packs if not request.issuers or compiled.pack.issuer in request.issuers]
     return answering_for(question, requested, list_each)
 
 

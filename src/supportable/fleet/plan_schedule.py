@@ -11,13 +11,12 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.fleet.answered import STATUSES, Groups, HostsShare, ranked, share_hosts
+from supportable.fleet.answered import KEYS_MAX, STATUSES, Groups, HostsShare, ranked, share_hosts
 from supportable.fleet.configuration_plans import ConfigurationPlan
 from supportable.fleet.plan_tasks import Task
 from supportable.pages.words import joined, printable
 from supportable.plan.output.step_summary import StepSummary
 
-KEYS_MAX = 5
 NAMED_MAX = 50_000
 """The number of deployments that the HTML report names. Beyond it, a configuration keeps only examples."""
 

@@ -14,11 +14,9 @@ from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
-from supportable.fleet.rows import KEY
+from supportable.fleet.rows import KEY, LABEL_SUFFIX
 from supportable.fleet.statement import ListedSystem
 from supportable.redaction.text import redact
-
-_LABEL = "|label"
 
 
 class Names(NamedTuple):
@@ -56,7 +54,7 @@ class NameCollector:
         column = columns[0]
         environments: dict[str, str] = {}
         for batch in Fleet(fleet.inventory, mapping._replace(labels=((column, column),), owner=None)):
-            environments.update(zip(batch.column(KEY).to_pylist(), _list_texts(batch.column(column + _LABEL)), strict=True))
+            environments.update(zip(batch.column(KEY).to_pylist(), _list_texts(batch.column(column + LABEL_SUFFIX)), strict=True))
         self.labels = [column]
         self.systems = [names._replace(labels=[environments.get(key, "")]) for key, names in zip(self._keys, self.systems, strict=True)]
 
@@ -66,13 +64,13 @@ class NameCollector:
 
     def _take(self, batch: Any) -> None:
         self._keys += batch.column(KEY).to_pylist()
-        all_labels = [name.removesuffix(_LABEL) for name in batch.schema.names if name.endswith(_LABEL)]
+        all_labels = [name.removesuffix(LABEL_SUFFIX) for name in batch.schema.names if name.endswith(LABEL_SUFFIX)]
         without_owner = all_labels[1:]
         # A workbook is passed on to other people, so it gets neither free-text notes nor secrets.
         notes = roles_of(without_owner).get("notes", ())
         without_notes = [label for label in without_owner if label not in notes]
         self.labels = [label for label in without_notes if not is_secret_column(label)]
-        columns = [_list_texts(batch.column(label + _LABEL)) for label in self.labels]
+        columns = [_list_texts(batch.column(label + LABEL_SUFFIX)) for label in self.labels]
         self.systems += [Names(machines, labels) for machines, *labels in zip(list_machines(batch), *columns, strict=True)]
 
 

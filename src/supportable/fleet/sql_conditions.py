@@ -24,7 +24,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from itertools import chain
-from typing import NamedTuple, Protocol
+from typing import NamedTuple
 
 from supportable.facts.conditions import (
     PARITIES,
@@ -61,14 +61,11 @@ Column = Callable[[], str]
 """Writes the expression of a column. It is a function, so that `Conditions.traced` can record which columns it reads."""
 
 
-class HasColumns(Protocol):
-    """The columns that a fleet has: those of the `whole` deployment, and those of the `items` of each listing."""
+class Columns(NamedTuple):
+    """The columns that a relation has: those of the whole row, and the members of the structs of each listing."""
 
-    @property
-    def whole(self) -> frozenset[str]: ...
-
-    @property
-    def items(self) -> Mapping[str, frozenset[str]]: ...
+    whole: frozenset[str]
+    items: Mapping[str, frozenset[str]]
 
 
 class _Place(NamedTuple):
@@ -120,7 +117,7 @@ class Conditions:
     `truth` reads the columns of `stages`. Writing an expression has one side effect: `read` records each column that it uses, for `traced`.
     """
 
-    def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], columns: HasColumns) -> None:
+    def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], columns: Columns) -> None:
         self.columns = columns
         self.matrices = {matrix.id: matrix for matrix in matrices}
         # For each field: its classes, and the truth of each test for each class.
@@ -392,7 +389,7 @@ class Conditions:
         return least([_any_true(listed), _negate(_any_true(ruled_out))])
 
 
-def _pack_item_fields(classes_by_field: Mapping[str, Classes], columns: HasColumns) -> dict[str, _Place]:
+def _pack_item_fields(classes_by_field: Mapping[str, Classes], columns: Columns) -> dict[str, _Place]:
     """Assign bits to the code of each field of an item, filling one word after the other."""
     places: dict[str, _Place] = {}
     # For each listing: the word and the bit.

@@ -127,11 +127,11 @@ def summary_of(issuer: str, found: IssuerCounts) -> IssuerSummary:
 
 
 def _count_by_level(states: Mapping[int, int]) -> dict[str, int]:
-    from supportable.fleet.engines.issuers import level_word
+    from supportable.fleet.engines.changes import state_word
 
     levels = dict.fromkeys(LEVELS, 0)
     for state, count in states.items():
-        levels[level_word(state)] += count
+        levels[state_word(state)] += count
     return levels
 
 

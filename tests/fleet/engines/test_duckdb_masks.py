@@ -12,7 +12,6 @@ from fleets import every_construct, merged, numbered, odd_fleet
 from shipped import shipped_packs
 from supportable.errors import EngineError
 from supportable.fleet.engines.arrow import schema_of
-from supportable.fleet.engines.duckdb import Limits
 from supportable.fleet.engines.duckdb_masks import by_duckdb, regrouped
 from supportable.fleet.engines.snapshots import compile_moments
 from supportable.fleet.engines.tables import Masks, TableRunner
@@ -33,7 +32,7 @@ def batch_of(table: pa.Table) -> pa.RecordBatch:
 def differing(packs_of_one: list[Pack], batch: pa.RecordBatch) -> list[str]:
     """The masks that the two engines do not have in common."""
     made = compile_moments(join("issuer", [packs_of_one]))
-    tables, sql = TableRunner(made.tables).masks(batch), by_duckdb(made, Limits(threads=2))(batch)
+    tables, sql = TableRunner(made.tables).masks(batch), by_duckdb(made)(batch)
     return [
         name
         for name in Masks._fields

@@ -7,6 +7,7 @@ from functools import cache
 from random import Random
 from typing import get_args
 
+import numpy as np
 import pyarrow as pa
 import pytest
 from hypothesis import given, settings
@@ -41,7 +42,7 @@ from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
 from supportable.fleet.engines import lookup
-from supportable.fleet.engines.tables import TableRunner, clause_ids, compile_tables, outcomes_of
+from supportable.fleet.engines.tables import TableRunner, compile_tables, highest
 from supportable.fleet.rows import KEY, absent_column, complete_column, deployment_of_row
 from supportable.policy.engine.clauses import Pack, select
 from supportable.policy.engine.compile import compile_pack, listings_of
@@ -119,16 +120,28 @@ def fleets(number: int) -> list[Deployment]:
     return [*random.sample(sample_deployments(), number % 3), *random.sample(_by_chance_once(), number % 2 * 40)]
 
 
-def iterate(tables, batches):
-    return map(TableRunner(tables).judge, batches)
+def _unpack(tables, mask):
+    """A flag for each row and each clause of the pack, in the pack's order."""
+    bits = np.unpackbits(np.ascontiguousarray(mask.T).view(np.uint8), axis=1, bitorder="little")
+    return bits[:, np.argsort(tables.order).astype(np.intp)].astype(bool)
+
+
+def _judge(runner, batch):
+    """Each row's outcome codes, whether a requirement applies, and its best, worst and literally worst rank."""
+    tables, masks = runner.tables, runner.masks(batch)
+    outcomes = np.full((batch.num_rows, len(tables.clauses)), 2)
+    for code, mask in ((0, masks.failed), (1, masks.unknown), (4, masks.harmless), (3, masks.absent)):
+        outcomes[_unpack(tables, mask)] = code
+    may_fail = masks.failed | masks.unknown
+    ranks = [highest(tables.ranks, mask).tolist() for mask in (masks.failed, may_fail, may_fail | masks.harmless)]
+    return list(zip(outcomes.tolist(), masks.surely.any(axis=0).tolist(), *ranks, strict=True))
 
 
 def _results(pack: Pack, batches):
     """Outcomes and ends of every row."""
-    tables = compile_tables(pack)
-    for result in iterate(tables, batches):
-        ends = result.select(["applies", "best", "worst", "worst_literal"]).to_pylist()
-        yield from ((outcomes.tolist(), *row.values()) for outcomes, row in zip(outcomes_of(tables, result), ends, strict=True))
+    runner = TableRunner(compile_tables(pack))
+    for batch in batches:
+        yield from _judge(runner, batch)
 
 
 def _expected(pack: Pack, fleet: list[Deployment]):
@@ -222,18 +235,16 @@ def test_dictionaries_and_missing_columns_mean_the_same(pack, fleet):
 
 @for_samples(25, a_pack, fleets)
 def test_masks_expand_to_the_clauses_they_stand_for(pack, fleet):
-    """The ids of a mask are those of the clauses with that outcome, whatever order the bits have; the metadata names them."""
+    """The ids of a mask are those of the clauses with that outcome, whatever order the bits have."""
     tables = compile_tables(pack)
-    result = next(iterate(tables, [_batch(fleet)]))
-    words = {"failed": 0, "unknown": 1, "harmless": 4, "not-applicable": 3}
+    masks = TableRunner(tables).masks(_batch(fleet))
 
-    assert result.schema.metadata[b"clauses"].decode().split() == list(tables.clauses)
-    for mask, code in words.items():
+    for mask, code in ((masks.failed, 0), (masks.unknown, 1), (masks.harmless, 4), (masks.absent, 3)):
         expected = [
             {clause.id for clause, outcome in zip(pack.clauses, outcomes, strict=True) if outcome == code}
             for outcomes, *_ in _expected(pack, fleet)
         ]
-        assert [set(ids) for ids in clause_ids(tables, result, mask).to_pylist()] == expected
+        assert [{name for bit, name in enumerate(tables.clauses) if row[bit // 64] >> bit % 64 & 1} for row in mask.T.tolist()] == expected
 
 
 def _pack(conditions, matrices=(), seed: int = 1) -> Pack:
@@ -430,7 +441,7 @@ def test_a_column_of_the_wrong_kind_is_named(name, column):
     batch = pa.RecordBatch.from_arrays([pa.array(["a"]), column], names=[KEY, name])
 
     with pytest.raises(EngineError, match=f"column `{name.replace('|', '.')}` holds"):
-        list(iterate(compile_tables(pack), [batch]))
+        list(_results(pack, [batch]))
 
 
 def test_compiled_tables_can_be_pickled():
@@ -441,7 +452,7 @@ def test_compiled_tables_can_be_pickled():
     tables = compile_tables(pack)
     kept = pickle.loads(pickle.dumps(tables))
 
-    assert [first.equals(other) for first, other in zip(iterate(tables, [batch]), iterate(kept, [batch]), strict=True)] == [True]
+    assert _judge(TableRunner(kept), batch) == _judge(TableRunner(tables), batch)
 
 
 def test_the_odd_values_cover_the_generated_fields():

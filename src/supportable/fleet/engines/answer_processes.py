@@ -140,7 +140,6 @@ class _Worker:
         return f"was killed by signal {-code}" if code < 0 else f"ended with exit code {code}"
 
     def kill(self) -> None:
-        """End the process."""
         self._process.kill()
 
     def close(self) -> None:

@@ -9,7 +9,7 @@ A row's *key* names its deployment. Its *label* is the value of the column by wh
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from contextlib import closing
 from typing import Any
 
@@ -22,9 +22,10 @@ from supportable.facts.field_names import NODES
 from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STATUSES, DeploymentAnswer, FleetAnswers, Steps, ranked
 from supportable.fleet.answers_counted import DeploymentGroup, Usage, count_answers, merge_causes
 from supportable.fleet.engines.answer_processes import on_all_cores
+from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.row_digests import RowDigester
 from supportable.fleet.row_answers import Distribute, RowAnswerer, Rows
-from supportable.fleet.rows import KEY, doubted_deployment
+from supportable.fleet.rows import KEY, LABEL_SUFFIX, doubted_deployment
 from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_ends
 from supportable.pages.html import sentence
 from supportable.pages.numbers import number
@@ -36,7 +37,6 @@ LISTED_MAX = 5_000
 CHUNK_ROWS = 100
 """The number of configurations that a worker answers at a time."""
 _ROWS_AT_ONCE = 4096
-_LABEL = "|label"
 
 ANSWER_ROWS = (
     ("key", False), ("whose", False), ("status", False), ("matters", True), ("fixes", True), ("questions", True), ("not_covered", True),
@@ -46,7 +46,6 @@ ANSWER_ROWS = (
 
 
 def answer_schema() -> Any:
-    """Return the columns of the table of answers."""
     import pyarrow
 
     return pyarrow.schema([(name, pyarrow.list_(pyarrow.string()) if many else pyarrow.string()) for name, many in ANSWER_ROWS])
@@ -124,7 +123,7 @@ class AnswerCollector:
         self._add_configurations(batch, first_rows[kinds >= len(self._groups)])
         kind_of_row = kinds[digest_of_row]
 
-        self._label_column = next((name for name in batch.schema.names if name.endswith(_LABEL)), "")
+        self._label_column = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), "")
         label = batch.column(self._label_column) if self._label_column else pyarrow.nulls(batch.num_rows)
         rows = pyarrow.table({KEY: batch.column(KEY).cast("string"), "whose": label.cast("string"), "kind": kind_of_row})
         self._count_rows(rows, retired)
@@ -190,19 +189,12 @@ class AnswerCollector:
 
     def example(self, kind: int) -> Deployment:
         """Return a deployment that has the answer at this index."""
-        return doubted_deployment(self._find_example(kind))
+        return doubted_deployment(row_at(self._examples, kind))
 
     def name_releases(self, kinds: Sequence[int]) -> dict[int, Answer]:
         """Return the answers at some indexes again, with the releases to move to in their fixes."""
         answerer = RowAnswerer(self._packs, self._as_of, names_releases=True)
-        return dict(zip(kinds, answerer.answers([self._find_example(kind) for kind in kinds]), strict=True))
-
-    def _find_example(self, kind: int) -> Mapping[str, Any]:
-        for batch in self._examples:
-            if kind < batch.num_rows:
-                return dict(batch.slice(kind, 1).to_pylist()[0])
-            kind -= batch.num_rows
-        raise IndexError(kind)
+        return dict(zip(kinds, answerer.answers([row_at(self._examples, kind) for kind in kinds]), strict=True))
 
     def rows(self) -> Iterator[Any]:
         """Yield tables with the columns of `ANSWER_ROWS` and one row per deployment, sorted by key."""
@@ -268,7 +260,7 @@ class AnswerCollector:
             sources=documents_of(rules, (compiled.pack for compiled in self._packs)),
             dates_as_of=_earliest(answer.policy_data.dates_as_of for answer in answers),
             renewable_as_of=_earliest(answer.policy_data.renewable_as_of for answer in answers),
-            label=self._label_column.removesuffix(_LABEL),
+            label=self._label_column.removesuffix(LABEL_SUFFIX),
             involved=frozenset(issuer for answer in answers for issuer in answer.involved),
         )
 

@@ -21,12 +21,13 @@ from supportable.facts.deployment import Deployment, Listing
 from supportable.facts.fact import ABSENT, Source, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import placeholder_name
+from supportable.fleet.answered import KEYS_MAX
 from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.codes import Identities, flags_of
 from supportable.fleet.engines.patterns import renumber_within_rows
 from supportable.fleet.engines.run_tables import items_of
-from supportable.fleet.plan_schedule import KEYS_MAX, NAMED_MAX
-from supportable.fleet.rows import DOUBTS, KEY, absent_column, doubted_deployment
+from supportable.fleet.plan_schedule import NAMED_MAX
+from supportable.fleet.rows import DOUBTS, KEY, LABEL_SUFFIX, absent_column, doubted_deployment
 
 Codes = NDArray[np.uint32]
 
@@ -81,7 +82,7 @@ class Configurations:
         numbers = np.empty(rows, np.int32)
         names: dict[str, list[list[str]]] = {name: [] for name in listed}
         keys = columns[KEY].to_pylist()
-        labels: list[Any] = next((column.to_pylist() for name, column in columns.items() if name.endswith("|label")), [None] * rows)
+        labels: list[Any] = next((column.to_pylist() for name, column in columns.items() if name.endswith(LABEL_SUFFIX)), [None] * rows)
         doubts = columns[DOUBTS].to_pylist() if DOUBTS in columns else [None] * rows
         for index in range(rows):
             row_signature = b"".join(

@@ -65,7 +65,8 @@ def _with_nodes(whole: Columns) -> Rows:
     node_lists = whole.columns.get(NODES)
     if node_lists is None or pa.types.is_null(node_lists.type):
         return Rows(whole, None, np.zeros(whole.rows + 1, np.int64))
-    offsets = np.concatenate([[0], np.cumsum(_numbers(node_lists.value_lengths()))])
+    node_counts = node_lists.value_lengths().fill_null(0).to_numpy(zero_copy_only=False)
+    offsets = np.concatenate([[0], np.cumsum(node_counts)])
     structs = node_lists.flatten()
     names = [member.name for member in structs.type]
     return Rows(whole, Columns(dict(zip(names, structs.flatten(), strict=True)), len(structs)), offsets)
@@ -234,8 +235,3 @@ def derived_schema(schema: Any) -> Any:
 def possible_topics(schema: Any) -> list[str]:
     """Return the topics that the rows of a table may state, or that may follow from their fields."""
     return topics_among(derived_schema(schema).names)
-
-
-def _numbers(array: Any) -> NDArray[np.int64]:
-    numbers: NDArray[np.int64] = array.fill_null(0).to_numpy(zero_copy_only=False)
-    return numbers

@@ -19,7 +19,7 @@ import pyarrow as pa
 from numpy.typing import NDArray
 
 from supportable.fleet.engines.arrow import columns_of
-from supportable.fleet.engines.duckdb import Limits, connected, explain_errors
+from supportable.fleet.engines.duckdb import connected, explain_errors
 from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.snapshots import MomentTables
 from supportable.fleet.engines.tables import Masks, Tables
@@ -33,16 +33,14 @@ _FLEET = "fleet"
 class _Query:
     """The query for one pack; its SQL is generated once per schema."""
 
-    def __init__(self, moment_tables: MomentTables, limits: Limits) -> None:
+    def __init__(self, moment_tables: MomentTables) -> None:
         self.tables = moment_tables.tables
-        self.limits = limits
         self.sql_by_schema: dict[Any, str] = {}
 
     def masks(self, batch: Any) -> Masks:
-        """Return the masks for the rows of one batch."""
         if not self.tables.clauses or not batch.num_rows:
             return masks_of(self.tables, np.zeros((batch.num_rows, len(self.tables.clauses)), np.uint8))
-        with explain_errors(_PLACE), connected(self.limits) as connection:
+        with explain_errors(_PLACE), connected() as connection:
             sql = self.sql_by_schema.get(batch.schema)
             if sql is None:
                 columns = columns_of(batch.schema, _PLACE)
@@ -52,9 +50,9 @@ class _Query:
         return masks_of(self.tables, marks_of([words[name] for name in words], len(self.tables.clauses)))
 
 
-def by_duckdb(moment_tables: MomentTables, limits: Limits = Limits()) -> Any:  # noqa: B008 - immutable
+def by_duckdb(moment_tables: MomentTables) -> Any:
     """Return the engine that runs the SQL of the joined pack."""
-    return _Query(moment_tables, limits).masks
+    return _Query(moment_tables).masks
 
 
 def marks_of(words: list[NDArray[np.int64]], clauses: int) -> NDArray[np.uint8]:

@@ -31,6 +31,7 @@ from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.rows import (
     DOUBTS,
     KEY,
+    LABEL_SUFFIX,
     absent_column,
     columns_read,
     complete_column,
@@ -42,9 +43,6 @@ from supportable.fleet.rows import (
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts
 from supportable.report.system_rows import ROWS_MAX
-
-_LABEL = "|label"
-"""The suffix of the column by which the user groups the fleet, such as its owners."""
 
 
 class EndOfSupportCounter:
@@ -104,7 +102,7 @@ class EndOfSupportCounter:
         """Count the rows of a batch."""
         import pyarrow.compute as pc
 
-        label = next((name for name in batch.schema.names if name.endswith(_LABEL)), None)
+        label = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), None)
         for ending, rows in self.rows_having(batch).items():
             self._counts[ending] += len(rows)
             keys = self._keys.setdefault(ending, [])

@@ -23,7 +23,6 @@ from numpy.typing import NDArray
 
 from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, Slots, UndecidedPatterns, describe_slots, item_names
 from supportable.fleet.engines.snapshots import (
-    PERHAPS_FULL,
     STATES,
     MomentTables,
     Patterns,
@@ -122,9 +121,9 @@ class IssuerJudge:
                 KEY: keys,
                 "issuer": pa.repeat(self.issuer, batch.num_rows),
                 "applies": pa.array(["yes", "perhaps", "no"], _TEXT).take(pa.array(applies_index)),
-                "level": _name_levels(decided),
-                "worst": _name_levels(np.where(ends.covered, ends.worst, -1)),
-                "best": _name_levels(np.where(ends.covered, ends.best, -1)),
+                "level": name_levels(decided),
+                "worst": name_levels(np.where(ends.covered, ends.worst, -1)),
+                "best": name_levels(np.where(ends.covered, ends.best, -1)),
                 "failed": named_clauses(self.moment_tables, moment, masks.failed),
                 "unknown": named_clauses(self.moment_tables, moment, masks.unknown),
                 "pattern": patterns,
@@ -197,18 +196,10 @@ def _by_group(table: Any) -> dict[str | None, Counter[int]]:
     return states_by_group
 
 
-def _name_levels(levels: NDArray[Any]) -> Any:
+def name_levels(levels: NDArray[Any]) -> Any:
     """Return the words of levels, NULL for -1."""
     return _LEVEL_WORDS.take(pa.array(levels.astype(np.int8), mask=levels < 0))
 
 
 def _column_as_text(batch: Any, name: str) -> Any:
     return batch.column(name).cast(_TEXT) if name in batch.schema.names else pa.nulls(batch.num_rows, _TEXT)
-
-
-def level_word(state: int) -> str:
-    """Return a state's level in one word: `undecided` if it has no single level, and `silent` if no policy covers the row."""
-    ends = STATES[state]
-    if ends is None:
-        return "silent"
-    return ends[0].word if ends[0] == ends[1] and state != PERHAPS_FULL else "undecided"

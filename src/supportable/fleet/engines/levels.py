@@ -16,7 +16,7 @@ import numpy as np
 import pyarrow as pa
 
 from supportable.fleet.engines.configurations import Configurations
-from supportable.fleet.engines.issuers import by_tables
+from supportable.fleet.engines.issuers import by_tables, name_levels
 from supportable.fleet.engines.snapshots import compile_moments, level_range_at
 from supportable.fleet.plan_results import TARGET_STATUSES
 from supportable.fleet.rows import KEY
@@ -77,16 +77,11 @@ class TargetLevelJudge:
         return pa.table(
             {
                 KEY: batch.column(KEY).cast(_TEXT),
-                "level": _name_levels(np.where(any_applies & (worst == best), best, -1)),
-                "worst": _name_levels(np.where(covered, worst, -1)),
-                "best": _name_levels(np.where(covered, best, -1)),
+                "level": name_levels(np.where(any_applies & (worst == best), best, -1)),
+                "worst": name_levels(np.where(covered, worst, -1)),
+                "best": name_levels(np.where(covered, best, -1)),
                 "standing": pa.array(TARGET_STATUSES, _TEXT).take(pa.array(status)),
                 "configuration": pa.array(numbers, mask=numbers < 0),
                 **names,
             }
         )
-
-
-def _name_levels(levels: Any) -> Any:
-    """Return the words of levels, NULL for -1."""
-    return pa.array([level.word for level in sorted(Level)], _TEXT).take(pa.array(levels.astype(np.int8), mask=levels < 0))

@@ -116,11 +116,6 @@ def _conjuncts(condition: Condition, wanted: bool) -> Iterable[tuple[Condition, 
             yield condition, wanted
 
 
-def _along_axis(vector: Truths, axis: int, axes: int) -> Truths:
-    """Reshape a vector to lie along one axis, so that NumPy broadcasts it over the codes of the other inputs."""
-    return vector.reshape(tuple(len(vector) if at == axis else 1 for at in range(axes)))
-
-
 class Scope:
     """Collects the inputs that conditions read: those on the deployment, or on the items of a listing (`above` is then the deployment's).
 
@@ -237,7 +232,9 @@ class Scope:
         leaf = self.leaf(condition)
         if leaf is not None:
             source, truths = leaf
-            return _along_axis(truths, inputs.index(source), len(inputs))
+            # The truths lie along their input's axis, so that NumPy broadcasts them over the codes of the other inputs.
+            axis = inputs.index(source)
+            return truths.reshape(tuple(len(truths) if at == axis else 1 for at in range(len(inputs))))
         all_true = np.full((1,) * len(inputs), 2, np.uint8)
         match condition:
             case All(parts):

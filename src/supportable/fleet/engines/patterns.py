@@ -28,6 +28,7 @@ from supportable.facts.item_names import placeholder_name
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.codes import Coder, Identities
 from supportable.fleet.engines.filling import Rows
+from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.run_tables import items_of
 from supportable.fleet.engines.snapshots import LevelRange, MomentTables, compile_moments, level_range_at
 from supportable.fleet.engines.tables import Masks
@@ -286,16 +287,8 @@ class UndecidedPatterns:
         return is_settled
 
     def _decides(self, number: int, field: str, remainders: Remainders) -> bool:
-        deployment = deployment_of_row(self._find_example(number))
+        deployment = deployment_of_row(row_at(self._examples, number))
         return search_for(deployment, self.packs, remainders).decides_alone(field)
-
-    def _find_example(self, number: int) -> dict[str, Any]:
-        for part in self._examples:
-            if number < part.num_rows:
-                row: dict[str, Any] = part.slice(number, 1).to_pylist()[0]
-                return row
-            number -= part.num_rows
-        raise IndexError(number)
 
     def search(self, at_most: int) -> dict[int, Slots]:
         """Find deciding facts for the `at_most` most frequent patterns; each can take a few tenths of a second."""
@@ -308,7 +301,7 @@ class UndecidedPatterns:
 
     def _find_slots(self, number: int, remainders: Remainders) -> Slots | None:
         """Return the facts that decide one pattern, or `None` if the search takes too long."""
-        row = self._find_example(number)
+        row = row_at(self._examples, number)
         names_by_listing = item_names(row, self.listings)
         search = search_for(deployment_of_row(row), self.packs, remainders)
         search.tests_at_most = TESTS_AT_MOST

@@ -47,3 +47,12 @@ def _renumber(codes: Any) -> tuple[int, Any]:
 
     different, dense = numpy.unique(codes, return_inverse=True)
     return len(different), dense
+
+
+def row_at(batches: Sequence[Any], index: int) -> dict[str, Any]:
+    """Return the row with an index that counts through all batches."""
+    for batch in batches:
+        if index < batch.num_rows:
+            return dict(batch.slice(index, 1).to_pylist()[0])
+        index -= batch.num_rows
+    raise IndexError(index)

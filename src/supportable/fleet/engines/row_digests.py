@@ -56,7 +56,6 @@ class RowDigester:
         self.columns |= {DOUBTS, *map(complete_column, LISTINGS)}
 
     def marks(self, batch: Any) -> Any:
-        """Return the digest of each row."""
         import numpy
         import pyarrow
 

@@ -114,7 +114,6 @@ class Run:
         return coder.codes(pa.nulls(rows) if array is None else array, columns.get(absent_column(field)))
 
     def items(self, listing: str) -> Items:
-        """Return the items of a listing."""
         if listing not in self._items:
             self._items[listing] = items_of(self.columns, self.rows, listing)
         return self._items[listing]

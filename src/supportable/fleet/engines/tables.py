@@ -9,11 +9,11 @@
     true      unknown             `unknown`
     unknown   false or unknown    `unknown`
     unknown   true                `harmless`
-    false     anything            `not-applicable`
+    false     anything            `absent`
 
 A *mask* has a bit for each clause, in 64-bit *words*. Bits follow the order of `Tables.clauses`, which puts requirements first and so
-differs from pack order. `outcomes_of` and `clause_ids` expand the masks. A *rank* says how far a failed requirement lowers the vendor's
-grade of support, its *tier*: 0 is the best tier, and higher is worse.
+differs from pack order. A *rank* says how far a failed requirement lowers the vendor's grade of support, its *tier*: 0 is the best
+tier, and higher is worse.
 
 For example, a pack requires service pack 2 (or else rank 1) and fencing (or else rank 2). The worse rank comes first, so fencing has bit 0.
 A row with service pack 1 that says nothing about fencing gets `failed` 0b10 and `unknown` 0b01.
@@ -24,13 +24,13 @@ logic. It is tested against the compiled and the reference evaluator, and calls 
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any as Anything
 from typing import NamedTuple
 
 try:
     import numpy as np
-    import pyarrow as pa
+    import pyarrow  # noqa: F401 - only to report that it is missing
 except ImportError as error:
     from supportable.errors import EngineError
     from supportable.files.installation import install_command
@@ -46,14 +46,9 @@ from supportable.fleet.engines.codes import Coder
 from supportable.fleet.engines.lookup import Formula, Scope, formula_of, layer_of
 from supportable.fleet.engines.lookup_steps import Layer
 from supportable.fleet.engines.run_tables import ItemLayer, Run, Words
-from supportable.fleet.rows import KEY, absent_column, columns_read, complete_column
+from supportable.fleet.rows import absent_column, columns_read, complete_column
 from supportable.policy.engine.classes import Classes, classes_read
 from supportable.policy.engine.clauses import Clause, Pack, conditions_read
-
-MASKS = ("failed", "unknown", "harmless", "not-applicable")
-_CODES = {"failed": 0, "unknown": 1, "harmless": 4, "not-applicable": 3}
-_HOLDS = 2
-"""With `_CODES`, the outcome codes of `policy/engine/compile.py`."""
 
 
 class Tables(NamedTuple):
@@ -242,31 +237,11 @@ class TableRunner:
     def __init__(self, tables: Tables) -> None:
         self.tables = tables
         self.coders = {name: Coder(classes) for name, classes in tables.classes.items()}
-        self.schema = result_schema(tables)
-
-    def judge(self, batch: Anything) -> Anything:
-        """Return for each row its key, whether a requirement definitely applies, three ranks (as in `compile.Outcomes`) and its masks."""
-        keys = batch.column(KEY).cast(pa.string()) if KEY in batch.schema.names else pa.nulls(batch.num_rows, pa.string())
-        return pa.record_batch([keys, *map(pa.array, _result_columns(self.tables, self.masks(batch)))], schema=self.schema)
 
     def masks(self, batch: Anything) -> Masks:
-        """Return the masks for the rows of one batch."""
         tables = self.tables
         columns = {name: batch.column(name) for name in tables.columns if name in batch.schema.names}
         return _to_masks(tables, Run(columns, batch.num_rows, self.coders, tables.below).words(tables.layer))
-
-
-def result_schema(tables: Tables) -> Anything:
-    """Return the schema of results; its metadata names the clause of every bit, so that stored masks explain themselves."""
-    ranks = [(name, pa.uint8()) for name in ("best", "worst", "worst_literal")]
-    masks = [(mask_column(mask, word), pa.uint64()) for mask in MASKS for word in range(tables.words)]
-    metadata = {"pack": tables.pack.id, "revision": tables.pack.revision, "clauses": " ".join(tables.clauses)}
-    return pa.schema([(KEY, pa.string()), ("applies", pa.bool_()), *ranks, *masks], metadata=metadata)
-
-
-def mask_column(mask: str, word: int) -> str:
-    """Return the column that holds the bits of clauses `64 * word` to `64 * word + 63`."""
-    return f"{mask}|{word}"
 
 
 def _to_masks(tables: Tables, row_words: Words) -> Masks:
@@ -292,17 +267,6 @@ def _to_masks(tables: Tables, row_words: Words) -> Masks:
     return Masks(surely=applying_requirements, failed=failed, unknown=unknown, harmless=harmless, absent=absent)
 
 
-def _result_columns(tables: Tables, masks: Masks) -> Iterator[NDArray[Anything]]:
-    """Yield the columns of the result after the key."""
-    worst = masks.failed | masks.unknown
-    yield np.logical_or.reduce(masks.surely, axis=0)
-    # The ranks `best`, `worst` and `worst_literal`.
-    for mask in (masks.failed, worst, worst | masks.harmless):
-        yield highest(tables.ranks, mask)
-    for result_mask in (masks.failed, masks.unknown, masks.harmless, masks.absent):
-        yield from result_mask
-
-
 def _truth_bits(tables: Tables, row_words: Words, word: int, true_offset: int) -> tuple[Words, Words]:
     """Return the "not false" and "true" bits of one word, inverting the formulas that were stored negated."""
     not_false, true = np.ascontiguousarray(row_words[:, word]), np.ascontiguousarray(row_words[:, true_offset + word])
@@ -324,28 +288,3 @@ def highest(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uin
                 reached |= (mask[word] & wanted) != 0
         top_ranks[reached] = rank
     return top_ranks
-
-
-def outcomes_of(tables: Tables, result: Anything) -> NDArray[np.uint8]:
-    """Expand a result into outcome codes: one row per deployment, one column per clause in pack order."""
-    outcomes = np.full((result.num_rows, len(tables.clauses)), _HOLDS, np.uint8)
-    for mask, code in _CODES.items():
-        outcomes[_unpack_mask(tables, result, mask)] = code
-    in_order = np.empty_like(outcomes)
-    in_order[:, list(tables.order)] = outcomes
-    return in_order
-
-
-def clause_ids(tables: Tables, result: Anything, mask: str) -> Anything:
-    """Return an Arrow array with each row's list of the clause ids in a mask."""
-    rows, bits = np.nonzero(_unpack_mask(tables, result, mask))
-    offsets = np.zeros(result.num_rows + 1, np.int32)
-    np.cumsum(np.bincount(rows, minlength=result.num_rows), out=offsets[1:])
-    names = pa.DictionaryArray.from_arrays(pa.array(bits.astype(np.int32)), pa.array(tables.clauses, pa.string()))
-    return pa.ListArray.from_arrays(pa.array(offsets), names)
-
-
-def _unpack_mask(tables: Tables, result: Anything, mask: str) -> NDArray[np.bool_]:
-    words = [result.column(mask_column(mask, word)).to_numpy(zero_copy_only=False) for word in range(tables.words)]
-    octets = np.stack(words, axis=1).view(np.uint8).reshape(result.num_rows, 8 * tables.words)
-    return np.unpackbits(octets, axis=1, bitorder="little")[:, : len(tables.clauses)].view(np.bool_)

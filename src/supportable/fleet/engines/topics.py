@@ -15,7 +15,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from supportable.facts.scopes import topic_test
-from supportable.facts.topic_fields import Definition, Own, Setting, Settings, definitions
+from supportable.facts.topic_fields import Definition, Own, Setting, definitions
 from supportable.fleet.engines.columns import Columns, Flags, Rows, as_flags
 from supportable.fleet.rows import DOUBTS, topics_among
 from supportable.policy.engine.topics import unused
@@ -50,7 +50,9 @@ def _add_fields(definition: Definition, rows: Rows) -> None:
     topic, whole = definition.topic, rows.whole
     used = whole.test(topic, topic_test(topic))
     denied = (whole.known(topic) | whole.absent(topic)) & ~used
-    rows_by_case = [_has_all(case, rows) for case in definition.cases]
+    rows_by_case = []
+    for case in definition.cases:
+        rows_by_case.append(reduce(np.logical_and, [rows.some(setting.field, setting.test) for setting in case]))
     used_without_case = used & ~rows.any_of(rows_by_case)
 
     # Each entry is a test for the cells to dispute, and the rows in which to do so.
@@ -72,10 +74,6 @@ def _add_fields(definition: Definition, rows: Rows) -> None:
         _fill_setting(setting, denied & ~contradicted, rows)
     for setting in definition.says:
         _fill_setting(setting, used_without_case & ~contradicted & ~rows.some(setting.field, setting.test), rows)
-
-
-def _has_all(settings: Settings, rows: Rows) -> Flags:
-    return reduce(np.logical_and, [rows.some(setting.field, setting.test) for setting in settings])
 
 
 def _fill_setting(setting: Setting, where: Flags, rows: Rows) -> None:

@@ -20,12 +20,10 @@ from supportable.files.save import free_name, temporary_file, write_atomically
 from supportable.fleet.inventory.formats.databases import connected, table_named
 from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal, quoted, registered_batches
 from supportable.fleet.output.cells import copy_lines, joined
-from supportable.fleet.output.files import NOTHING_WRITTEN, ParquetRows, explain_errors, real_target
+from supportable.fleet.output.files import NOTHING_WRITTEN, ParquetRows, Writer, explain_errors, real_target
 
 if TYPE_CHECKING:
     import pyarrow
-
-    from supportable.fleet.output.writer import Writer
 
 BUSY_S = 10.0
 """How many seconds to wait for another program's lock."""

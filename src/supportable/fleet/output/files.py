@@ -22,8 +22,6 @@ from supportable.fleet.output.cells import bytes_of, csv_header, csv_lines
 if TYPE_CHECKING:
     import pyarrow
 
-    from supportable.fleet.output.writer import Writer
-
 NOTHING_WRITTEN = "nothing was written; existing data is unchanged"
 GZIP_LEVEL = 3
 """At higher levels, compression takes longer than everything else."""
@@ -35,8 +33,13 @@ _REASONS = {
 }
 
 
-class _FileWriter(Protocol):
+class Writer(Protocol):
+    """Takes the rows of one output, in groups."""
+
     def write(self, rows: pyarrow.Table) -> None: ...
+
+
+class _FileWriter(Writer, Protocol):
     def close(self) -> None: ...
 
 
@@ -135,7 +138,6 @@ class CsvRows(_TextRows):
         self._stream.write((codecs.BOM_UTF8 if spreadsheet else b"") + csv_header(schema.names))
 
     def write(self, rows: pyarrow.Table) -> None:
-        """Write lines."""
         self._stream.write(csv_lines(rows, harmless=self._is_for_spreadsheet))
 
 
@@ -153,7 +155,6 @@ class JsonRows(_TextRows):
             raise
 
     def write(self, rows: pyarrow.Table) -> None:
-        """Write lines."""
         connection = self._workspace.connection
         connection.register("rows_to_write", rows)
         for lines in connection.sql(self._query).to_arrow_table().column(0).chunks:

@@ -14,10 +14,11 @@ from typing import TYPE_CHECKING, Any
 
 from supportable.errors import UsageError
 from supportable.fleet.inventory.formats.workspace import require_libraries
-from supportable.fleet.output.writer import Writer
 
 if TYPE_CHECKING:
     import pyarrow
+
+    from supportable.fleet.output.files import Writer
 
 DATABASES = ("duckdb:", "sqlite:", "postgresql://", "postgres://")
 SPREADSHEET = "spreadsheet:"

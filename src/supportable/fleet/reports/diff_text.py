@@ -7,7 +7,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.answer.output.rule_text import painter
 from supportable.answer.output.stack_text import COLOURS
@@ -20,7 +20,7 @@ from supportable.fleet.reports.diff_words import (
     open_diff,
     shorten_rows,
 )
-from supportable.fleet.reports.text import counted_line, data_quality_lines, reason_lines
+from supportable.fleet.reports.text import counted_line, data_quality_lines, reason_lines, wrap_paragraphs
 from supportable.fleet.reports.words import CAUSE_LABELS, causes_of, change_in_words, kind_of, total_causes
 from supportable.fleet.results import KINDS, FleetDiff, IssuerDiff, Shares
 from supportable.pages.levels import by_level, level_words, sum_levels
@@ -34,7 +34,7 @@ _CAUSE_WIDTH_MIN = 34
 def render_diff(diff: FleetDiff, width: int = 80, full: bool = False, *, colour: bool = False) -> str:
     """Render the systems that changed. The vendors' levels appear only with `full`, or if there are no answers."""
     has_details = full or diff.changed is None
-    lines = _paragraphs([*_describe_sides(diff, has_details), *open_diff(diff)], width)
+    lines = wrap_paragraphs([*_describe_sides(diff, has_details), *open_diff(diff)], width)
     each = full or len(diff.systems) <= ROWS_MAX
     rows = list_rows(diff.systems, each=each)
     if rows:
@@ -43,18 +43,14 @@ def render_diff(diff: FleetDiff, width: int = 80, full: bool = False, *, colour:
     if not has_details:
         closing.append("Levels by vendor: `--full`." if each else "Every system, and levels by vendor: `--full`.")
     if closing:
-        lines += ["", *_paragraphs(closing, width)]
+        lines += ["", *wrap_paragraphs(closing, width)]
     if has_details:
         lines += _details(diff, width)
     if not diff.issuers:
         lines += ["", "No policy pack was selected."]
     if diff.fail_on:
-        lines += ["", *_paragraphs(describe_gate(diff), width)]
+        lines += ["", *wrap_paragraphs(describe_gate(diff), width)]
     return "\n".join(lines) + "\n"
-
-
-def _paragraphs(sentences: Iterable[str], width: int) -> list[str]:
-    return [line for sentence in sentences for line in wrap_lines(printable(sentence), width, 0, 2)]
 
 
 def _describe_sides(diff: FleetDiff, has_details: bool) -> Iterator[str]:

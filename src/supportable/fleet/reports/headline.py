@@ -65,7 +65,8 @@ def _strict_headline(found: FleetCheck) -> str:
     if not failing:
         return f"No vendor's policies list any of the {whole} as unsupported."
     first, *others = failing
-    parts = [f"{number(counts[first])} of {whole} {_are(counts[first])} not supported by {first}"]
+    verb = "is" if counts[first] == 1 else "are"
+    parts = [f"{number(counts[first])} of {whole} {verb} not supported by {first}"]
     parts += [f"{number(counts[vendor])} by {vendor}" for vendor in others]
     return ", ".join(parts) + (", if extended support is ignored." if found.unanswered else ".")
 
@@ -283,7 +284,3 @@ def after_headline(found: FleetCheck) -> Iterator[str]:
 def describe_next_end(found: FleetCheck) -> list[str]:
     """Return a sentence on the next end of support, if there is one."""
     return [f"Next: {loss_words(loss, found.answers)}." for loss in found.losses[:1]]
-
-
-def _are(count: int) -> str:
-    return "is" if count == 1 else "are"

@@ -74,7 +74,6 @@ def _issuer_summary(issuer: IssuerSummary, says: Mapping[str, str]) -> dict[str,
 
 
 def _answers(answers: FleetAnswers) -> dict[str, Any]:
-    """Return the answers of a fleet, counted, as plain values."""
     by_urgency = {str(group): count for group, count in answers.urgency.items()}
     groups = [
         {"value": name, "statuses": dict(counts), "conditional": answers.conditional_by_group.get(name, 0)}
@@ -178,7 +177,9 @@ def render_diff(diff: FleetDiff) -> str:
     if diff.changed is not None:
         changed = [_answer_change(change) for change in diff.changed]
         systems = [_system_change(change) for change in diff.systems]
-    gate = _gate(diff) if diff.fail_on else None
+    gate = None
+    if diff.fail_on:
+        gate = {"fail_on": diff.fail_on, "passed": diff.standing is GateResult.MET, "failing": [change.key for change in diff.failing]}
     inventories = [{"deployments": report.deployments, **data_quality(report)} for report in diff.reports]
     return document(
         {
@@ -219,11 +220,6 @@ def _system_change(change: SystemChange) -> dict[str, Any]:
         "note": change.note or None,
         "new_problem": change.has_new_problem,
     }
-
-
-def _gate(diff: FleetDiff) -> dict[str, Any]:
-    """Return the result of `--fail-on`."""
-    return {"fail_on": diff.fail_on, "passed": diff.standing is GateResult.MET, "failing": [change.key for change in diff.failing]}
 
 
 def document(tree: Mapping[str, Any]) -> str:

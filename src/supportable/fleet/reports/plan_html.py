@@ -29,7 +29,6 @@ SHOWN = 30
 
 
 def render(planned: FleetPlan) -> str:
-    """Return the page."""
     headline, *answers = open_plan(planned)
     notes, advised = split_advice(beside(planned))
     # Unlike the text, the page names every system of a job.

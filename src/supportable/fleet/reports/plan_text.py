@@ -29,7 +29,6 @@ _COUNT_WIDTH = 14
 
 
 def render(planned: FleetPlan, width: int = 80) -> str:
-    """Return the report."""
     opening = (
         head(planned),
         *open_plan(planned),

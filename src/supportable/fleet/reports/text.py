@@ -48,7 +48,7 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
     answers = fleet.answers
     title = f"{fleet.where}: {many(fleet.report.deployments)}, {days_in_words(fleet.as_of, fleet.known)}"
     opening = answers_in_words(answers, fleet.report) or [check_headline(fleet)]
-    lines = _paragraphs([title, *opening, *after_headline(fleet), *count_ends(answers)], width)
+    lines = wrap_paragraphs([title, *opening, *after_headline(fleet), *count_ends(answers)], width)
     if answers is not None:
         lines += ["", *render_table(answers.rows, width, colour=colour, full=full)]
     if answers is None or full:
@@ -60,7 +60,7 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
     return "\n".join(lines) + "\n"
 
 
-def _paragraphs(sentences: Iterable[str], width: int) -> list[str]:
+def wrap_paragraphs(sentences: Iterable[str], width: int) -> list[str]:
     return [line for sentence in sentences for line in wrap_lines(printable(sentence), width, 0, 2)]
 
 
@@ -70,11 +70,11 @@ def _closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: int) ->
     for loss in fleet.losses[:1]:
         # A system's row shows only its most urgent date. So name the next end, unless the rows show it for all whom it affects.
         if is_large or sum(row.day == loss.day for row in answers.rows) < loss.deployments:
-            yield from _paragraphs(describe_next_end(fleet), width)
+            yield from wrap_paragraphs(describe_next_end(fleet), width)
     if plan and fleet.actions and fleet.actions.needing:
         yield f"Steps: {printable(plan)}"
     if is_large and answers.in_support:
-        yield from _paragraphs([f"For {many(answers.in_support)} without a known cluster, only end dates were checked."], width)
+        yield from wrap_paragraphs([f"For {many(answers.in_support)} without a known cluster, only end dates were checked."], width)
     more = "Fixes and assumptions: `--full`."
     if is_large:
         more += " Every system: `--answers FILE.xlsx`. A page: `--report FILE.html`."
@@ -84,7 +84,7 @@ def _closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: int) ->
 def closing_lines(report: InventoryReport, answers: FleetAnswers | None, more: str, width: int) -> list[str]:
     """Return the end of a check, plan or forecast: how the inventory was read, the age of the dates, and where to find `more`."""
     age = life_cycles_note(answers.dates_as_of) if answers else ""
-    return _paragraphs([*_describe_reading(report), f"{age} {more}".lstrip()], width)
+    return wrap_paragraphs([*_describe_reading(report), f"{age} {more}".lstrip()], width)
 
 
 def _describe_reading(report: InventoryReport) -> Iterator[str]:
@@ -104,7 +104,7 @@ def _describe_reading(report: InventoryReport) -> Iterator[str]:
 
 def _details(fleet: FleetCheck, width: int) -> Iterator[str]:
     """Yield every problem, open point and date, the results by vendor, and the quality of the data."""
-    yield from _paragraphs([*describe_next_end(fleet), *data_caveats(fleet.report)], width)
+    yield from wrap_paragraphs([*describe_next_end(fleet), *data_caveats(fleet.report)], width)
     problems = fleet.answers.problems if fleet.answers else fleet.ended
     if problems:
         yield from ("", "Problems")

@@ -6,6 +6,7 @@ A "move" is the systems that go from one level to another, and a "turn" is a dat
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
 from fractions import Fraction
 
@@ -68,17 +69,12 @@ def total_causes(changes: Iterable[AttributedChange]) -> Shares:
     return Shares(*sums) if sums else Shares(Fraction(0), Fraction(0), Fraction(0))
 
 
-def kinds_of(moves: Iterable[LevelChange]) -> tuple[tuple[str, int], ...]:
-    """Count deployments by kind of change, in order of first appearance."""
-    counts: dict[str, int] = {}
-    for move in moves:
-        counts[move.kind] = counts.get(move.kind, 0) + move.deployments
-    return tuple(counts.items())
-
-
 def turn_words(turn: ChangeDate) -> str:
     """Summarise the level changes on one date in one line."""
-    return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in kinds_of(turn.moves)) or "no changes"
+    counts = Counter[str]()
+    for move in turn.moves:
+        counts[move.kind] += move.deployments
+    return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in counts.items()) or "no changes"
 
 
 def next_drop(issuer_forecast: IssuerForecast) -> ChangeDate | None:

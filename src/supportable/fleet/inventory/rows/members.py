@@ -76,4 +76,4 @@ class ClusterOf:
                         yield machine, cluster
         if read.lost:
             self._tally.lost = True
-            self._tally.note(f"{self._members.file}: {many(read.report().rows_set_aside, 'row')} could not be read")
+            self._tally.note(f"{self._members.file}: {many(read.skipped_by_reason.total(), 'row')} could not be read")
