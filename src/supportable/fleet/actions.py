@@ -1,10 +1,10 @@
 """Turns the answers of a fleet into a ranked to-do list. Each action says what to do, on how many systems, and by when.
 
-Systems with the same facts form a *configuration*, and share one *answer*: what `check` says of them, with the problems (`findings`) and
+Systems with the same facts form a *configuration*, and share one *answer*: what `check` says of them, with the problems and
 a `Group` of urgency, such as "Act now". A configuration's task is the first of its upgrade plan, or else the fix of its worst problem.
 Equal tasks make one action: "upgrade the hosts" is listed once, however many virtual machines (guests) run on them.
 
-Plans are expensive, so only the most common configurations get one. `_urgency` defines the order of the actions.
+Plans are expensive, so only the most common configurations get one. `_urgency_sort_key` defines the order of the actions.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ class FirstTask(NamedTuple):
     begins_with_extension: bool = False
 
 
-class _Work(NamedTuple):
+class _ConfigurationTask(NamedTuple):
     """A task, with the answer and the systems of one configuration that needs it."""
 
     task: FirstTask
@@ -71,21 +71,25 @@ _Configurations = Sequence[tuple[Answer, DeploymentGroup]]
 
 
 def actions_of(
-    kinds: _Configurations, until: str, planner: Planner, plans_max: int, split_by_use: Callable[[int], Sequence[Usage]] | None = None
+    configurations: _Configurations,
+    until: str,
+    planner: Planner,
+    plans_max: int,
+    split_by_use: Callable[[int], Sequence[Usage]] | None = None,
 ) -> Actions:
     """Return the actions for current problems and for support that ends by `until`, calling `planner` at most `plans_max` times.
 
-    `kinds` are the configurations. `split_by_use` separates the retired systems of one from those in use, which get actions of their
-    own. Without it, each system counts as one machine in use.
+    `split_by_use` separates a configuration's retired systems, which get actions of their own, from those in use.
+    Without it, each system counts as one machine in use.
     """
-    system_counts = _count_systems_needing_work(kinds, until)
-    with_plan = _choose_to_plan(system_counts, kinds, plans_max)
-    short_fixes = _shorten_fixes([kinds[index][0] for index in system_counts])
+    system_counts = _count_systems_needing_work(configurations, until)
+    with_plan = _choose_to_plan(system_counts, configurations, plans_max)
+    short_fixes = _shorten_fixes([configurations[index][0] for index in system_counts])
 
-    work_by_action: dict[object, list[_Work]] = {}
+    work_by_action: dict[object, list[_ConfigurationTask]] = {}
     without_action = 0
     for index, count in system_counts.items():
-        answer, systems = kinds[index]
+        answer, systems = configurations[index]
         planned_tasks = planner(index, answer) if index in with_plan else ()
         tasks = [task for task in planned_tasks if task.by is None or task.by <= until]
         # No plan was made, it has no steps, or none of them is due by `until`.
@@ -97,12 +101,12 @@ def actions_of(
         for task in tasks:
             action_key = _identify_action(task, answer)
             for usage in usages:
-                work_by_action.setdefault((action_key, usage.is_retired), []).append(_Work(task, answer, usage))
+                work_by_action.setdefault((action_key, usage.is_retired), []).append(_ConfigurationTask(task, answer, usage))
 
-    actions = sorted(map(_merge_into_action, work_by_action.values()), key=_urgency)
-    needing = sum(system_counts.values())
-    unplanned = needing - sum(system_counts[index] for index in with_plan)
-    return Actions(tuple(actions), needing, unplanned, until, without_action)
+    actions = sorted(map(_merge_into_action, work_by_action.values()), key=_urgency_sort_key)
+    systems_needing_work = sum(system_counts.values())
+    unplanned = systems_needing_work - sum(system_counts[index] for index in with_plan)
+    return Actions(ranked=tuple(actions), needing=systems_needing_work, unplanned=unplanned, until=until, without_action=without_action)
 
 
 def _count_systems_needing_work(configurations: _Configurations, until: str) -> dict[int, int]:
@@ -128,18 +132,18 @@ def _identify_action(task: FirstTask, answer: Answer) -> object:
 
 def _choose_to_plan(system_counts: Mapping[int, int], configurations: _Configurations, plans_max: int) -> set[int]:
     """Return the configurations that get a plan: the most common ones of each group, beginning with the most urgent group."""
-    chosen: set[int] = set()
+    chosen_indices: set[int] = set()
     for group in Group:
-        of_group = [index for index in system_counts if configurations[index][0].group is group]
-        of_group.sort(key=lambda index: -system_counts[index])
-        most_common = of_group[: plans_max - len(chosen)]
+        group_indices = [index for index in system_counts if configurations[index][0].group is group]
+        group_indices.sort(key=lambda index: -system_counts[index])
+        most_common = group_indices[: plans_max - len(chosen_indices)]
         covered_systems = sum(system_counts[index] for index in most_common)
-        all_systems = sum(system_counts[index] for index in of_group)
+        all_systems = sum(system_counts[index] for index in group_indices)
         if covered_systems < COVERED_MIN * all_systems:
             # Less urgent groups get no plans either: their upgrades of hosts would miss the guests of this group.
             break
-        chosen.update(most_common)
-    return chosen
+        chosen_indices.update(most_common)
+    return chosen_indices
 
 
 def _shorten_fixes(answers: Sequence[Answer]) -> dict[tuple[str, str], str]:
@@ -175,14 +179,14 @@ def _make_task_without_plan(answer: Answer, short_fixes: Mapping[tuple[str, str]
         yield FirstTask(steps, by=answer.until, why=f"{make_row(answer).cause}.", hours=None, group=answer.group)
 
 
-def _urgency(action: Action) -> tuple[object, ...]:
+def _urgency_sort_key(action: Action) -> tuple[object, ...]:
     """Return the sort key: systems in use before retired ones, what is due within a month first, then by group, machines and date."""
     # What is due now comes first. Within that, a problem without a date follows those that began on a known day.
     date = (not action.now, not action.day, action.day)
     return action.is_retired, not action.near_end, list(Group).index(action.group), -action.machines, date, action.steps
 
 
-def _find_near_end(work: _Work) -> str:
+def _find_near_end(work: _ConfigurationTask) -> str:
     """Return the day within `NEAR_DAYS` before which a task or its purchase is due; empty if there is none."""
     task, answer = work.task, work.answer
     if task.group not in URGENT:
@@ -203,7 +207,7 @@ def _is_on_hosts_of_guest(task: FirstTask) -> bool:
     return task.hosts is not None and task.hosts.is_guest
 
 
-def _merge_into_action(works: Sequence[_Work]) -> Action:
+def _merge_into_action(works: Sequence[_ConfigurationTask]) -> Action:
     """Add up the configurations that have the same task."""
     tasks = [work.task for work in works]
     reasons, awaited_releases = Counter[str](), Counter[str]()
@@ -252,7 +256,7 @@ def _merge_into_action(works: Sequence[_Work]) -> Action:
 
 
 def fleet_actions(
-    answering: AnswerCollector, question: PolicyQuery, topics: Sequence[str], plans_max: int, on_progress: Callable[[str], None]
+    collector: AnswerCollector, question: PolicyQuery, topics: Sequence[str], plans_max: int, on_progress: Callable[[str], None]
 ) -> Actions:
     """Return the actions for the next twelve months, with the plans of `fleet plan`."""
 
@@ -263,10 +267,10 @@ def fleet_actions(
         on_progress("planning the top actions")
         return Planning(Request(reasons=False), question, topics=topics)
 
-    def planner(kind: int, answer: Answer) -> list[FirstTask]:
-        return _list_first_tasks(planning(), answering.example(kind), answer)
+    def planner(configuration_index: int, answer: Answer) -> list[FirstTask]:
+        return _list_first_tasks(planning(), collector.example(configuration_index), answer)
 
-    return actions_of(answering.kinds(), add_days(question.as_of, DAYS_AHEAD), planner, plans_max, answering.split_by_use)
+    return actions_of(collector.kinds(), add_days(question.as_of, DAYS_AHEAD), planner, plans_max, collector.split_by_use)
 
 
 def _list_first_tasks(planning: Planning, deployment: Deployment, answer: Answer) -> list[FirstTask]:
@@ -276,9 +280,9 @@ def _list_first_tasks(planning: Planning, deployment: Deployment, answer: Answer
 
     listings = {name: in_order(listing, name, list(range(len(listing.items)))) for name, listing in deployment.listings.items()}
     work = plan_configuration(planning, deployment._replace(listings=listings), answer).work
-    own = [task for task in work if task.hosts is None]
+    own_tasks = [task for task in work if task.hosts is None]
     on_hosts = [task for task in work if task.hosts]
-    return [_describe_task(task, answer) for task in own[:1] + on_hosts]
+    return [_describe_task(task, answer) for task in own_tasks[:1] + on_hosts]
 
 
 def _describe_task(task: Task, answer: Answer) -> FirstTask:

@@ -1,4 +1,4 @@
-"""A note on an inventory, of which a page for managers shows only the first part."""
+"""Notes on an inventory that end with advice on the mapping. The first page of an HTML report, for managers, omits that advice."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 
 class Advised(str):
-    """A `fact` followed by advice on the mapping.
+    """A `fact` followed by advice on the mapping. It is a `str`, so that all other outputs treat it like any other note.
 
     >>> note = Advised("`Role` was read too.", "Add `Role: ignored` to prevent that.")
     >>> note, note.fact

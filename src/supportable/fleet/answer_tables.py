@@ -40,17 +40,17 @@ def answers_output(output: str | Path | None, as_of: str) -> Iterator[AnswerWrit
         names = NameCollector()
         with open_workbook(Path(output), as_of) as sheets:
 
-            def fill(answering: AnswerCollector, is_partial: bool) -> None:
+            def fill(collector: AnswerCollector, is_partial: bool) -> None:
                 sheets.is_partial, sheets.labels = is_partial, names.labels
-                fill_with_answers(sheets, names.add_to(answering.list_answered()))
+                fill_with_answers(sheets, names.add_to(collector.list_answered()))
 
             yield AnswerWriter(fill, names.passing, names.add_environments)
         return
     # A table that was made for an earlier version has no `group`.
-    with open_output(str(output), answer_schema(), optional="group") as opened:
-        yield AnswerWriter(partial(_write_answers, opened))
+    with open_output(str(output), answer_schema(), optional="group") as table_output:
+        yield AnswerWriter(partial(_write_answers, table_output))
 
 
-def _write_answers(output: Output, answering: AnswerCollector, _is_partial: bool) -> None:
-    for rows in answering.rows():
+def _write_answers(output: Output, collector: AnswerCollector, _is_partial: bool) -> None:
+    for rows in collector.rows():
         output.write(rows)

@@ -36,7 +36,7 @@ Groups = tuple[tuple[str, int], ...]
 
 
 class Steps(str):
-    """A progress message about `done` of `total` steps, for which a terminal shows a bar."""
+    """A progress message about `done` of `total` steps, for which a terminal shows a bar. Other callbacks treat it as a plain `str`."""
 
     done: int
     total: int
@@ -131,17 +131,17 @@ class Action(NamedTuple):
     hours: int | None
     checks: tuple[str, ...] = ()
     group: Group = Group.ACT_NOW
-    """The group that its reason puts these systems in."""
+    """The urgency of the action."""
     keys: tuple[str, ...] = ()
     hosts: HostsShare | None = None
-    """For an upgrade of hosts: whom it concerns."""
+    """If the action upgrades hypervisor hosts: those hosts and their guests."""
     waiting: Groups = ()
     """The releases that hosts must have first, with the number of guests that wait for each."""
     machines: int = 0
     day: str = ""
     """The first date of its reasons, which may be past."""
     near_end: str = ""
-    """The first end of support that makes it, or a purchase before it, due within a month."""
+    """If the action, or the purchase of extended support before it, is due within a month: the end of support that causes this."""
     is_retired: bool = False
     """Whether the inventory calls all its systems retired."""
 
@@ -212,7 +212,7 @@ class FleetAnswers(NamedTuple):
     label: str = ""
     """The name of the first label of the mapping."""
     each_by_urgency: tuple[DeploymentAnswer, ...] = ()
-    """`each` by group and date."""
+    """The same deployments, sorted by urgency and date."""
     urgency: Mapping[Group, int] = {}
     """The number of deployments in each of the four groups."""
     sources: tuple[Cited, ...] = ()
@@ -257,10 +257,10 @@ def refined_status(answer: Answer) -> str:
     return IN_SUPPORT if answer.remarks.machine_life_cycle else OPEN
 
 
-def ranked(counted: Mapping[str, int]) -> Groups:
+def ranked(counts: Mapping[str, int]) -> Groups:
     """Return names with their counts, largest first.
 
     >>> ranked({"a": 1, "b": 2})
     (('b', 2), ('a', 1))
     """
-    return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], entry[0])))
+    return tuple(sorted(counts.items(), key=lambda entry: (-entry[1], entry[0])))

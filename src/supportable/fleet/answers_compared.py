@@ -1,6 +1,6 @@
 """Says how the systems of a fleet changed between two checks, for `fleet diff` and the console's list of changes.
 
-Each side has an *answer* for each system: a status, problems (`findings`), and a `Group` of urgency. A change is one of `KINDS`.
+Each side has an *answer* for each system: a status, problems, and a `Group` of urgency. A change is one of `KINDS`.
 A system that moves from "Fine" to "Ends soon" is `worse`, and so, as a rule, is one with a new problem, even if its status stays the same.
 One whose problem is resolved is `better`. But if the problem went away because a cell was emptied, it is `open`: less is known.
 
@@ -8,7 +8,7 @@ A change is judged in three stages, each of which may overrule the one before:
 
 1. `change_between` compares the status and the problems.
 2. `weigh_groups` adds the group.
-3. `_describe_lost_facts` takes back good news that an emptied cell can explain.
+3. `_describe_lost_facts` turns `better` into `open` if an emptied cell can explain the improvement.
 
 `compare_systems` lists each system, and uses all three. `compare_answers` counts the systems by reason, and skips the second.
 A problem's `unless` names the extended support that would lift it. A problem without one is certain.
@@ -33,8 +33,8 @@ from supportable.report.system_rows import SystemRow, make_row
 KINDS = ("worse", "open", "better", "new", "gone")
 """The ways in which an answer can change, worst first. A `new` or `gone` system is only on one side."""
 _SEVERITY = {SUPPORTED: 0, LIMITED: 1, NOT_SUPPORTED: 2}
-_RANK = {group: rank for rank, group in enumerate(Group)}
-_LISTED_LATER = {"better": 1, "gone": 2}
+_GROUP_RANK = {group: rank for rank, group in enumerate(Group)}
+_LIST_POSITION_BY_KIND = {"better": 1, "gone": 2}
 
 LostFields = Callable[[str], list[str]]
 """Returns the fields that the system with a key no longer has."""
@@ -49,13 +49,13 @@ class SystemChange(NamedTuple):
     after: Group | None
     row: SystemRow
     note: str = ""
-    """What changed, where neither the groups nor the row say it."""
+    """A sentence on what changed, if neither the groups nor the row show it."""
     has_new_problem: bool = False
 
     @property
     def is_more_urgent(self) -> bool:
         """Whether it is on both sides, and in a more urgent group than before."""
-        return self.before is not None and self.after is not None and _RANK[self.after] < _RANK[self.before]
+        return self.before is not None and self.after is not None and _GROUP_RANK[self.after] < _GROUP_RANK[self.before]
 
     @property
     def is_new_or_worse(self) -> bool:
@@ -66,11 +66,11 @@ class SystemChange(NamedTuple):
 def find_failing(changes: Iterable[SystemChange], fail_on: Group) -> list[SystemChange]:
     """Return the systems that are new or worse, and now in the group `fail_on` or a more urgent one."""
     new_or_worse = (change for change in changes if change.is_new_or_worse)
-    return [change for change in new_or_worse if _RANK[change.row.group] <= _RANK[fail_on]]
+    return [change for change in new_or_worse if _GROUP_RANK[change.row.group] <= _GROUP_RANK[fail_on]]
 
 
 def compare_systems(
-    before: Mapping[str, Answer], after: Mapping[str, Answer], lost_by: LostFields = lambda _: []
+    before: Mapping[str, Answer], after: Mapping[str, Answer], lost_fields_of: LostFields = lambda _: []
 ) -> tuple[SystemChange, ...]:
     """Return each system that changed: the bad news by urgency, then those that improved, then those that were removed."""
     # Many systems share one answer.
@@ -83,27 +83,27 @@ def compare_systems(
             changes.append(SystemChange(key, "new", before=None, after=row.group, row=row))
         elif key not in after:
             changes.append(SystemChange(key, "gone", before=row.group, after=None, row=row))
-        elif change := _compare_system(key, before[key], answer, row, lost_by):
+        elif change := _compare_system(key, before[key], answer, row, lost_fields_of):
             changes.append(change)
-    return tuple(sorted(changes, key=lambda change: (_LISTED_LATER.get(change.kind, 0), change.row.urgency, change.key)))
+    return tuple(sorted(changes, key=lambda change: (_LIST_POSITION_BY_KIND.get(change.kind, 0), change.row.urgency, change.key)))
 
 
-def _compare_system(key: str, before: Answer, after: Answer, row: SystemRow, lost_by: LostFields) -> SystemChange | None:
-    kind_by_problems, why = change_between(before, after) or (None, "")
+def _compare_system(key: str, before: Answer, after: Answer, row: SystemRow, lost_fields_of: LostFields) -> SystemChange | None:
+    kind_by_problems, reason = change_between(before, after) or (None, "")
     kind = weigh_groups(kind_by_problems, before.group, after.group, is_doubt_older=has_only_older_doubts(before, after))
     if kind is None:
         return None
     new_problems = find_new_or_worse(before.findings, after.findings)
-    resolved = not_among(before.findings, after.findings)
+    resolved_problems = not_among(before.findings, after.findings)
     # An emptied cell can make a system less urgent, or turn its problem into a question. It never excuses a change for the worse.
-    lost_facts = _describe_lost_facts(before, after, lost_by(key)) if kind != "worse" else ""
+    lost_facts = _describe_lost_facts(before, after, lost_fields_of(key)) if kind != "worse" else ""
     if lost_facts:
         kind = "open"
         note = lost_facts
-    elif resolved and kind != "open":
-        note = f"Resolved: {resolved[0].text}"
+    elif resolved_problems and kind != "open":
+        note = f"Resolved: {resolved_problems[0].text}"
     elif before.group is after.group and not new_problems:
-        note = why  # Nothing else in the report would show what changed.
+        note = reason  # Nothing else in the report would show what changed.
     else:
         note = ""
     problem_note = _note_problem(new_problems, before, after) if new_problems else ""
@@ -114,10 +114,10 @@ def _compare_system(key: str, before: Answer, after: Answer, row: SystemRow, los
 
 def _note_problem(problems: Sequence[Problem], before: Answer, after: Answer) -> str:
     """Return the note on the first new problem, or else on the first that got worse. It leaves out the text that the row already shows."""
-    new = [problem for problem in problems if not find_same(problem, after.findings, before.findings)]
-    problem = (new or problems)[0]
+    added_problems = [problem for problem in problems if not find_same(problem, after.findings, before.findings)]
+    problem = (added_problems or problems)[0]
     is_in_row = problem == worst_finding(after)
-    if not new:
+    if not added_problems:
         worsening = _describe_worsening(problem, before, after) or "This problem is more severe now."
         return worsening if is_in_row else f"{problem.text} {worsening}"
     if not is_in_row:
@@ -135,7 +135,7 @@ def weigh_groups(kind: str | None, before: Group, after: Group, *, is_doubt_olde
     """
     if before is after:
         return kind
-    is_less_urgent = _RANK[after] > _RANK[before]
+    is_less_urgent = _GROUP_RANK[after] > _GROUP_RANK[before]
     if is_less_urgent:
         if kind:
             return kind  # A new problem is `worse`, even in a less urgent group.
@@ -171,7 +171,7 @@ def has_only_older_doubts(before: Answer, after: Answer) -> bool:
 
 
 def compare_answers(
-    before: Mapping[str, Answer], after: Mapping[str, Answer], lost_by: LostFields = lambda _: []
+    before: Mapping[str, Answer], after: Mapping[str, Answer], lost_fields_of: LostFields = lambda _: []
 ) -> tuple[AnswerChange, ...]:
     """Return the changes of status and problems by their reason, worst and most frequent first. Groups do not count here."""
     keys_by_change: dict[tuple[str, str], list[str]] = {}
@@ -179,11 +179,11 @@ def compare_answers(
         difference = change_between(before.get(key), after.get(key))
         if difference is None:
             continue
-        kind, why = difference
-        if kind == "better" and (loss := _describe_lost_facts(before[key], after[key], lost_by(key))):
-            kind, why = "open", loss
-        keys_by_change.setdefault((kind, why), []).append(key)
-    changes = [AnswerChange(kind, why, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, why), keys in keys_by_change.items()]
+        kind, reason = difference
+        if kind == "better" and (loss := _describe_lost_facts(before[key], after[key], lost_fields_of(key))):
+            kind, reason = "open", loss
+        keys_by_change.setdefault((kind, reason), []).append(key)
+    changes = [AnswerChange(kind, reason, len(keys), tuple(sorted(keys)[:KEYS_MAX])) for (kind, reason), keys in keys_by_change.items()]
     return tuple(sorted(changes, key=lambda change: (KINDS.index(change.kind), -change.deployments, change.why)))
 
 
@@ -197,7 +197,7 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     if before is None or after is None:
         only_answer = after or before
         assert only_answer is not None
-        return ("new" if before is None else "gone"), _status_reason(only_answer)
+        return ("new" if before is None else "gone"), _describe_status(only_answer)
 
     new_problems = find_new_or_worse(before.findings, after.findings)
     if upgrade := _describe_move_to_extendable_release(before, after, new_problems):
@@ -207,25 +207,25 @@ def change_between(before: Answer | None, after: Answer | None) -> tuple[str, st
     if new_problems and not has_better_status:
         return "worse", f"{new_problems[0].text} {_describe_worsening(new_problems[0], before, after)}".rstrip()
 
-    resolved = not_among(before.findings, after.findings)
+    resolved_problems = not_among(before.findings, after.findings)
     # A problem that gave way to a question may still be there. But a machine whose releases are in support has the status "open"
     # only because it may be in a cluster, and an older doubt hides nothing new.
     is_in_support = after.group in (Group.FINE, Group.ENDS_SOON)
     stays_in_doubt = after.group is Group.UNKNOWN and has_only_older_doubts(before, after)
     is_resolution_credible = before.status == after.status or is_in_support or stays_in_doubt
-    if resolved and is_resolution_credible:
-        return "better", f"Resolved: {resolved[0].text}"
+    if resolved_problems and is_resolution_credible:
+        return "better", f"Resolved: {resolved_problems[0].text}"
 
     if before.status == after.status:
         return None
     if after.status in (OPEN, NOT_COVERED):
-        return "open", _doubt_reason(after)
+        return "open", _describe_doubt(after)
     # An earlier status that was open, or not covered, counts as supported here.
     if _SEVERITY[after.status] > _SEVERITY.get(before.status, 0):
-        return "worse", _status_reason(after)
-    if resolved:
-        return "better", f"Resolved: {resolved[0].text}"
-    return "better", _status_reason(after)  # A question was answered, for example.
+        return "worse", _describe_status(after)
+    if resolved_problems:
+        return "better", f"Resolved: {resolved_problems[0].text}"
+    return "better", _describe_status(after)  # A question was answered, for example.
 
 
 def _describe_move_to_extendable_release(before: Answer, after: Answer, new_problems: Sequence[Problem]) -> str:
@@ -252,13 +252,13 @@ def _describe_worsening(problem: Problem, before: Answer, after: Answer) -> str:
     return ""
 
 
-def _doubt_reason(answer: Answer) -> str:
+def _describe_doubt(answer: Answer) -> str:
     if answer.questions:
         return answer.questions[0].text
     return next(iter(answer.not_covered), answer.headline)
 
 
-def _status_reason(answer: Answer) -> str:
+def _describe_status(answer: Answer) -> str:
     if answer.findings:
         return answer.findings[0].text
     return {SUPPORTED: "Supported.", OPEN: "More information needed."}.get(answer.status, "Not covered.")

@@ -1,6 +1,6 @@
 """Adds up the answers of a fleet into the totals that its reports show (`FleetAnswers`).
 
-An *answer* is what `check` says of a system: a status, problems (`findings`), questions, and a `Group` of urgency such as "Act now".
+An *answer* is what `check` says of a system: a status, problems, questions, and a `Group` of urgency such as "Act now".
 Systems with the same facts share one, so the input is pairs of an answer and a `DeploymentGroup`. If two answers, for 30 and for 12
 systems, have a problem with the same text, it is listed once, for 42.
 
@@ -50,13 +50,13 @@ class Usage(NamedTuple):
 def merge_causes(rows: Iterable[tuple[SystemRow, DeploymentGroup]], *, names_urgent: bool = False) -> tuple[SystemRow, ...]:
     """Return a row for each cause, the most urgent first. Fine systems are only counted. With `names_urgent`, urgent rows keep all keys."""
     by_cause: dict[tuple[Group, str], list[tuple[SystemRow, DeploymentGroup]]] = {}
-    fine = 0
+    fine_count = 0
     for row, systems in rows:
         if row.group is Group.FINE:
-            fine += systems.labels.total()
+            fine_count += systems.labels.total()
         else:
             by_cause.setdefault((row.group, row.cause), []).append((row, systems))
-    merged = [SystemRow(Group.FINE, "", systems=fine)] if fine else []
+    merged = [SystemRow(Group.FINE, "", systems=fine_count)] if fine_count else []
     for (group, cause), occurrences in by_cause.items():
         keys_max = ROWS_MAX if names_urgent and group in URGENT else KEYS_MAX
         keys, labels = merge_groups([systems for _, systems in occurrences], keys_max)
@@ -89,45 +89,45 @@ def _describe_owners(labels: Counter[str | None]) -> str:
     return ", ".join([*owners, "no owner"] if owners and None in labels else owners)
 
 
-def _list_current_problems(findings: Sequence[Problem], life_cycles: Container[str]) -> list[Problem]:
+def _list_current_problems(problems: Sequence[Problem], life_cycles: Container[str]) -> list[Problem]:
     """Return one problem for each text. Once a release has no support at all, the earlier end of its full support is left out."""
     # The address of the vendor's page tells which ends belong to one life cycle.
     ended_addresses = set()
-    for finding in findings:
-        if finding.clause in life_cycles and finding.status == NOT_SUPPORTED and finding.unless is None:
-            ended_addresses.add(finding.address)
-    first_by_text = {finding.text: finding for finding in reversed(findings)}
+    for problem in problems:
+        if problem.clause in life_cycles and problem.status == NOT_SUPPORTED and problem.unless is None:
+            ended_addresses.add(problem.address)
+    first_by_text = {problem.text: problem for problem in reversed(problems)}
     current = []
-    for finding in first_by_text.values():
-        is_superseded = finding.status == LIMITED and finding.clause in life_cycles and finding.address in ended_addresses
+    for problem in first_by_text.values():
+        is_superseded = problem.status == LIMITED and problem.clause in life_cycles and problem.address in ended_addresses
         if not is_superseded:
-            current.append(finding)
+            current.append(problem)
     return current
 
 
 def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles: Container[str] = ()) -> FleetAnswers:
     """Count deployments by status, problem, question and assumption. `life_cycles` holds the ids of the life-cycle clauses."""
-    statuses, reservations = _StatusCounts(), _ReservationCounts()
+    statuses, open_points = _StatusCounts(), _OpenPointCounts()
     problems: dict[tuple[str, str | None], list[tuple[Problem, DeploymentGroup]]] = {}
     for answer, group in answers:
         statuses.add(answer, group)
-        for finding in _list_current_problems(answer.findings, life_cycles):
-            problems.setdefault((finding.text, finding.unless), []).append((finding, group))
-        reservations.add(answer, group)
+        for problem in _list_current_problems(answer.findings, life_cycles):
+            problems.setdefault((problem.text, problem.unless), []).append((problem, group))
+        open_points.add(answer, group)
     return FleetAnswers(
         statuses=_fill_statuses(statuses.total),
         problems=tuple(sorted(map(_count_problem, problems.values()), key=_rank_problem)),
-        questions=ranked(reservations.questions),
+        questions=ranked(open_points.questions),
         groups=statuses.rank_owners(),
-        not_covered=ranked(reservations.not_covered),
-        assumed=reservations.rank_assumptions(),
-        conditional=reservations.conditional.total(),
-        conditional_by_group={name: count for name, count in reservations.conditional.items() if name is not None},
+        not_covered=ranked(open_points.not_covered),
+        assumed=open_points.rank_assumptions(),
+        conditional=open_points.conditional.total(),
+        conditional_by_group={name: count for name, count in open_points.conditional.items() if name is not None},
         in_support=statuses.refined[IN_SUPPORT],
         ended=statuses.refined[ENDED],
         urgency=statuses.urgency,
         urgency_by_owner=statuses.urgency_by_owner,
-        possible_ends=ranked(reservations.possible_ends),
+        possible_ends=ranked(open_points.possible_ends),
         unknown_only_for_software=statuses.unknown_only_for_software,
     )
 
@@ -150,10 +150,10 @@ class _StatusCounts:
         self.refined[refined_status(answer)] += count
         if answer.certainty.is_unknown_only_for_software:
             self.unknown_only_for_software += count
-        for owner, owned in group.labels.items():
-            self.urgency_by_owner.setdefault(owner, Counter())[answer.group] += owned
+        for owner, owner_count in group.labels.items():
+            self.urgency_by_owner.setdefault(owner, Counter())[answer.group] += owner_count
             if owner is not None:
-                self._by_owner.setdefault(owner, Counter())[answer.status] += owned
+                self._by_owner.setdefault(owner, Counter())[answer.status] += owner_count
 
     def rank_owners(self) -> tuple[tuple[str, dict[str, int]], ...]:
         """Return each owner's counts, starting with the owner of the most unsupported deployments."""
@@ -162,7 +162,7 @@ class _StatusCounts:
         return tuple((owner, _fill_statuses(counts[owner])) for owner in owners)
 
 
-class _ReservationCounts:
+class _OpenPointCounts:
     """Counts what the answers leave open: questions, assumptions, conditions, possible ends and parts without rules."""
 
     def __init__(self) -> None:
@@ -199,8 +199,8 @@ def _rank_problem(problem: ProblemCount) -> tuple[bool, int, int, str]:
 
 
 def _count_problem(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> ProblemCount:
-    general = (finding._replace(fix=finding.general_fix or finding.fix) for finding, _ in occurrences)
-    worst = min(general, key=lambda finding: (STATUSES.index(finding.status), finding.fix is None, finding.fix))
+    with_general_fixes = (problem._replace(fix=problem.general_fix or problem.fix) for problem, _ in occurrences)
+    worst = min(with_general_fixes, key=lambda problem: (STATUSES.index(problem.status), problem.fix is None, problem.fix))
     keys, labels = merge_groups([group for _, group in occurrences])
     return ProblemCount(
         status=worst.status,
@@ -217,8 +217,8 @@ def _count_problem(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> Pr
 def _count_fixes(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> tuple[FixCount, ...]:
     """Count the recommended fixes. An alternative to a fix (its second route) is left to each system's own answer."""
     by_fix: dict[str, list[DeploymentGroup]] = {}
-    for finding, group in occurrences:
-        if fix := finding.with_second_route("").fix:
+    for problem, group in occurrences:
+        if fix := problem.with_second_route("").fix:
             by_fix.setdefault(fix, []).append(group)
     merged = {fix: merge_groups(groups) for fix, groups in by_fix.items()}
     counts = (FixCount(fix, labels.total(), tuple(keys)) for fix, (keys, labels) in merged.items())

@@ -32,13 +32,13 @@ def shares(states: Mapping[Combination, State]) -> Shares:
     """
     if states[0, 0, 0] == states[1, 1, 1]:
         return Shares(Fraction(0), Fraction(0), Fraction(0))
-    reached = {mix: int(states[mix] == states[1, 1, 1]) for mix in COMBINATIONS}
+    reached = {combination: int(states[combination] == states[1, 1, 1]) for combination in COMBINATIONS}
     factor_shares = [Fraction(0)] * 3
-    for mix in COMBINATIONS:
+    for combination in COMBINATIONS:
         for factor in range(3):
-            if not mix[factor]:
-                joined = tuple(1 if at == factor else side for at, side in enumerate(mix))
-                factor_shares[factor] += _WEIGHTS[sum(mix)] * (reached[joined] - reached[mix])  # type: ignore[index]
+            if not combination[factor]:
+                with_factor = tuple(1 if at == factor else side for at, side in enumerate(combination))
+                factor_shares[factor] += _WEIGHTS[sum(combination)] * (reached[with_factor] - reached[combination])  # type: ignore[index]
     return Shares(*factor_shares)
 
 

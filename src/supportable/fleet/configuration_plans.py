@@ -4,9 +4,9 @@ A *configuration* is the facts that some systems of a fleet share, so one plan s
 outcome, and tasks with due dates. For a cluster whose operating system ends before the plan's target date, that is typically the outcome
 "proven" and a task to upgrade it by that day.
 
-The *answer* is what `check` says of these systems today, and its `findings` are their problems. The planner's result (`Planned`) has two
-parts. Its `plan` is what the search found: the alternative sets of changes (`ways`), whether none is needed (`met`), or the facts that
-must be found out before any search (`first`). Its `advice` has the steps by due date, and the answer `before` them.
+The *answer* is what `check` says of these systems today, with their problems. The planner's result (`Planned`) has two
+parts. Its `plan` is what the search found: the alternative sets of changes (*solutions*), that no change is needed, or the facts
+that must be known before any search. Its `advice` has the steps by due date, and the answer `before` them.
 """
 
 from __future__ import annotations
@@ -47,22 +47,22 @@ NOTHING_TO_DO = "nothing to do"  # This does not mean supported: a question may 
 ENDS_EARLY = "ends early"  # There is no task, yet support ends before the target.
 NOT_COVERED_OUTCOME = "nobody speaks"  # No vendor's document applies.
 
-_UNDECIDED = (_NOT_KNOWN, _NOT_FOUND, NOT_SEARCHED, NOT_COVERED_OUTCOME)
+_OUTCOMES_WITHOUT_STEPS = (_NOT_KNOWN, _NOT_FOUND, NOT_SEARCHED, NOT_COVERED_OUTCOME)
 _SOFTWARE_FIELDS = frozenset({"nodes", PRODUCT, RELEASE, SYSTEM})
 _CHECK_APPLICATION = "First check that an application that was not recognised is supported on the new release."
 
 
 class PlannedChanges(NamedTuple):
-    """The changes of a plan. A slot is one field of the deployment, or of one node."""
+    """The changes of a plan. A `FactRef` names one field of the deployment, or of one node."""
 
     changes: Mapping[Change, tuple[FactRef, ...]]
-    """The slots that each change sets."""
+    """The facts that each change sets."""
     clauses: Mapping[Change, tuple[str, ...]]
     """The ids of the vendors' rules that require each change."""
     choice: Choice
-    """The value of each slot after the plan."""
+    """The value of each fact after the plan."""
     comes: tuple[FactRef, ...]
-    """The slots that are set as a side effect."""
+    """The facts that are set as a side effect."""
 
 
 class ConfigurationPlan(NamedTuple):
@@ -78,7 +78,7 @@ class ConfigurationPlan(NamedTuple):
     core: tuple[str, ...] = ()
     """If no plan exists: the ids of the rules that cannot be met."""
     obstacles: tuple[str, ...] = ()
-    """The `core` in words."""
+    """The same rules in words."""
     first: tuple[str, ...] = ()
     """The unknown fields that identify the software, which must be found out first."""
     asks: tuple[str, ...] = ()
@@ -92,16 +92,16 @@ class ConfigurationPlan(NamedTuple):
     for_people: tuple[Task, ...] = ()
     """The `tasks` again, with the extension to arrange first, and each upgrade of the hosts as a task of its own."""
     hosts_end_early: bool = False
-    """Whether `short` is about the hosts below a guest."""
+    """Whether the support that ends too early is that of a virtual machine's hosts."""
 
     @property
     def work(self) -> tuple[Task, ...]:
-        """The tasks as people get them."""
+        """The tasks that reports for people show."""
         return self.for_people or self.tasks
 
     @property
     def own_work(self) -> list[Task]:
-        """The `work` without that on the hosts below a guest."""
+        """Those tasks without the ones on a virtual machine's hosts."""
         return [task for task in self.work if not task.is_on_hosts_of_guest]
 
     @property
@@ -154,10 +154,10 @@ def _has_unknown_application(deployment: Deployment) -> bool:
 
 def with_urgent_work(plan: ConfigurationPlan, answer: Answer | None, until: str) -> ConfigurationPlan:
     """Where no steps could be planned, add the problems of the answer, or its end of support if that is near."""
-    if answer is None or plan.outcome not in _UNDECIDED:
+    if answer is None or plan.outcome not in _OUTCOMES_WITHOUT_STEPS:
         return plan
     if answer.findings:
-        return plan._replace(waiting=tuple(printable(finding.text) for finding in answer.findings))
+        return plan._replace(waiting=tuple(printable(problem.text) for problem in answer.findings))
     if answer.group is not Group.ENDS_SOON or not answer.until or answer.until >= until:
         return plan
     step = make_plain_step("Move to a supported release", "`supportable fleet explain` shows what is known.", impact="not known")
@@ -168,7 +168,7 @@ def with_urgent_work(plan: ConfigurationPlan, answer: Answer | None, until: str)
 def summarise_plan(planned: Planned) -> ConfigurationPlan:
     """Extract the parts of a plan that fleet reports count."""
     search, advice = planned.plan, planned.advice
-    described = summary_of(planned)
+    summary = summary_of(planned)
     outcome = _decide_outcome(planned)
     # From RHEL 4, the search finds no upgrade path. The user still gets a task: "Move to a release that is still supported".
     if outcome == _NO_WAY and (task := _make_task_for_old_release(planned)) is not None:
@@ -182,14 +182,14 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
 
     has_steps = bool(search.ways) and not planned.falls_short
     # The steps for a single machine do not depend on cluster software.
-    questions = _list_questions(described, skip_cluster_software=has_steps and bool(advice.machine))
+    questions = _list_questions(summary, skip_cluster_software=has_steps and bool(advice.machine))
     early_ends = (printable(f"{day_in_words(early_end.day)}: {early_end.because}."),) if early_end else ()
     without_steps = ConfigurationPlan(
         outcome=outcome,
         status=advice.before.status,
         proven=outcome in (_PROVEN, _NO_WAY),
         core=tuple(blocker.requirement.clause.id for blocker in search.core),
-        obstacles=tuple(" ".join(obstacle).strip() for obstacle in described.obstacles),
+        obstacles=tuple(" ".join(obstacle).strip() for obstacle in summary.obstacles),
         first=tuple(fact.field for fact in search.first),
         asks=() if outcome == NOT_COVERED_OUTCOME else questions,
         offers=tuple(map(offer_words, advice.offers)),
@@ -198,25 +198,25 @@ def summarise_plan(planned: Planned) -> ConfigurationPlan:
     if not has_steps:
         # What cannot be done for one application holds up no work for the others.
         has_other_work = advice.start.programs and not advice.hazards
-        return without_steps._replace(tasks=list_tasks(advice, described)) if has_other_work else without_steps
+        return without_steps._replace(tasks=list_tasks(advice, summary)) if has_other_work else without_steps
 
-    way = search.ways[0]  # All ways cost the same.
-    for_people = list_work(advice, described)
+    solution = search.ways[0]  # All solutions cost the same.
+    for_people = list_work(advice, summary)
     is_guest = any(task.is_on_hosts_of_guest for task in for_people)
     return without_steps._replace(
-        way=_collect_changes(way),
-        cost=way.cost,
-        tasks=list_tasks(advice, described),
+        way=_collect_changes(solution),
+        cost=solution.cost,
+        tasks=list_tasks(advice, summary),
         for_people=for_people,
         # Even the latest release of the hosts may end before the target. That is reported with the hosts, not with each guest.
         hosts_end_early=is_guest and early_end is not None and is_end_of_hosts(early_end.day, advice.last),
     )
 
 
-def _list_questions(described: PlanSummary, *, skip_cluster_software: bool) -> tuple[str, ...]:
+def _list_questions(summary: PlanSummary, *, skip_cluster_software: bool) -> tuple[str, ...]:
     """Return all questions for a vendor, and the first one for the user."""
-    for_vendor = [f"Ask the vendor: {question}" for question in described.ask]
-    for_user = list(described.questions)
+    for_vendor = [f"Ask the vendor: {question}" for question in summary.ask]
+    for_user = list(summary.questions)
     if skip_cluster_software:
         for_user = [question for question in for_user if question.fields != (SERVICE,)]
     return (*for_vendor, *(printable(question.text) for question in for_user[:1]))
@@ -226,17 +226,17 @@ def _make_task_for_old_release(planned: Planned) -> Task | None:
     """Return the task for a system that has no plan only because its release is older than all that the vendors' rules list."""
     if not _runs_unlisted_release(planned.advice.start):
         return None
-    findings = planned.advice.before.findings
+    problems = planned.advice.before.findings
     # Each rule that blocks the plan must be one that fails only because of the product or its release.
-    failed_for_software = {finding.clause for finding in findings if _SOFTWARE_FIELDS.issuperset(finding.fields)}
+    failed_for_software = {problem.clause for problem in problems if _SOFTWARE_FIELDS.issuperset(problem.fields)}
     blockers = {blocker.requirement.clause.id for blocker in planned.plan.core}
     if not blockers or not blockers.issubset(failed_for_software):
         return None
-    fixes = dict.fromkeys(printable(finding.fix).rstrip(".") for finding in findings if finding.fix)
+    fixes = dict.fromkeys(printable(problem.fix).rstrip(".") for problem in problems if problem.fix)
     if not fixes:
         return None
     steps = tuple(make_plain_step(fix, "No upgrade path is known for so old a release.", impact="not known") for fix in fixes)
-    why = tuple(printable(finding.text) for finding in findings)
+    why = tuple(printable(problem.text) for problem in problems)
     return Task(by=None, why=why, steps=steps, hours=0, fixes_problem=True)
 
 
@@ -257,8 +257,8 @@ def _find_early_end(planned: Planned, outcome: str) -> Deadline | None:
         ends.append(advice.expires)  # The first end after all steps.
     if outcome == NOTHING_TO_DO and advice.before.until:
         ends.append(Deadline(advice.before.until, advice.before.ends or ""))
-    first = earliest(ends)
-    return first if first is not None and first.day < planned.until else None
+    first_end = earliest(ends)
+    return first_end if first_end is not None and first_end.day < planned.until else None
 
 
 def _decide_outcome(planned: Planned) -> str:
@@ -280,17 +280,17 @@ def _decide_outcome(planned: Planned) -> str:
     return _NO_WAY if search.proven else _NOT_FOUND
 
 
-def _collect_changes(way: Alternative) -> PlannedChanges:
-    slots: dict[Change, tuple[FactRef, ...]] = {}
+def _collect_changes(solution: Alternative) -> PlannedChanges:
+    facts_by_change: dict[Change, tuple[FactRef, ...]] = {}
     clauses: dict[Change, tuple[str, ...]] = {}
     side_effects: list[FactRef] = []
-    for step in way.steps:
+    for step in solution.steps:
         # Such a step is no work of its own: it gives a value to a fact that another step resets.
         if step.kind is StepKind.CHOOSE:
             side_effects += slots_of(step)
             continue
         value = step.values[0] if step.kind is StepKind.CHANGE else None
         change = Change(step.kind, step.field, value)
-        slots[change] = slots.get(change, ()) + slots_of(step)
+        facts_by_change[change] = facts_by_change.get(change, ()) + slots_of(step)
         clauses[change] = clauses.get(change, ()) + tuple(requirement.clause.id for requirement in step.needed)
-    return PlannedChanges(changes=slots, clauses=clauses, choice=way.choice, comes=tuple(side_effects))
+    return PlannedChanges(changes=facts_by_change, clauses=clauses, choice=solution.choice, comes=tuple(side_effects))

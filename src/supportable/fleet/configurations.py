@@ -30,8 +30,8 @@ CODES_CACHED = 1 << 17
 
 def _fields_read_outside_clauses() -> set[str]:
     """Return the fields that select assumptions, upgrade paths and procedures."""
-    ways: list[Procedure | UpgradePath | Note] = [*procedures(), *upgrade_paths(), *procedure_notes()]
-    conditions = [condition for way in ways for condition in (way.before, way.after)]
+    procedures_and_paths: list[Procedure | UpgradePath | Note] = [*procedures(), *upgrade_paths(), *procedure_notes()]
+    conditions = [condition for way in procedures_and_paths for condition in (way.before, way.after)]
     conditions += [note.requires for note in procedure_notes() if note.requires is not None]
     with_steps: list[Procedure | Note] = [*procedures(), *procedure_notes()]
     for entry in with_steps:
@@ -53,28 +53,28 @@ class FactCodes:
         exact_fields = {*allow, *_fields_read_outside_clauses()}
         # Assumptions and derived facts depend on the name and Boolean fields.
         names_and_flags = [name for name, field in FIELDS.items() if field.kind in ("name", "boolean")]
-        relevant = {*exact_fields, "contracts.until", *names_and_flags}
+        relevant_fields = {*exact_fields, "contracts.until", *names_and_flags}
         # The tests that rules make of each field, as an ordered set.
-        self._atoms: dict[str, dict[Atom, None]] = {}
+        self._tests_by_field: dict[str, dict[Atom, None]] = {}
         compared_across_items: set[str] = set()
         for pack in packs:
             for clause in pack.clauses:
-                relevant.update(fields_read(clause, pack.matrices))
+                relevant_fields.update(fields_read(clause, pack.matrices))
                 for condition in conditions_read(clause, pack.matrices):
                     if isinstance(condition, Is | Order | Present):
-                        self._atoms.setdefault(condition.field, {})[condition] = None
+                        self._tests_by_field.setdefault(condition.field, {})[condition] = None
                     elif isinstance(condition, Same):
                         compared_across_items.add(condition.field)
-        self.fields = tuple(in_order(relevant))
-        relevant_listings = {FIELDS[name].listing for name in self.fields} | relevant
+        self.fields = tuple(in_order(relevant_fields))
+        relevant_listings = {FIELDS[name].listing for name in self.fields} | relevant_fields
         self.listings = tuple(name for name in LISTINGS if name in relevant_listings)
 
         reset_by_moves = {field for move in model.moves.values() for field in move.resets}
         exact_fields.update(model.moves, reset_by_moves & compared_across_items)
         exact_fields.update(name for name in self.fields if FIELDS[name].kind not in ("text", "version"))
         # In these fields, no two values share a code.
-        self._by_value = exact_fields.intersection(self.fields)
-        only_compared = compared_across_items - self._by_value
+        self._exact_fields = exact_fields.intersection(self.fields)
+        only_compared = compared_across_items - self._exact_fields
         self.renamed = tuple(name for name in FIELDS if name in only_compared)
         self._signatures: dict[str, dict[object, int]] = {name: {} for name in self.fields}
         self._codes: dict[str, dict[Value | Absence, int]] = {name: {} for name in self.fields}
@@ -92,7 +92,7 @@ class FactCodes:
 
     def configuration(self, deployment: Deployment) -> Hashable:
         """Return a value that is equal for deployments with the same plan. `engines/configurations.py` groups whole tables of rows."""
-        not_understood = frozenset((words.field, words.words) for words in deployment.words if not words.fields)
+        not_understood = frozenset((phrase.field, phrase.words) for phrase in deployment.words if not phrase.fields)
         programs = frozenset((program.full_name, program.presence, program.node) for program in deployment.programs)
         unattributed = frozenset((observation.field, observation.value) for observation in deployment.unattributed)
         listings = tuple(self._encode_listing(name, deployment.listing(name)) for name in self.listings)
@@ -110,8 +110,8 @@ class FactCodes:
     def _encode_listing(self, name: str, listing: Listing) -> Hashable:
         # A plan names third-party software, but no other items.
         items = sorted((self._encode_facts(item), item.name if name == THIRD_PARTY else "") for item in listing.items)
-        different = tuple(len({item.values.get(field) for item in listing.items}) for field in self.renamed)
-        return listing.complete, listing.disputed, tuple(items), different
+        distinct_value_counts = tuple(len({item.values.get(field) for item in listing.items}) for field in self.renamed)
+        return listing.complete, listing.disputed, tuple(items), distinct_value_counts
 
     def _encode_facts(self, holder: Deployment | Item) -> tuple[tuple[str, int], ...]:
         """Return the codes of the known fields, and 0 for those on which sources disagree."""
@@ -123,9 +123,9 @@ class FactCodes:
 
     def _signature(self, field: str, value: Value | Absence) -> object:
         """Return what a plan can tell about a value: the value itself, or only the results of the rules' tests."""
-        if field in self._by_value or value is ABSENT:
+        if field in self._exact_fields or value is ABSENT:
             return value
-        return tuple(int(holds(atom, value)) for atom in self._atoms.get(field, ()))
+        return tuple(int(holds(atom, value)) for atom in self._tests_by_field.get(field, ()))
 
 
 def without_names(deployment: Deployment) -> Deployment:

@@ -24,37 +24,40 @@ def with_findings(
     """Return the forecasts with a finding for each reason of a drop. `packs` are by issuer and not filtered by date."""
     example_keys: set[str] = set()
     for forecast in forecasts:
-        for turn in forecast.turns:
-            example_keys.update(reason.key for reason in turn.falls_because)
+        for change_date in forecast.turns:
+            example_keys.update(reason.key for reason in change_date.falls_because)
     examples = _find_deployments(example_keys, batches)
 
     @cache
     def list_selectors(issuer: str) -> list[PackSelector]:
         return [PackSelector(pack) for pack in packs[issuer]]
 
-    def add_findings(issuer: str, turn: ChangeDate) -> ChangeDate:
-        failing = {reason.clause for reason in turn.falls_because}
+    def add_findings(issuer: str, change_date: ChangeDate) -> ChangeDate:
+        failing_ids = {reason.clause for reason in change_date.falls_because}
         clauses: dict[str, tuple[Clause, Pack]] = {}
         for selector in list_selectors(issuer):
-            if any(clause.id in failing for clause in selector.pack.clauses):
-                pack = selector.on(as_of=turn.day, known=known)
+            if any(clause.id in failing_ids for clause in selector.pack.clauses):
+                pack = selector.on(as_of=change_date.day, known=known)
                 clauses |= {clause.id: (clause, pack) for clause in pack.clauses}
 
         def finding(reason: Reason) -> str | None:
             return describe_failure(*clauses[reason.clause], examples[reason.key]) if reason.clause in clauses else None
 
-        return turn._replace(falls_because=tuple(reason._replace(finding=finding(reason)) for reason in turn.falls_because))
+        return change_date._replace(falls_because=tuple(reason._replace(finding=finding(reason)) for reason in change_date.falls_because))
 
-    return tuple(forecast._replace(turns=tuple(add_findings(forecast.issuer, turn) for turn in forecast.turns)) for forecast in forecasts)
+    return tuple(
+        forecast._replace(turns=tuple(add_findings(forecast.issuer, change_date) for change_date in forecast.turns))
+        for forecast in forecasts
+    )
 
 
 def _find_deployments(keys: set[str], batches: Iterable[Any]) -> dict[str, Deployment]:
     """Return the deployments with these keys, stopping once all are found."""
     deployments: dict[str, Deployment] = {}
     for batch in batches if keys else ():
-        for place, key in enumerate(batch.column(KEY).cast("string").to_pylist()):
+        for row_index, key in enumerate(batch.column(KEY).cast("string").to_pylist()):
             if key in keys:
-                deployments[key] = nameless(derive(doubted_deployment(batch.slice(place, 1).to_pylist()[0])))
+                deployments[key] = nameless(derive(doubted_deployment(batch.slice(row_index, 1).to_pylist()[0])))
         if len(deployments) == len(keys):
             break
     return deployments

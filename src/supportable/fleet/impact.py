@@ -1,6 +1,6 @@
 """Finds the few changes that bring the most deployments to a support level ("lift" them).
 
-Each deployment has one or more *ways*: sets of changes that lift it. If 10 deployments need only change A, and 4 need both A and B,
+Each deployment has one or more *solutions*: sets of changes that lift it. If 10 deployments need only change A, and 4 need both A and B,
 the first `Round` makes A and lifts 10, and the second adds B and lifts 4 more.
 
 The rounds are greedy, and since B achieves nothing by itself, such an order can be far from the best. So with few enough changes, the
@@ -39,9 +39,9 @@ class Liftable(NamedTuple):
 
 
 class Round(NamedTuple):
-    """One step of the greedy order. It lifts `lifts` more deployments at a cost of `points`, making `in_all` so far.
+    """One step of the greedy order: its changes, the deployments that it lifts, their total so far, its cost, and the changes so far.
 
-    `steps` is the number of changes so far. `most` is the number that the `best` set of that size lifts, or `None` if not computed.
+    `best_changes` is the best set of that many changes, and `best_lifted` the number that it lifts, or `None` if not computed.
     """
 
     changes: tuple[Change, ...]
@@ -58,32 +58,32 @@ def order_of(change: Change) -> tuple[str, str, str, str]:
     return ("0" if change.kind == "look" else "1", change.field, type(change.value).__name__, str(change.value))
 
 
-class _Group(NamedTuple):
-    """Deployments with the same ways and cost. Each way (or *plan*) is a bit set of changes."""
+class _SystemGroup(NamedTuple):
+    """Deployments with the same solutions and cost. Each solution (or *plan*) is a bit set of changes."""
 
     ways: tuple[int, ...]
     deployments: int
     cost: int
 
-    def is_lifted_by(self, chosen: int) -> bool:
-        return any(way & chosen == way for way in self.ways)
+    def is_lifted_by(self, chosen_bits: int) -> bool:
+        return any(solution & chosen_bits == solution for solution in self.ways)
 
 
-def _count_deployments(groups: Iterable[_Group]) -> int:
+def _count_deployments(groups: Iterable[_SystemGroup]) -> int:
     return sum(group.deployments for group in groups)
 
 
-def _total_cost(groups: Iterable[_Group]) -> int:
+def _total_cost(groups: Iterable[_SystemGroup]) -> int:
     return sum(group.deployments * group.cost for group in groups)
 
 
 class ChangeRanker:
     """Stores plans as bit sets, so that testing one against a set of changes is a single operation."""
 
-    def __init__(self, found: Iterable[Liftable]) -> None:
+    def __init__(self, liftable_groups: Iterable[Liftable]) -> None:
         counts: Counter[tuple[frozenset[frozenset[Change]], int]] = Counter()
         changes: set[Change] = set()
-        for liftable in found:
+        for liftable in liftable_groups:
             if liftable.ways:
                 counts[frozenset(liftable.ways), liftable.cost] += liftable.deployments
                 changes.update(*liftable.ways)
@@ -91,12 +91,12 @@ class ChangeRanker:
         self._bits = {change: 1 << at for at, change in enumerate(self.changes)}
         self._groups = []
         for (ways, cost), count in counts.items():
-            self._groups.append(_Group(tuple(map(self._as_bits, ways)), count, cost))
-        self._plans = sorted({way for group in self._groups for way in group.ways})
+            self._groups.append(_SystemGroup(tuple(map(self._as_bits, ways)), count, cost))
+        self._plans = sorted({solution for group in self._groups for solution in group.ways})
 
-    def lifted_by(self, chosen: int) -> int:
+    def lifted_by(self, chosen_bits: int) -> int:
         """Return how many deployments a set of changes lifts."""
-        return sum(group.deployments for group in self._groups if group.is_lifted_by(chosen))
+        return sum(group.deployments for group in self._groups if group.is_lifted_by(chosen_bits))
 
     def alone(self) -> tuple[tuple[tuple[Change, ...], int], ...]:
         """Return each set of changes that is a complete plan, with the number of deployments that it lifts, largest first."""
@@ -111,20 +111,20 @@ class ChangeRanker:
         """Return the greedy order: each step adds the set that lifts the most deployments per change, until all are lifted."""
         best_by_size = self._find_best_sets()
         not_lifted = self._groups
-        chosen = in_all = 0
+        chosen_bits = in_all = 0
         rounds = []
         while not_lifted:
-            added = self._choose_addition(not_lifted, chosen)
-            chosen |= added
-            lifted = [group for group in not_lifted if group.is_lifted_by(chosen)]
-            not_lifted = [group for group in not_lifted if not group.is_lifted_by(chosen)]
+            added_bits = self._choose_addition(not_lifted, chosen_bits)
+            chosen_bits |= added_bits
+            lifted = [group for group in not_lifted if group.is_lifted_by(chosen_bits)]
+            not_lifted = [group for group in not_lifted if not group.is_lifted_by(chosen_bits)]
             in_all += _count_deployments(lifted)
-            steps = chosen.bit_count()
+            steps = chosen_bits.bit_count()
             no_larger = [result for size, result in best_by_size.items() if size <= steps]
             most, best = max(no_larger, default=(None, 0))
             rounds.append(
                 Round(
-                    changes=self._as_changes(added),
+                    changes=self._as_changes(added_bits),
                     lifts=_count_deployments(lifted),
                     in_all=in_all,
                     points=_total_cost(lifted),
@@ -135,22 +135,22 @@ class ChangeRanker:
             )
         return tuple(rounds)
 
-    def _choose_addition(self, not_lifted: Sequence[_Group], chosen: int) -> int:
+    def _choose_addition(self, not_lifted: Sequence[_SystemGroup], chosen_bits: int) -> int:
         """Return the changes to add: those that lift the most deployments per change, and of those the cheapest."""
-        # The candidates are what each way still lacks, with the number of deployments that lack exactly this.
-        lacking: Counter[int] = Counter()
+        # The candidates are what each solution still lacks, with the number of deployments that lack exactly this.
+        systems_by_missing_bits: Counter[int] = Counter()
         for group in not_lifted:
-            for way in group.ways:
-                lacking[way & ~chosen] += group.deployments
-        candidates = sorted(lacking, key=lambda added: (-lacking[added], added))
+            for solution in group.ways:
+                systems_by_missing_bits[solution & ~chosen_bits] += group.deployments
+        candidates = sorted(systems_by_missing_bits, key=lambda added_bits: (-systems_by_missing_bits[added_bits], added_bits))
         best_rank, best_addition = (0.0, 0.0, 0), 0
-        for added in candidates[:CANDIDATES_MAX]:
-            lifted = [group for group in not_lifted if group.is_lifted_by(chosen | added)]
+        for added_bits in candidates[:CANDIDATES_MAX]:
+            lifted = [group for group in not_lifted if group.is_lifted_by(chosen_bits | added_bits)]
             gain = _count_deployments(lifted)
-            gain_per_change = gain / max(1, added.bit_count())
-            rank = (-gain_per_change, _total_cost(lifted) / gain, added)
+            gain_per_change = gain / max(1, added_bits.bit_count())
+            rank = (-gain_per_change, _total_cost(lifted) / gain, added_bits)
             if not best_addition or rank < best_rank:
-                best_rank, best_addition = rank, added
+                best_rank, best_addition = rank, added_bits
         return best_addition
 
     def _find_best_sets(self) -> dict[int, tuple[int, int]]:
@@ -158,11 +158,11 @@ class ChangeRanker:
 
         Changes that always occur together are treated as one, because a part of them achieves nothing.
         """
-        together: dict[tuple[int, ...], int] = {}
+        bits_by_plans: dict[tuple[int, ...], int] = {}
         for bit in self._bits.values():
             plans = tuple(plan for plan in self._plans if plan & bit)
-            together[plans] = together.get(plans, 0) | bit
-        parts = list(together.values())
+            bits_by_plans[plans] = bits_by_plans.get(plans, 0) | bit
+        parts = list(bits_by_plans.values())
         if len(self._plans) * 2 ** len(parts) > TRIES_MAX:
             return {}
         # Every combination of the parts.
@@ -170,14 +170,14 @@ class ChangeRanker:
         for part in parts:
             unions += [union | part for union in unions]
         best_by_size: dict[int, tuple[int, int]] = {}
-        for chosen in unions:
-            size = chosen.bit_count()
-            result = (self.lifted_by(chosen), chosen)
+        for chosen_bits in unions:
+            size = chosen_bits.bit_count()
+            result = (self.lifted_by(chosen_bits), chosen_bits)
             best_by_size[size] = max(best_by_size.get(size, (0, 0)), result)
         return best_by_size
 
     def _as_bits(self, changes: Iterable[Change]) -> int:
         return sum(self._bits[change] for change in changes)
 
-    def _as_changes(self, chosen: int) -> tuple[Change, ...]:
-        return tuple(change for change, bit in self._bits.items() if chosen & bit)
+    def _as_changes(self, chosen_bits: int) -> tuple[Change, ...]:
+        return tuple(change for change, bit in self._bits.items() if chosen_bits & bit)

@@ -96,7 +96,7 @@ class FleetQuestion(NamedTuple):
     """Whether the fixes of a check name the releases to move to, which takes longer. Those in the table of answers always do."""
 
     shows_levels: bool = True
-    """Whether the summary shows the issuers' levels. If not, a small fleet has none where its answers decide its `standing`."""
+    """Whether the summary shows the issuers' levels. If not, a small fleet gets them only if its exit code depends on them."""
 
     overdue: str = ""
     """For the console: why the inventory may be out of date, so that no system is Fine."""
@@ -120,7 +120,7 @@ class FleetQuestion(NamedTuple):
         return PolicyQuery(documents=self.documents, packs=self.packs, as_of=self.as_of, known=self.known, cache=cache)
 
     def convert_arguments(self) -> FleetQuestion:
-        """Return the question of a program, which may have passed one pack, a `Path` or a `date`."""
+        """Normalise the types that a calling program may pass, such as a single pack, a `Path` or a `date`."""
         return self._replace(
             inventory=as_path("inventory", self.inventory),
             mapping=Path(as_path("mapping", self.mapping)),
@@ -132,7 +132,7 @@ class FleetQuestion(NamedTuple):
 
 
 def check_fleet(
-    asked: FleetQuestion,
+    question: FleetQuestion,
     output: str | Path | None,
     on_progress: Progress,
     cache: Path | None,
@@ -144,63 +144,67 @@ def check_fleet(
     `engine` is `tables` or `duckdb`; for Spark, see `fleet/on_spark.py`. `answers` is the destination for the table of answers.
     """
     refuse_shared_duckdb_file(output, answers)
-    compiled = compiled_packs(asked.question(cache))
+    packs = compiled_packs(question.question(cache))
     # Commit the output last, after closing the inventory: both may be tables of the same database.
-    with _levels_output(output) as writer, answers_output(answers, asked.as_of) as answer_writer, opened_fleet(asked) as (fleet, folder):
+    with (
+        _levels_output(output) as writer,
+        answers_output(answers, question.as_of) as answer_writer,
+        opened_fleet(question) as (fleet, folder),
+    ):
         refuse_to_overwrite_inventory(fleet, output)
         refuse_to_overwrite_inventory(fleet, answers)
 
         # One pass over the rows feeds three counters: the vendors' levels, the answers and the ends of support.
-        make_engine, batches = choose_engine(engine, rows_in_effect(fleet, asked.as_of))
-        levels = _start_levels(asked, compiled, fleet, make_engine, writer, folder)
-        answering = answering_for_check(asked, compiled, list_each=answers is not None)
-        endings = EndOfSupportCounter(compiled, asked.as_of, asked.known)
-        _count_rows(fleet, answer_writer.passing(batches), levels, answering, endings, on_progress)
+        make_engine, batches = choose_engine(engine, rows_in_effect(fleet, question.as_of))
+        levels = _start_levels(question, packs, fleet, make_engine, writer, folder)
+        collector = answering_for_check(question, packs, list_each=answers is not None)
+        end_counter = EndOfSupportCounter(packs, question.as_of, question.known)
+        _count_rows(fleet, answer_writer.passing(batches), levels, collector, end_counter, on_progress)
 
         # The levels, with the missing facts that would decide the undecided ones.
-        levels.write_buffered_rows(asked.searches, on_progress)
-        if asked.alone:
+        levels.write_buffered_rows(question.searches, on_progress)
+        if question.alone:
             on_progress("looking for single facts that decide a result")
-        issuers = levels.summarise(alone=asked.alone) if levels.are_requested else ()
+        issuers = levels.summarise(alone=question.alone) if levels.are_requested else ()
 
         # The answers. Unless one of them fails, the exit code depends on the levels, even if nobody asked to see those.
-        fleet_answers = answering.found(on_progress) if answering is not None else None
+        fleet_answers = collector.found(on_progress) if collector is not None else None
         has_failure = fleet_answers is not None and fleet_answers.has_failure
         if not levels.are_requested and not has_failure:
             issuers = levels.summarise(alone=False)
-        if answering is not None:
+        if collector is not None:
             answer_writer.add_environments(fleet)
-            answer_writer.write(answering, bool(fleet.tally.left_out))
+            answer_writer.write(collector, bool(fleet.tally.left_out))
 
         return FleetCheck(
-            where=asked.inventory,
+            where=question.inventory,
             issuers=issuers,
             report=fleet.report(),
             says=clause_texts(issuers, levels.packs) if issuers else {},
-            as_of=asked.as_of,
-            known=asked.known,
+            as_of=question.as_of,
+            known=question.known,
             answers=fleet_answers,
-            losses=endings.losses(answering.kinds() if answering is not None else ()),
-            ended=endings.ended(),
-            unanswered=why_unanswered(asked, answering),
-            actions=actions_for(asked, answering, on_progress, cache),
+            losses=end_counter.losses(collector.kinds() if collector is not None else ()),
+            ended=end_counter.ended(),
+            unanswered=why_unanswered(question, collector),
+            actions=actions_for(question, collector, on_progress, cache),
         )
 
 
 def _start_levels(
-    asked: FleetQuestion, compiled: Sequence[Compiled], fleet: Fleet | NormalFleet, engine: EngineMaker, writer: Output | None, folder: Path
+    question: FleetQuestion, packs: Sequence[Compiled], fleet: Fleet | NormalFleet, engine: EngineMaker, writer: Output | None, folder: Path
 ) -> LevelCounter:
     from supportable.fleet.engines.derived import possible_topics
 
     # The table names the deciding facts, which are known only after the last row. Until then, its rows wait on disk.
-    buffer = JudgedRows(folder / "judged") if writer is not None and asked.searches else None
+    buffer = JudgedRows(folder / "judged") if writer is not None and question.searches else None
     return LevelCounter(
-        compiled,
+        packs,
         possible_topics(fleet.schema),
         list_grouping_columns(fleet.schema.names),
         engine,
-        are_requested=asked.shows_levels or asked.alone or writer is not None,
-        searching=asked.alone or buffer is not None,
+        are_requested=question.shows_levels or question.alone or writer is not None,
+        searching=question.alone or buffer is not None,
         writer=writer,
         buffer=buffer,
     )
@@ -210,8 +214,8 @@ def _count_rows(
     fleet: Fleet | NormalFleet,
     batches: Iterable[Any],
     levels: LevelCounter,
-    answering: AnswerCollector | None,
-    endings: EndOfSupportCounter,
+    collector: AnswerCollector | None,
+    end_counter: EndOfSupportCounter,
     on_progress: Progress,
 ) -> None:
     from supportable.fleet.engines.derived import with_derived
@@ -221,9 +225,9 @@ def _count_rows(
     rows_read = 0
     for stated_batch in batches:
         batch = with_derived(stated_batch)
-        endings.take(batch)
-        if answering is not None:
-            answering.take(stated_batch, retired=retired_keys)
+        end_counter.take(batch)
+        if collector is not None:
+            collector.take(stated_batch, retired=retired_keys)
         levels.take(batch)
         rows_read += batch.num_rows
         on_progress(rows_read)
@@ -256,7 +260,7 @@ def topics_of_fleet(question: FleetQuestion) -> list[str]:
 
 
 def list_topics(fleet: Fleet | NormalFleet) -> list[str]:
-    """Return what `topics_of_fleet` does, for an inventory that is open, without proposing its mapping again."""
+    """Return the possible topics of an inventory that is open already, without proposing its mapping again."""
     from supportable.fleet.engines.derived import possible_topics
 
     return fleet.mapping.possible_topics if isinstance(fleet, Fleet) else possible_topics(fleet.schema)
@@ -278,11 +282,11 @@ def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgem
     Raise `UsageError` unless it fits exactly one deployment.
     """
     with opened_fleet(question) as (fleet, _):
-        compiled = compiled_packs(question.question(cache))
+        packs = compiled_packs(question.question(cache))
         row = _find_row(with_doubts(fleet), key)
     deployment = derive(doubted_deployment(row, Source(question.inventory, None, f"key {row[KEY]}")))
     reading = Reading(deployment, read=(), unread=())
-    judgement = check_reading(reading, question.question(cache), packs=compiled, suggest_rule=False)
+    judgement = check_reading(reading, question.question(cache), packs=packs, suggest_rule=False)
     if judgement.empty and not question.documents:
         # Unlike an empty file, an empty row is a system, and has an answer in the fleet's reports.
         return judgement._replace(answer=answer_of(judgement))
@@ -293,22 +297,22 @@ def _find_row(batches: Iterable[Any], name: str) -> Mapping[str, Any]:
     """Return the row with exactly this key, or else the only one that has the name as its key or as a node."""
     from supportable.fleet.sheet_columns import list_machines
 
-    folded = name.casefold()
-    fitting: list[Mapping[str, Any]] = []
+    folded_name = name.casefold()
+    matching_rows: list[Mapping[str, Any]] = []
     for batch in batches:
         keys = batch.column(KEY).to_pylist()
         if name in keys:
             return dict(batch.slice(keys.index(name), 1).to_pylist()[0])
-        for at, (key, machines) in enumerate(zip(keys, list_machines(batch), strict=True)):
-            if folded in map(str.casefold, (key, *machines)):
-                fitting += batch.slice(at, 1).to_pylist()
-    if not fitting:
+        for row_index, (key, machines) in enumerate(zip(keys, list_machines(batch), strict=True)):
+            if folded_name in map(str.casefold, (key, *machines)):
+                matching_rows += batch.slice(row_index, 1).to_pylist()
+    if not matching_rows:
         hint = "give a name that `fleet check` shows, or the name of a node"
         raise UsageError(f"no system has the key `{name}`, or a node of that name", hint=hint)
-    if len(fitting) > 1:
-        listed = joined(shortened([f"`{row[KEY]}`" for row in fitting], KEYS_MAX))
-        raise UsageError(f"`{name}` fits {many(len(fitting))}: {listed}", hint="give one of these keys")
-    return fitting[0]
+    if len(matching_rows) > 1:
+        listed_keys = joined(shortened([f"`{row[KEY]}`" for row in matching_rows], KEYS_MAX))
+        raise UsageError(f"`{name}` fits {many(len(matching_rows))}: {listed_keys}", hint="give one of these keys")
+    return matching_rows[0]
 
 
 def start_mapping(where: str) -> str:
@@ -319,7 +323,7 @@ def start_mapping(where: str) -> str:
 
 def answering_for(
     question: FleetQuestion,
-    compiled: Sequence[Compiled],
+    packs: Sequence[Compiled],
     list_each: bool,
     distribute: Distribute = on_all_cores,
     *,
@@ -333,7 +337,7 @@ def answering_for(
         return None
     make_collector = partial(
         AnswerCollector,
-        compiled,
+        packs,
         question.as_of,
         distribute=distribute,
         names_releases=names_releases,
@@ -346,24 +350,24 @@ def answering_for(
 
 
 def answering_for_check(
-    question: FleetQuestion, compiled: Sequence[Compiled], *, list_each: bool, distribute: Distribute = on_all_cores
+    question: FleetQuestion, packs: Sequence[Compiled], *, list_each: bool, distribute: Distribute = on_all_cores
 ) -> AnswerCollector | None:
-    """Return the collector for `fleet check`. A summary that is too short for fixes shows no rows of a stack either."""
+    """Return the collector for `fleet check`. If the summary shows no fixes, the answers also skip the table of products, to save time."""
     is_detailed = question.names_releases or list_each
-    return answering_for(question, compiled, list_each, distribute, names_releases=is_detailed, needs_rows=is_detailed)
+    return answering_for(question, packs, list_each, distribute, names_releases=is_detailed, needs_rows=is_detailed)
 
 
-def actions_for(question: FleetQuestion, answering: AnswerCollector | None, on_progress: Progress, cache: Path | None) -> Actions | None:
+def actions_for(question: FleetQuestion, collector: AnswerCollector | None, on_progress: Progress, cache: Path | None) -> Actions | None:
     """Return the top actions, or `None` without answers or a date."""
-    if answering is None or answering.too_many or not question.as_of:
+    if collector is None or collector.too_many or not question.as_of:
         return None
     topics = topics_of_fleet(question) if question.plans_max else []
-    return fleet_actions(answering, question.question(cache), topics, question.plans_max, on_progress)
+    return fleet_actions(collector, question.question(cache), topics, question.plans_max, on_progress)
 
 
-def why_unanswered(question: FleetQuestion, answering: AnswerCollector | None) -> str | None:
+def why_unanswered(question: FleetQuestion, collector: AnswerCollector | None) -> str | None:
     """Explain why a fleet has no answers, and what its verdicts ignore."""
-    if answering is None or not answering.too_many:
+    if collector is None or not collector.too_many:
         return None
     why = f"More than {number(question.different_max)} systems differ. " if question.different_max else ""
     return f"{why}{STRICT_VERDICTS} Leave out `--different` to get an answer for each system."
@@ -378,8 +382,8 @@ def _levels_output(output: str | Path | None) -> Iterator[Output | None]:
     require_libraries()
     from supportable.fleet.engines.issuers import ROWS
 
-    with open_output(str(output), ROWS) as opened:
-        yield opened
+    with open_output(str(output), ROWS) as table_output:
+        yield table_output
 
 
 def refuse_to_overwrite_inventory(fleet: Fleet | NormalFleet, output: str | Path | None) -> None:
@@ -394,18 +398,18 @@ def refuse_to_overwrite_inventory(fleet: Fleet | NormalFleet, output: str | Path
             )
 
 
-def render(found: FleetCheck, form: str, width: int, full: bool = False, *, colour: bool = False, plan: str = "") -> str:
+def render(result: FleetCheck, form: str, width: int, full: bool = False, *, colour: bool = False, plan: str = "") -> str:
     """Render the summary as text, JSON or HTML. Only text uses `full`, `colour`, and the command that makes the `plan`."""
     if form == "text":
         from supportable.fleet.reports import text as fleet_text
 
-        return fleet_text.render_check(found, width, full, colour=colour, plan=plan)
+        return fleet_text.render_check(result, width, full, colour=colour, plan=plan)
     if form == "json":
         from supportable.fleet.reports import json
 
-        return json.render_check(found)
+        return json.render_check(result)
     if form == "html":
         from supportable.fleet.reports import html
 
-        return html.render_check(found)
+        return html.render_check(result)
     raise unknown_word(form, ("text", "json", "html"), "format")

@@ -16,7 +16,7 @@ from supportable.facts.field_names import OF_CLUSTER, ON_NODE
 from supportable.facts.fields import FIELDS, in_order
 from supportable.facts.updating import DEPENDENT_FIELDS
 
-_MISSING_NAMED = 3
+_FIELDS_NAMED_MAX = 3
 
 
 class KnownFields(NamedTuple):
@@ -64,24 +64,24 @@ def lost_fields(before: KnownFields, after: KnownFields) -> list[str]:
 
 def lost_between(before: Deployment, after: Deployment) -> list[str]:
     """Return the lost fields, except those that described something that has been replaced, such as a release's service pack."""
-    replaced = [field for field in DEPENDENT_FIELDS if _values(after, field) - _values(before, field)]
-    outdated = {dependent for field in replaced for dependent in DEPENDENT_FIELDS[field]}
-    return [field for field in lost_fields(known_fields(before), known_fields(after)) if field not in outdated]
+    replaced_fields = [field for field in DEPENDENT_FIELDS if _collect_values(after, field) - _collect_values(before, field)]
+    outdated_fields = {dependent for field in replaced_fields for dependent in DEPENDENT_FIELDS[field]}
+    return [field for field in lost_fields(known_fields(before), known_fields(after)) if field not in outdated_fields]
 
 
-def _values(deployment: Deployment, field: str) -> set[object]:
+def _collect_values(deployment: Deployment, field: str) -> set[object]:
     return {view[field] for view in deployment.member_views() if field in view}
 
 
 def describe_loss(lost: list[str], gone: Mapping[str, Sequence[str]]) -> str:
-    """Return which facts went missing, if that can explain a better answer. `gone` has the fields of each problem that disappeared."""
+    """Say which facts went missing, if that can explain a better answer. `gone` has the fields of each problem that disappeared."""
     for problem, fields in gone.items():
         missing = [field for field in lost if field in fields]
         if missing:
-            return f"Not known to be fixed: {problem} {_no_longer_known(missing)}"
-    return _no_longer_known(lost) if lost and not gone else ""
+            return f"Not known to be fixed: {problem} {_describe_missing_fields(missing)}"
+    return _describe_missing_fields(lost) if lost and not gone else ""
 
 
-def _no_longer_known(fields: list[str]) -> str:
+def _describe_missing_fields(fields: list[str]) -> str:
     labels = [label(field) for field in in_order(fields) or fields]
-    return f"No longer known: {', '.join(labels[:_MISSING_NAMED])}."
+    return f"No longer known: {', '.join(labels[:_FIELDS_NAMED_MAX])}."

@@ -65,14 +65,14 @@ def leave_out(kind: str, path: Path, unread: Sequence[str], hidden: Sequence[str
 
 def list_missing_pages(pages: Sequence[Page]) -> Iterator[LeftOut]:
     """Yield a record for each export of which the documents are only some pages."""
-    alike: dict[tuple[str, tuple[str, ...]], dict[tuple[str, Paging], Page]] = {}
+    pages_by_export: dict[tuple[str, tuple[str, ...]], dict[tuple[str, Paging], Page]] = {}
     for page in pages:
         # A page may have been saved twice.
-        alike.setdefault((page.key, page.paging.export), {})[page.digest, page.paging] = page
-    for (key, _), distinct in alike.items():
-        for state in _describe_gaps(list(distinct.values())):
+        pages_by_export.setdefault((page.key, page.paging.export), {})[page.digest, page.paging] = page
+    for (key, _), distinct_pages in pages_by_export.items():
+        for gap in _describe_gaps(list(distinct_pages.values())):
             advice = "Save all pages in one folder and check that, or export them as one file."
-            yield LeftOut("pages", (key,), f"Not checked: {state}. {advice}")
+            yield LeftOut("pages", (key,), f"Not checked: {gap}. {advice}")
 
 
 def _describe_gaps(pages: Sequence[Page]) -> Iterator[str]:
@@ -86,10 +86,10 @@ def _describe_gaps(pages: Sequence[Page]) -> Iterator[str]:
             others.append(page)
     # A service may state the total only on the first page.
     without_total = [page for page in others if not page.paging.total]
-    for total, counted in by_total.items():
+    for total, pages_with_total in by_total.items():
         # More rows than the total show a second export of the same size.
-        exports = math.ceil(sum(page.rows for page in counted) / total) or 1
-        yield from _describe_gap([*counted, *without_total], total * exports)
+        exports = math.ceil(sum(page.rows for page in pages_with_total) / total) or 1
+        yield from _describe_gap([*pages_with_total, *without_total], total * exports)
     if not by_total:
         yield from _describe_gap(others, max(page.rows + page.paging.remaining for page in others))
 
@@ -115,6 +115,6 @@ def read_left_out(files: Iterable[str]) -> list[LeftOut]:
     for file in files:
         with suppress(pyarrow.ArrowException, OSError, ValueError, TypeError):  # Reading its rows reports a damaged file.
             metadata = pyarrow.parquet.read_metadata(file).metadata or {}
-            stored = json.loads(metadata.get(_METADATA_KEY.encode(), "[]"))
-            parts += [LeftOut(kind, tuple(names), text) for kind, names, text in stored]
+            stored_parts = json.loads(metadata.get(_METADATA_KEY.encode(), "[]"))
+            parts += [LeftOut(kind, tuple(names), text) for kind, names, text in stored_parts]
     return parts

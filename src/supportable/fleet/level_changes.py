@@ -47,17 +47,17 @@ def find_level_changes(
 
     kinds = KIND_OF[before.states, after.states]
     rows = np.flatnonzero(kinds != UNCHANGED)
-    grouped: dict[tuple[str, str, str], list[int]] = {}
+    rows_by_change: dict[tuple[str, str, str], list[int]] = {}
     for row in rows.tolist():
-        name = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
-        grouped.setdefault(name, []).append(row)
+        change_key = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
+        rows_by_change.setdefault(change_key, []).append(row)
     moves = []
-    for name, alike in grouped.items():
-        moves.append((LevelChange(*name, deployments=int(counts[alike].sum()), key=str(keys[alike[0]])), alike))
+    for change_key, changed_rows in rows_by_change.items():
+        moves.append((LevelChange(*change_key, deployments=int(counts[changed_rows].sum()), key=str(keys[changed_rows[0]])), changed_rows))
     moves.sort(key=lambda move: (KINDS.index(move[0].kind), -move[0].deployments, move[0].before, move[0].after))
 
     # For each kind of change, count the deployments for which each clause is a cause, and take the first as its example.
-    because: dict[str, tuple[Reason, ...]] = {}
+    reasons_by_kind: dict[str, tuple[Reason, ...]] = {}
     # A matrix with a line for each changed pattern and a column for each clause.
     causes = responsible.find(select_rows(before, rows), select_rows(after, rows))
     for kind in sorted(set(kinds[rows].tolist())):
@@ -69,17 +69,19 @@ def find_level_changes(
         for clause in np.flatnonzero(deployments).tolist():
             example = str(keys[first_rows[clause]])
             reasons.append(Reason(responsible.names[clause], int(deployments[clause]), example))
-        because[KINDS[kind]] = rank_reasons(reasons)
-    return LevelChanges(moves, because)
+        reasons_by_kind[KINDS[kind]] = rank_reasons(reasons)
+    return LevelChanges(moves, reasons_by_kind)
 
 
 def rank_reasons(reasons: Iterable[Reason]) -> tuple[Reason, ...]:
     """Return one reason for each clause, that with the most deployments first."""
-    joined: dict[str, Reason] = {}
+    reason_by_clause: dict[str, Reason] = {}
     for reason in reasons:
-        known = joined.get(reason.clause)
-        joined[reason.clause] = reason if known is None else known._replace(deployments=known.deployments + reason.deployments)
-    return tuple(sorted(joined.values(), key=lambda reason: (-reason.deployments, reason.clause)))
+        earlier_reason = reason_by_clause.get(reason.clause)
+        reason_by_clause[reason.clause] = (
+            reason if earlier_reason is None else earlier_reason._replace(deployments=earlier_reason.deployments + reason.deployments)
+        )
+    return tuple(sorted(reason_by_clause.values(), key=lambda reason: (-reason.deployments, reason.clause)))
 
 
 def add_shares(states_by_pattern: Any, counts: Any) -> Shares:

@@ -40,7 +40,7 @@ def collect_patterns(
     patterns = {issuer: Patterns(_mask_column_names(tables)) for issuer, tables in issuer_tables.items()}
     for batch, issuer, masks in _evaluate_batches(issuer_tables, batches, on_progress, observers):
         patterns[issuer].add(mask_columns(masks, _STORED_MASKS), batch.column(KEY))
-    return {issuer: collected.table() for issuer, collected in patterns.items()}
+    return {issuer: issuer_patterns.table() for issuer, issuer_patterns in patterns.items()}
 
 
 def _evaluate_batches(
@@ -50,25 +50,25 @@ def _evaluate_batches(
     from supportable.fleet.engines.derived import with_derived
     from supportable.fleet.engines.tables import TableRunner
 
-    judges = {issuer: TableRunner(tables.tables) for issuer, tables in issuer_tables.items()}
-    done = 0
+    runners = {issuer: TableRunner(tables.tables) for issuer, tables in issuer_tables.items()}
+    rows_read = 0
     # When two inventories are compared, one may lack a topic column of the other.
     read_by_clauses = columns_read(tables.joined.pack for tables in issuer_tables.values())[0]
     for stated_batch in batches:
         batch = with_derived(stated_batch, read_by_clauses)
         for observer in observers:
             observer.take(stated_batch if isinstance(observer, AnswerCollector) else batch)
-        for issuer, judge in judges.items():
-            yield batch, issuer, judge.masks(batch)
-        done += batch.num_rows
-        on_progress(done)
+        for issuer, runner in runners.items():
+            yield batch, issuer, runner.masks(batch)
+        rows_read += batch.num_rows
+        on_progress(rows_read)
 
 
 def save_masks(
     issuer_tables: Mapping[str, MomentTables],
     batches: Iterable[Any],
     folder: Path,
-    number: int,
+    side_number: int,
     on_progress: Progress,
     observers: BatchObserver,
 ) -> dict[str, str]:
@@ -82,7 +82,7 @@ def save_masks(
     for issuer, tables in issuer_tables.items():
         mask_types = [(name, pa.uint64()) for name in _mask_column_names(tables)]
         schemas[issuer] = pa.schema([(KEY, pa.string()), *mask_types])
-    paths = {issuer: str(folder / f"side{number}.{at}.parquet") for at, issuer in enumerate(issuer_tables)}
+    paths = {issuer: str(folder / f"side{side_number}.{at}.parquet") for at, issuer in enumerate(issuer_tables)}
     writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in issuer_tables}
     for batch, issuer, masks in _evaluate_batches(issuer_tables, batches, on_progress, [observers]):
         columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _STORED_MASKS)}
@@ -94,8 +94,8 @@ def save_masks(
 
 def pair_patterns(connection: Any, moment_tables: MomentTables, paths: Sequence[str]) -> Any:
     """Return the patterns of pairs, in the order of their first keys."""
-    words = _mask_column_names(moment_tables)
-    columns = ", ".join(f'{side}."{word}" AS "{side}.{word}"' for side in ("b", "a") for word in words)
+    mask_names = _mask_column_names(moment_tables)
+    columns = ", ".join(f'{side}."{word}" AS "{side}.{word}"' for side in ("b", "a") for word in mask_names)
     sides = "b.key IS NOT NULL AS here_b, a.key IS NOT NULL AS here_a"
     query = (
         f"SELECT {sides}, {columns}, count(*) AS count, min(coalesce(b.key, a.key)) AS key "  # noqa: S608 - generated names

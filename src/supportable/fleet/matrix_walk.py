@@ -35,12 +35,12 @@ def walk_of(matrix: Matrix, classes: tuple[Classes, ...]) -> Walk | None:
     all_rows = (1 << len(matrix.rows)) - 1
     start: _Masks = (all_rows, all_rows)
     if not classes:
-        return Walk((), _truth(matrix, start))
+        return Walk((), _truth_of_final_state(matrix, start))
     states = [start]
     transitions: list[list[int]] = []
     entries = 0
-    for place, column in enumerate(classes):
-        cells = _list_fitting_rows(matrix, place, column)
+    for column_index, column in enumerate(classes):
+        cells = _list_fitting_rows(matrix, column_index, column)
         next_states: dict[_Masks, int] = {}
         table = []
         for surely_fit, may_fit in states:
@@ -51,17 +51,17 @@ def walk_of(matrix: Matrix, classes: tuple[Classes, ...]) -> Walk | None:
                 table.append(next_states.setdefault((surely_fit & cell_surely_fits, may_fit & cell_may_fit), len(next_states)))
         states = list(next_states)
         transitions.append(table)
-    truths = [_truth(matrix, state) for state in states]
+    truths = [_truth_of_final_state(matrix, state) for state in states]
     return Walk(_merge_states(transitions, truths, [column.size for column in classes]), truth=0)
 
 
-def _list_fitting_rows(matrix: Matrix, place: int, column: Classes) -> list[_Masks]:
+def _list_fitting_rows(matrix: Matrix, column_index: int, column: Classes) -> list[_Masks]:
     """The rows whose cell is TRUE, and those whose cell is not FALSE, for each class of the column."""
     masks = []
     for number in range(column.size):
         surely_fit = may_fit = 0
         for row, matrix_row in enumerate(matrix.rows):
-            cell = matrix_row.cells[place]
+            cell = matrix_row.cells[column_index]
             truth = TRUE if cell is None else column.truths[cell][number]
             surely_fit |= (truth == TRUE) << row
             may_fit |= (truth != FALSE) << row
@@ -69,7 +69,7 @@ def _list_fitting_rows(matrix: Matrix, place: int, column: Classes) -> list[_Mas
     return masks
 
 
-def _truth(matrix: Matrix, state: _Masks) -> int:
+def _truth_of_final_state(matrix: Matrix, state: _Masks) -> int:
     """Return the truth of a final state. It is true if no row rules it out, and a row lists it or the matrix allows unlisted ones."""
     listed = sum(row.listed << number for number, row in enumerate(matrix.rows))
     ruled_out = sum((not row.listed) << number for number, row in enumerate(matrix.rows))
@@ -83,12 +83,12 @@ def _truth(matrix: Matrix, state: _Masks) -> int:
     return int(min(max(matrix.unlisted, any_of(listed)), TRUE - any_of(ruled_out)))
 
 
-def _merge_states(steps: list[list[int]], ends: list[int], widths: list[int]) -> tuple[tuple[int, ...], ...]:
-    """Merge the states whose entries are equal, from the last column to the first. `ends` has the truth of each final state."""
+def _merge_states(transitions: list[list[int]], final_truths: list[int], widths: list[int]) -> tuple[tuple[int, ...], ...]:
+    """Merge the states whose entries are equal, from the last column to the first. `final_truths` has the truth of each final state."""
     tables: list[tuple[int, ...]] = []
-    for step, width in zip(reversed(steps), reversed(widths), strict=True):
-        rows = [tuple(ends[state] for state in step[first : first + width]) for first in range(0, len(step), width)]
+    for transition, width in zip(reversed(transitions), reversed(widths), strict=True):
+        rows = [tuple(final_truths[state] for state in transition[first : first + width]) for first in range(0, len(transition), width)]
         numbers = {row: number for number, row in enumerate(dict.fromkeys(rows))}
         tables.append(tuple(entry for row in numbers for entry in row))
-        ends = [numbers[row] for row in rows]
+        final_truths = [numbers[row] for row in rows]
     return tuple(reversed(tables))

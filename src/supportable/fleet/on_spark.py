@@ -80,50 +80,50 @@ def check_fleet(
     output = None if output is None else as_path("output", output)
     answers = None if answers is None else as_path("answers", answers)
     cache = None if cache is None else Path(as_path("cache", cache))
-    out = None if output is None else _locate_output(output, cluster)
-    if out is not None:
-        format_of(out)
+    output_uri = None if output is None else _locate_output(output, cluster)
+    if output_uri is not None:
+        format_of(output_uri)
     compiled = compiled_packs(asked.question(cache))
     with (
         answers_output(answers, asked.as_of) as answer_writer,
         _open_session(cluster) as session,
-        _open_frame(session, asked, cluster) as (read, report, local_file),
+        _open_frame(session, asked, cluster) as (whole_frame, report, local_file),
     ):
-        if out is not None:
-            refuse_existing(session, out)
-        frame = frame_in_effect(read, asked.as_of, asked.inventory)
+        if output_uri is not None:
+            refuse_existing(session, output_uri)
+        frame = frame_in_effect(whole_frame, asked.as_of, asked.inventory)
         groups = list_grouping_columns(frame.columns)
-        strict = compiled_with_topics(compiled, topics_of_frame(frame, asked.inventory))
-        judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in with_levels(strict).items()]
-        counted = count_frame(session, frame, judges, asked.inventory, asked.alone)
-        issuers = tuple(summary_of(judge.issuer, counts) for judge, counts in zip(judges, counted, strict=True))
+        packs_with_topics = compiled_with_topics(compiled, topics_of_frame(frame, asked.inventory))
+        judges = [IssuerJudge(issuer, packs, groups) for issuer, packs in with_levels(packs_with_topics).items()]
+        issuer_counts = count_frame(session, frame, judges, asked.inventory, asked.alone)
+        issuers = tuple(summary_of(judge.issuer, counts) for judge, counts in zip(judges, issuer_counts, strict=True))
         deployments = sum(issuers[0].levels.values()) if issuers else 0
         if issuers and report is not None and deployments != report.deployments:
-            lost = f"Spark checked only {deployments} of {report.deployments} deployments"
-            raise EngineError(lost, Place(asked.inventory), "nothing was written; use a newer Spark, or `--engine tables`")
-        if out is not None:
+            message = f"Spark checked only {deployments} of {report.deployments} deployments"
+            raise EngineError(message, Place(asked.inventory), "nothing was written; use a newer Spark, or `--engine tables`")
+        if output_uri is not None:
             decided_by = [judge.undecided.search(asked.searches) for judge in judges]
-            write_rows(session, rows_frame(session, frame, judges, decided_by, asked.inventory), out)
+            write_rows(session, rows_frame(session, frame, judges, decided_by, asked.inventory), output_uri)
         on_progress(deployments)
-        says = clause_texts(issuers, strict)
+        texts_by_clause = clause_texts(issuers, packs_with_topics)
         batches = _read_batches(asked, frame, local_file, each_answer=answers is not None)
         report = report or report_of_normal(deployments, asked.inventory)
-        answering, endings = _compute_answers(asked, compiled, answer_writer.passing(batches), session, list_each=answers is not None)
-        if answering is not None:
-            answering.answers(on_progress)
-            answer_writer.write(answering, bool(report.left_out))
+        collector, end_counter = _compute_answers(asked, compiled, answer_writer.passing(batches), session, list_each=answers is not None)
+        if collector is not None:
+            collector.answers(on_progress)
+            answer_writer.write(collector, bool(report.left_out))
         return FleetCheck(
             where=asked.inventory,
             issuers=issuers,
             report=report,
-            says=says,
+            says=texts_by_clause,
             as_of=asked.as_of,
             known=asked.known,
-            answers=answering.found(on_progress) if answering is not None else None,
-            losses=endings.losses(answering.kinds() if answering is not None else ()),
-            ended=endings.ended(),
-            unanswered=judging.why_unanswered(asked, answering),
-            actions=judging.actions_for(asked, answering, on_progress, cache),
+            answers=collector.found(on_progress) if collector is not None else None,
+            losses=end_counter.losses(collector.kinds() if collector is not None else ()),
+            ended=end_counter.ended(),
+            unanswered=judging.why_unanswered(asked, collector),
+            actions=judging.actions_for(asked, collector, on_progress, cache),
         )
 
 
@@ -146,13 +146,13 @@ def _compute_answers(
     from supportable.fleet.engines.spark_answers import in_executors
 
     distribute = partial(in_executors, session, question.inventory)
-    answering = judging.answering_for_check(question, compiled, list_each=list_each, distribute=distribute)
-    endings = EndOfSupportCounter(compiled, question.as_of, question.known)
+    collector = judging.answering_for_check(question, compiled, list_each=list_each, distribute=distribute)
+    end_counter = EndOfSupportCounter(compiled, question.as_of, question.known)
     for batch in batches:
-        endings.take(with_derived(batch))
-        if answering is not None:
-            answering.take(batch)
-    return answering, endings
+        end_counter.take(with_derived(batch))
+        if collector is not None:
+            collector.take(batch)
+    return collector, end_counter
 
 
 def _locate_output(output: str, cluster: Cluster) -> str:
@@ -196,11 +196,11 @@ def _open_frame(session: SparkSession, question: judging.FleetQuestion, cluster:
             yield read_frame(session, question.inventory), None, None
         return
     with tempfile.TemporaryDirectory(prefix="supportable-") as folder:
-        normal = Path(folder) / "normal.parquet"
-        report = judging.normalise(question, normal)
+        normalised_file = Path(folder) / "normal.parquet"
+        report = judging.normalise(question, normalised_file)
         if cluster.here:
-            yield read_frame(session, normal.as_uri()), report, normal
+            yield read_frame(session, normalised_file.as_uri()), report, normalised_file
         else:
             import pyarrow.parquet as pq
 
-            yield frame_of(session, pq.read_table(normal)), report, normal
+            yield frame_of(session, pq.read_table(normalised_file)), report, normalised_file

@@ -66,22 +66,22 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
         raise UsageError(f"the forecast ends on {until}, which is before {question.as_of}", hint="choose a later date")
     mapping = question.load_mapping()
     every_pack = [with_topics(pack, mapping.possible_topics) for pack in whole_packs(question.packs, question.documents, cache)]
-    issuers = _by_issuer(every_pack)
+    issuers = _group_by_issuer(every_pack)
     tables, days = {}, {}
     for issuer, packs in issuers.items():
         tables[issuer], days[issuer] = _forecast_tables(issuer, packs, question, until)
     compiled = compiled_packs(question.question(cache))
-    endings = EndOfSupportCounter(compiled, question.as_of, question.known)
-    answering = answering_for(question, compiled, list_each=False)
+    end_counter = EndOfSupportCounter(compiled, question.as_of, question.known)
+    collector = answering_for(question, compiled, list_each=False)
     with open_mapped(question.inventory, mapping) as inventory:
         fleet = Fleet(inventory, mapping)
-        observers: list[BatchObserver] = [endings] if answering is None else [endings, answering]
+        observers: list[BatchObserver] = [end_counter] if collector is None else [end_counter, collector]
         patterns = collect_patterns(tables, rows_in_effect(fleet, question.as_of), on_progress, observers)
-        forecasts = tuple(_issuer_forecast(issuer, tables[issuer], days[issuer], patterns[issuer]) for issuer in issuers)
+        forecasts = tuple(_forecast_levels(issuer, tables[issuer], days[issuer], patterns[issuer]) for issuer in issuers)
         reasons: list[Reason] = []
         for forecast in forecasts:
-            for turn in forecast.turns:
-                reasons += (*turn.falls_because, *turn.others_because)
+            for change_date in forecast.turns:
+                reasons += (*change_date.falls_because, *change_date.others_because)
         return FleetForecast(
             where=question.inventory,
             report=fleet.report(),
@@ -90,25 +90,25 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
             first=question.as_of,
             until=until,
             known=question.known,
-            answers=answering.found(on_progress) if answering is not None else None,
-            losses=endings.losses(answering.kinds() if answering is not None else (), until),
+            answers=collector.found(on_progress) if collector is not None else None,
+            losses=end_counter.losses(collector.kinds() if collector is not None else (), until),
         )
 
 
-def _by_issuer(packs: Sequence[Pack]) -> PacksByIssuer:
-    wanted = issuers_of_fleets(packs)
+def _group_by_issuer(packs: Sequence[Pack]) -> PacksByIssuer:
+    level_issuers = issuers_of_fleets(packs)
     by_issuer: PacksByIssuer = {}
     for pack in packs:
-        if pack.issuer in wanted:
+        if pack.issuer in level_issuers:
             by_issuer.setdefault(pack.issuer, []).append(pack)
     return by_issuer
 
 
 def _clause_texts(packs: Iterable[Iterable[Pack]], reasons: Iterable[Reason]) -> dict[str, str]:
-    named = {reason.clause for reason in reasons}
+    clause_ids = {reason.clause for reason in reasons}
     texts: dict[str, str] = {}
     for pack in chain.from_iterable(packs):
-        texts |= {clause.id: clause.says for clause in pack.clauses if clause.id in named}
+        texts |= {clause.id: clause.says for clause in pack.clauses if clause.id in clause_ids}
     return texts
 
 
@@ -128,7 +128,7 @@ def _packs_on(selectors: Sequence[PackSelector], day: str, known: str) -> list[P
     return [pack.on(as_of=day, known=known) for pack in selectors]
 
 
-def _issuer_forecast(issuer: str, moment_tables: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
+def _forecast_levels(issuer: str, moment_tables: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
     """Return the counts by level on the first day, and on each later one that changes a level. `table` has the patterns, or is `None`."""
     from supportable.fleet.engines.changes import ResponsibleClauses, side_of
     from supportable.fleet.engines.snapshots import masks_from
@@ -140,30 +140,30 @@ def _issuer_forecast(issuer: str, moment_tables: MomentTables, days: Sequence[st
     responsible = ResponsibleClauses(moment_tables)
     sides = [side_of(moment_tables, number, masks) for number in range(len(days))]
     steps = [(days[0], count_levels(sides[0].states, counts))]
-    turns = []
+    change_dates = []
     for day, before, after in zip(days[1:], sides[:-1], sides[1:], strict=True):
         level_changes = find_level_changes(responsible, before, after, counts, keys)
         if not level_changes.moves:
             continue
         moves = tuple(move for move, _ in level_changes.moves)
-        because = dict(level_changes.because)
-        falls = because.pop("falls", ())
-        others = rank_reasons(chain.from_iterable(because.values()))
-        turns.append(ChangeDate(day=day, moves=moves, falls_because=falls, others_because=others))
+        reasons_by_kind = dict(level_changes.because)
+        falls = reasons_by_kind.pop("falls", ())
+        others = rank_reasons(chain.from_iterable(reasons_by_kind.values()))
+        change_dates.append(ChangeDate(day=day, moves=moves, falls_because=falls, others_because=others))
         steps.append((day, count_levels(after.states, counts)))
-    return IssuerForecast(issuer, tuple(steps), tuple(turns))
+    return IssuerForecast(issuer, tuple(steps), tuple(change_dates))
 
 
-def _choose_packs(whole: Sequence[Pack], named: Sequence[str], documents: Sequence[str]) -> tuple[tuple[Pack, ...], str]:
+def _choose_packs(all_packs: Sequence[Pack], references: Sequence[str], documents: Sequence[str]) -> tuple[tuple[Pack, ...], str]:
     """Return the packs for one side of a comparison, and their description.
 
-    Each named pack (`PACK@REVISION`) replaces the pack in `whole` that has the same id.
+    Each named pack (`PACK@REVISION`) replaces the pack in `all_packs` that has the same id.
     """
-    chosen = [named_pack(reference) for reference in named]
-    replaced = {pack.id for pack in chosen}
-    kept = [pack for pack in whole if pack.id not in replaced]
-    revisions = [f"{reference} (revision {pack.revision})" for reference, pack in zip(named, chosen, strict=True)]
-    return narrowed([*kept, *chosen], documents), ", ".join(revisions) or "the built-in packs"
+    chosen_packs = [named_pack(reference) for reference in references]
+    replaced_ids = {pack.id for pack in chosen_packs}
+    kept_packs = [pack for pack in all_packs if pack.id not in replaced_ids]
+    revisions = [f"{reference} (revision {pack.revision})" for reference, pack in zip(references, chosen_packs, strict=True)]
+    return narrowed([*kept_packs, *chosen_packs], documents), ", ".join(revisions) or "the built-in packs"
 
 
 ROWS_COMPARED = 1_000_000
@@ -201,11 +201,11 @@ def diff_fleets(
     reasons: list[Reason] = []
     for difference in differences:
         reasons += chain.from_iterable(difference.because.values())
-    says = _clause_texts((packs_before, packs_after), reasons)
+    texts_by_clause = _clause_texts((packs_before, packs_after), reasons)
     earlier = Side(before.inventory, packs=description_before, as_of=before.as_of, known=before.known)
     later = Side(after.inventory, packs=description_after, as_of=after.as_of, known=after.known)
-    found = FleetDiff(before=earlier, after=later, issuers=differences, reports=reports, says=says)
-    return _with_answers(found, *observers, on_progress)
+    result = FleetDiff(before=earlier, after=later, issuers=differences, reports=reports, says=texts_by_clause)
+    return _with_answers(result, *observers, on_progress)
 
 
 def _answer_collector(side: FleetQuestion, chosen_packs: Sequence[Pack]) -> AnswerCollector:
@@ -213,23 +213,23 @@ def _answer_collector(side: FleetQuestion, chosen_packs: Sequence[Pack]) -> Answ
     return AnswerCollector(packs, side.as_of, keys_max=ROWS_COMPARED, different_max=side.different_max)
 
 
-def _with_answers(found: FleetDiff, before: AnswerCollector, after: AnswerCollector, on_progress: Progress) -> FleetDiff:
+def _with_answers(result: FleetDiff, before: AnswerCollector, after: AnswerCollector, on_progress: Progress) -> FleetDiff:
     """Add how the answers changed, unless a side has too many."""
     earlier, later = before.by_key(on_progress), after.by_key(on_progress)
     if earlier is None or later is None:
-        return found
-    earlier_kinds, later_kinds = before.kind_by_key(), after.kind_by_key()
+        return result
+    earlier_indices, later_indices = before.kind_by_key(), after.kind_by_key()
 
     @cache
-    def lost(earlier_kind: int, later_kind: int) -> list[str]:
-        return lost_between(derive(before.example(earlier_kind)), derive(after.example(later_kind)))
+    def lost(earlier_index: int, later_index: int) -> list[str]:
+        return lost_between(derive(before.example(earlier_index)), derive(after.example(later_index)))
 
     def lost_by(key: str) -> list[str]:
-        return lost(earlier_kinds[key], later_kinds[key])
+        return lost(earlier_indices[key], later_indices[key])
 
-    return found._replace(
-        before=_count_groups(found.before, earlier),
-        after=_count_groups(found.after, later),
+    return result._replace(
+        before=_count_groups(result.before, earlier),
+        after=_count_groups(result.after, later),
         changed=compare_answers(earlier, later, lost_by),
         systems=compare_systems(earlier, later, lost_by),
     )
@@ -296,7 +296,7 @@ def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> Iss
     first, last = sides[0, 0, 0], sides[1, 1, 1]
     level_changes = find_level_changes(ResponsibleClauses(moment_tables), first, last, counts, keys)
     # A line for each pattern, and a column for each combination.
-    states = np.stack([sides[mix].states for mix in COMBINATIONS], axis=1)
+    states = np.stack([sides[combination].states for combination in COMBINATIONS], axis=1)
     changes = [AttributedChange(move, add_shares(states[rows], counts[rows])) for move, rows in level_changes.moves]
     return IssuerDiff(
         issuer=issuer,
@@ -307,39 +307,39 @@ def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> Iss
     )
 
 
-def render_forecast(found: FleetForecast, form: str, width: int, full: bool = False) -> str:
+def render_forecast(result: FleetForecast, form: str, width: int, full: bool = False) -> str:
     """Return a forecast as text, JSON, HTML or iCalendar."""
     if form == "text":
         from supportable.fleet.reports import forecast_text
 
-        return forecast_text.render_forecast(found, width, full)
+        return forecast_text.render_forecast(result, width, full)
     if form == "json":
         from supportable.fleet.reports import json
 
-        return json.render_forecast(found)
+        return json.render_forecast(result)
     if form == "html":
         from supportable.fleet.reports import html
 
-        return html.render_forecast(found)
+        return html.render_forecast(result)
     if form == "ics":
         from supportable.fleet.reports import ics
 
-        return ics.render_forecast(found)
+        return ics.render_forecast(result)
     raise unknown_word(form, ("text", "json", "html", "ics"), "format")
 
 
-def render_diff(found: FleetDiff, form: str, width: int, full: bool = False, *, colour: bool = False) -> str:
+def render_diff(result: FleetDiff, form: str, width: int, full: bool = False, *, colour: bool = False) -> str:
     """Return a comparison as text, JSON or HTML."""
     if form == "text":
         from supportable.fleet.reports import diff_text
 
-        return diff_text.render_diff(found, width, full, colour=colour)
+        return diff_text.render_diff(result, width, full, colour=colour)
     if form == "json":
         from supportable.fleet.reports import json
 
-        return json.render_diff(found)
+        return json.render_diff(result)
     if form == "html":
         from supportable.fleet.reports import html
 
-        return html.render_diff(found)
+        return html.render_diff(result)
     raise unknown_word(form, ("text", "json", "html"), "format")

@@ -75,8 +75,8 @@ def plan_fleet(
             return _plan_rows(question, request, output, sheet, on_progress, cache)
     from supportable.fleet.engines.levels import ROWS
 
-    with open_output(str(output), ROWS) as opened:
-        return _plan_rows(question, request, output, opened, on_progress, cache)
+    with open_output(str(output), ROWS) as table_output:
+        return _plan_rows(question, request, output, table_output, on_progress, cache)
 
 
 def _plan_rows(
@@ -102,31 +102,31 @@ def _plan_rows(
         # Reading the rows fills these four. The buffer keeps the rows until their plans are known.
         grouping = Configurations(codes)
         buffer = JudgedRows(folder / "planned")
-        answering = _start_answers(question, request, cache, list_each=is_workbook(output))
+        collector = _start_answers(question, request, cache, list_each=is_workbook(output))
         names = NameCollector()
         batches = rows_in_effect(fleet, question.as_of)
         batches = names.passing(batches) if isinstance(writer, Sheets) else batches
-        standings, answer_indices = _group_rows(batches, judge, grouping, answering, buffer if writer is not None else None, on_progress)
+        standings, answer_indices = _group_rows(batches, judge, grouping, collector, buffer if writer is not None else None, on_progress)
 
-        plans = _make_plans(planning, grouping, answering, answer_indices, on_progress)
-        answers = answering.answers(on_progress) if answering is not None else []
+        plans = _make_plans(planning, grouping, collector, answer_indices, on_progress)
+        answers = collector.answers(on_progress) if collector is not None else []
         configurations = [Configuration(*parts) for parts in zip(plans, grouping.counts, grouping.keys, grouping.groups, strict=True)]
-        lifts, alone = rank_changes(configurations, planning.model)
+        rounds, complete_sets = rank_changes(configurations, planning.model)
         work = list_work(configurations)
 
         if isinstance(writer, Sheets):
-            assert answering is not None
+            assert collector is not None
             names.add_environments(fleet)
             writer.is_partial, writer.labels = bool(fleet.tally.left_out), names.labels
-            planned = list(_list_planned(buffer, plans))
-            fill_with_answers(writer, names.add_to(_with_releases_named(answering, planned)))
-            add_plans(writer, planned, work, question.as_of)
+            planned_systems = list(_list_planned(buffer, plans))
+            fill_with_answers(writer, names.add_to(_with_releases_named(collector, planned_systems)))
+            add_plans(writer, planned_systems, work, question.as_of)
         elif writer is not None:
             on_progress("writing the rows")
             for _, rows in buffer.read():
                 writer.write(_add_answers_and_plans(rows, plans, answers, question.as_of))
 
-        says = {requirement.clause.id: requirement.clause.says for requirement in requirements.requirements}
+        texts_by_clause = {requirement.clause.id: requirement.clause.says for requirement in requirements.requirements}
         status_counts = {status: standings[status] for status in TARGET_STATUSES}
         outcomes, deployments = count_outcomes(configurations)
         by_outcome = Counter(dict(_count_deployments(configurations, lambda plan: [plan.outcome])))
@@ -137,10 +137,10 @@ def _plan_rows(
             standings=status_counts,
             outcomes=outcomes,
             deployments=deployments,
-            lifts=lifts,
-            alone=alone,
+            lifts=rounds,
+            alone=complete_sets,
             blocked=list_blockers(configurations),
-            says=says,
+            says=texts_by_clause,
             report=fleet.report(),
             model=planning.model.name,
             as_of=question.as_of,
@@ -155,7 +155,7 @@ def _plan_rows(
             asks=_count_deployments(configurations, lambda plan: plan.asks),
             short=_count_deployments(configurations, lambda plan: plan.short),
             offers=_count_deployments(configurations, lambda plan: plan.offers),
-            answers=answering.found() if answering is not None else None,
+            answers=collector.found() if collector is not None else None,
             plans=tuple(plans),
             waiting=waiting_of(configurations),
             without_plan=without_plan(configurations),
@@ -172,13 +172,15 @@ def _list_planned(buffer: JudgedRows, plans: Sequence[ConfigurationPlan]) -> Ite
             yield PlannedSystem(plan, row.get(f"names|{NODES}") or ())
 
 
-def _with_releases_named(answering: AnswerCollector, planned: Sequence[PlannedSystem]) -> Iterator[ListedSystem]:
+def _with_releases_named(collector: AnswerCollector, planned_systems: Sequence[PlannedSystem]) -> Iterator[ListedSystem]:
     """Yield the systems. An urgent one without steps gets an answer whose fixes name the releases to move to."""
-    indices = [index for _, _, index in answering.list_systems()]
-    without_steps = {index for index, system in zip(indices, planned, strict=True) if system.lacks_steps}
-    named = answering.name_releases([index for index in sorted(without_steps) if answering.answers()[index].group in URGENT])
-    for index, system in zip(indices, answering.list_answered(), strict=True):
-        yield system._replace(answer=named.get(index, system.answer))
+    indices = [index for _, _, index in collector.list_systems()]
+    without_steps = {index for index, system in zip(indices, planned_systems, strict=True) if system.lacks_steps}
+    answers_with_releases = collector.name_releases(
+        [index for index in sorted(without_steps) if collector.answers()[index].group in URGENT]
+    )
+    for index, system in zip(indices, collector.list_answered(), strict=True):
+        yield system._replace(answer=answers_with_releases.get(index, system.answer))
 
 
 def _start_answers(question: FleetQuestion, request: Request, cache: Path | None, *, list_each: bool) -> AnswerCollector | None:
@@ -196,46 +198,48 @@ def _count_deployments(
 
 
 def _group_rows(
-    batches: Iterable[Any], judge: Any, grouping: Any, answering: AnswerCollector | None, buffer: JudgedRows | None, on_progress: Progress
+    batches: Iterable[Any], judge: Any, grouping: Any, collector: AnswerCollector | None, buffer: JudgedRows | None, on_progress: Progress
 ) -> tuple[Counter[str], dict[int | None, int]]:
     """Group the rows into configurations. Return the counts by status, and the index of each configuration's answer."""
     from supportable.fleet.engines.derived import with_derived
 
-    counted: Counter[str] = Counter()
+    status_counts: Counter[str] = Counter()
     answer_indices: dict[int | None, int] = {}
     for batch in batches:
         rows = judge.rows(with_derived(batch), grouping, observed=batch)
-        counted.update(rows.column("standing").to_pylist())
-        kinds = answering.take(batch) if answering is not None else None
-        if kinds is not None:
-            answer_indices.update(zip(rows.column("configuration").to_pylist(), kinds.tolist(), strict=True))
+        status_counts.update(rows.column("standing").to_pylist())
+        row_answer_indices = collector.take(batch) if collector is not None else None
+        if row_answer_indices is not None:
+            answer_indices.update(zip(rows.column("configuration").to_pylist(), row_answer_indices.tolist(), strict=True))
         if buffer is not None:
-            buffer.write(0, _with_answer_indices(rows, kinds))
-        on_progress(counted.total())
-    return counted, answer_indices
+            buffer.write(0, _with_answer_indices(rows, row_answer_indices))
+        on_progress(status_counts.total())
+    return status_counts, answer_indices
 
 
 def _make_plans(
-    planning: Planning, grouping: Any, answering: AnswerCollector | None, answer_indices: Mapping[int | None, int], on_progress: Progress
+    planning: Planning, grouping: Any, collector: AnswerCollector | None, answer_indices: Mapping[int | None, int], on_progress: Progress
 ) -> list[ConfigurationPlan]:
     """Return the plan for each configuration. The limit leaves out the rarest, so it affects few deployments."""
 
     def find_answer(number: int) -> Answer | None:
-        answers = answering.answers(on_progress) if answering is not None else []
+        answers = collector.answers(on_progress) if collector is not None else []
         return answers[answer_indices[number]] if answers else None
 
     numbers = range(len(grouping.counts))
-    chosen = sorted(numbers, key=lambda number: (-grouping.counts[number], grouping.keys[number]))[:CONFIGURATIONS_MAX]
-    plans = plan_on_all_cores(planning, {number: grouping.deployments[number] for number in chosen}, find_answer, on_progress)
+    most_common = sorted(numbers, key=lambda number: (-grouping.counts[number], grouping.keys[number]))[:CONFIGURATIONS_MAX]
+    plans = plan_on_all_cores(planning, {number: grouping.deployments[number] for number in most_common}, find_answer, on_progress)
     unplanned = ConfigurationPlan(NOT_SEARCHED)
     return [plans.get(number) or with_urgent_work(unplanned, find_answer(number), planning.until) for number in numbers]
 
 
-def _with_answer_indices(rows: Any, kinds: Any) -> Any:
+def _with_answer_indices(rows: Any, row_answer_indices: Any) -> Any:
     """Append the index of each row's answer."""
     import pyarrow as pa
 
-    return rows.append_column(_ANSWER_INDEX, pa.nulls(rows.num_rows, pa.int64()) if kinds is None else pa.array(kinds))
+    return rows.append_column(
+        _ANSWER_INDEX, pa.nulls(rows.num_rows, pa.int64()) if row_answer_indices is None else pa.array(row_answer_indices)
+    )
 
 
 def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:
@@ -280,20 +284,20 @@ def _describe_steps(plan: ConfigurationPlan, nodes: Sequence[str]) -> Iterator[s
             yield f"{when}: Nodes that are behind: {joined(behind)}"
 
 
-def render(found: FleetPlan, form: str, width: int) -> str:
+def render(result: FleetPlan, form: str, width: int) -> str:
     """Render the result as text, JSON or HTML."""
     if form == "text":
         from supportable.fleet.reports import plan_text
 
-        return plan_text.render(found, width)
+        return plan_text.render(result, width)
     if form == "json":
         from supportable.fleet.reports import plan_json
 
-        return plan_json.render(found)
+        return plan_json.render(result)
     if form == "html":
         from supportable.fleet.reports import plan_html
 
-        return plan_html.render(found)
+        return plan_html.render(result)
     raise unknown_word(form, ("text", "json", "html"), "format")
 
 

@@ -23,7 +23,7 @@ _OTHER_WORK = "Other work"
 
 
 @dataclass
-class _Line:
+class _BudgetLine:
     """The first day on which a move is due, the systems that make it, and the number of guests whose hosts do."""
 
     day: str
@@ -33,20 +33,20 @@ class _Line:
 
 def list_budget(planned: Iterable[tuple[ListedSystem, ConfigurationPlan | None]], today: str) -> list[BudgetRow]:
     """Return the lines by quarter and product. What is urgent and has no steps gets one too, so that the budget does not look complete."""
-    lines: dict[tuple[Move, str], _Line] = {}
+    lines: dict[tuple[Move, str], _BudgetLine] = {}
     for system, plan in planned:
         tasks = plan.work if plan else ()
-        is_open = plan is None or not tasks or plan.leaves_problem
-        if is_open and system.answer.group in URGENT:
+        lacks_full_plan = plan is None or not tasks or plan.leaves_problem
+        if lacks_full_plan and system.answer.group in URGENT:
             day = today if system.answer.needs_action else system.answer.until or today
-            lines.setdefault((_NOT_PLANNED, name_quarter(day)), _Line(day)).systems.append(system)
+            lines.setdefault((_NOT_PLANNED, name_quarter(day)), _BudgetLine(day)).systems.append(system)
         for task in tasks:
             day = task.by or today
             quarter = "" if task.hosts else name_quarter(day)
             for move in task.moves or [Move(_OTHER_WORK, "; ".join(step.title for step in task.steps))]:
                 # What makes time for the other steps must be bought at once.
                 due, key = (today, name_quarter(today)) if move.is_extension else (day, quarter)
-                line = lines.setdefault((move, key), _Line(due))
+                line = lines.setdefault((move, key), _BudgetLine(due))
                 line.day = min(line.day, due)
                 if task.is_on_hosts_of_guest:
                     line.guests += 1
@@ -65,10 +65,10 @@ def name_quarter(day: str) -> str:
     return f"{day[:4]} Q{(int(day[5:7]) + 2) // 3}"
 
 
-def _make_row(move: Move, line: _Line) -> BudgetRow:
+def _make_row(move: Move, line: _BudgetLine) -> BudgetRow:
     names = sorted(system.name for system in line.systems)
-    which = [list_names(names[:ROWS_MAX], len(names))] if names else []
+    system_names = [list_names(names[:ROWS_MAX], len(names))] if names else []
     if line.guests:
-        which.append(f"The hosts of {many(line.guests, 'guest')}; only hosts that the inventory lists are counted.")
+        system_names.append(f"The hosts of {many(line.guests, 'guest')}; only hosts that the inventory lists are counted.")
     servers = sum(len(system.machines) or 1 for system in line.systems)
-    return BudgetRow(name_quarter(line.day), move.product, move.target, len(names), servers, which)
+    return BudgetRow(name_quarter(line.day), move.product, move.target, len(names), servers, system_names)

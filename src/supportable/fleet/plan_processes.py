@@ -45,14 +45,14 @@ def plan_on_all_cores(
     """Return the plan of each configuration by its number. The first call of `find_answer` is slow, so the workers start before it."""
     total = len(deployments)
     # Similar configurations share most of their work, if the same process gets them.
-    order = sorted(deployments, key=lambda place: _name_stack(deployments[place]))
+    order = sorted(deployments, key=lambda index: _name_stack(deployments[index]))
 
     def list_chunks() -> Iterator[list[Unplanned]]:
         start = 0
         while start < total:
             # Chunks shrink towards the end, so that all workers finish together.
             size = min(_CHUNK_PLANS_MAX, 1 + (total - start) // (4 * usable_cores()))
-            yield [Unplanned(deployments[place], find_answer(place)) for place in order[start : start + size]]
+            yield [Unplanned(deployments[index], find_answer(index)) for index in order[start : start + size]]
             start += size
 
     # A cost model that came through a pipe cannot be read again.
@@ -60,9 +60,9 @@ def plan_on_all_cores(
     plans: dict[int, ConfigurationPlan] = {}
     workers_max = total // PLANS_PER_WORKER_MIN if can_share else 1
     with closing(in_workers(Planner(planning), list_chunks(), workers_max=workers_max)) as results:
-        for place, plan in zip(order, chain.from_iterable(results), strict=True):
+        for index, plan in zip(order, chain.from_iterable(results), strict=True):
             # Repeating a plan that failed raises its error in this process.
-            plans[place] = plan or plan_configuration(planning, deployments[place], find_answer(place))
+            plans[index] = plan or plan_configuration(planning, deployments[index], find_answer(index))
             on_progress(Steps(f"{number(len(plans))} of {number(total)} distinct configurations planned", len(plans), total))
     return plans
 

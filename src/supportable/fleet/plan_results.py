@@ -35,7 +35,7 @@ ValueCounts = tuple[tuple[Value | Absence, int], ...]
 class ChangeReport(NamedTuple):
     """One change, its description, and the number of deployments that it helps to lift in its round.
 
-    `turns_out` holds the values that plans expect a check to find. `comes_with` holds the other fields that the same work sets, with their
+    `expected_values` are what plans expect a check to find. `side_effects` holds the other fields that the same work sets, with their
     values. `clauses` are those that require the change.
     """
 
@@ -102,6 +102,7 @@ class FleetPlan(NamedTuple):
     """The number of deployments that need no work before `until`."""
     asks: Ranked
     offers: Ranked
+    """The kinds of extended support that can be bought."""
     short: Ranked
     answers: FleetAnswers | None = None
     """The answers before any work, as in `fleet check`; `None` if there are too many configurations."""
@@ -146,14 +147,14 @@ def count_outcomes(configurations: Sequence[Configuration]) -> tuple[dict[str, i
 
 def list_blockers(configurations: Sequence[Configuration]) -> tuple[Blocker, ...]:
     """Return the clauses that make a plan impossible, most deployments first."""
-    alike: dict[object, list[Configuration]] = {}
+    by_obstacle: dict[object, list[Configuration]] = {}
     for configuration in configurations:
         plan = configuration.plan
         if plan.outcome == "no way":
-            alike.setdefault((plan.core, plan.obstacles), []).append(configuration)
+            by_obstacle.setdefault((plan.core, plan.obstacles), []).append(configuration)
 
     blockers = []
-    for group in alike.values():
+    for group in by_obstacle.values():
         first = group[0]
         deployments = sum(configuration.deployments for configuration in group)
         blockers.append(Blocker(first.plan.core, deployments, first.keys[0], first.plan.obstacles))
@@ -167,59 +168,59 @@ class _CountedPlan(NamedTuple):
 
 def rank_changes(configurations: Sequence[Configuration], model: Model) -> tuple[tuple[Lift, ...], tuple[ChangeSet, ...]]:
     """Return the changes in order of benefit, and each set of changes that is a whole plan."""
-    waiting = []
+    incomplete_plans = []
     candidates = []
     for configuration in configurations:
         plan = configuration.plan
         if plan.way is not None:
-            waiting.append(_CountedPlan(plan.way, configuration.deployments))
+            incomplete_plans.append(_CountedPlan(plan.way, configuration.deployments))
             candidates.append(Liftable(configuration.deployments, plan.cost, (frozenset(plan.way.changes),)))
     ranker = ChangeRanker(candidates)
 
     lifts = []
-    done: set[Change] = set()
+    changes_made: set[Change] = set()
     for this_round in ranker.rounds():
-        done.update(this_round.changes)
+        changes_made.update(this_round.changes)
         # A plan counts in the round that makes the last of its changes.
-        completed = [entry for entry in waiting if done.issuperset(entry.way.changes)]
-        waiting = [entry for entry in waiting if not done.issuperset(entry.way.changes)]
-        reports = tuple(_report_change(change, completed, model) for change in this_round.changes)
+        completed_plans = [entry for entry in incomplete_plans if changes_made.issuperset(entry.way.changes)]
+        incomplete_plans = [entry for entry in incomplete_plans if not changes_made.issuperset(entry.way.changes)]
+        reports = tuple(_report_change(change, completed_plans, model) for change in this_round.changes)
         lifts.append(Lift(this_round, reports))
     return tuple(lifts), tuple(ChangeSet(*entry) for entry in ranker.alone())
 
 
-def _report_change(change: Change, completed: Sequence[_CountedPlan], model: Model) -> ChangeReport:
-    plans = [plan for plan in completed if change in plan.way.changes]
+def _report_change(change: Change, completed_plans: Sequence[_CountedPlan], model: Model) -> ChangeReport:
+    plans = [plan for plan in completed_plans if change in plan.way.changes]
     move = model.moves.get(change.field)
     is_check = change.kind == "look" and change.field not in LISTINGS
-    turns_out = _count_expected_values(change, plans) if is_check else ()
-    comes_with = _count_side_effects(move.resets, plans) if move and not is_check else ()
+    expected_values = _count_expected_values(change, plans) if is_check else ()
+    side_effects = _count_side_effects(move.resets, plans) if move and not is_check else ()
     deployments = sum(plan.deployments for plan in plans)
     return ChangeReport(
         change=change,
         does=move.does if move else "",
         deployments=deployments,
-        turns_out=turns_out,
-        comes_with=comes_with,
-        clauses=tallied((way.clauses[change], deployments) for way, deployments in plans),
+        turns_out=expected_values,
+        comes_with=side_effects,
+        clauses=tallied((solution.clauses[change], deployments) for solution, deployments in plans),
     )
 
 
 def _count_expected_values(check: Change, plans: Sequence[_CountedPlan]) -> ValueCounts:
     counts = Counter[Value | Absence]()
-    for way, deployments in plans:
-        for value in {way.choice[slot] for slot in way.changes[check]}:
+    for solution, deployments in plans:
+        for value in {solution.choice[fact_ref] for fact_ref in solution.changes[check]}:
             counts[value] += deployments
     return _rank_values(counts)
 
 
 def _count_side_effects(fields: Collection[str], plans: Sequence[_CountedPlan]) -> tuple[tuple[str, ValueCounts], ...]:
     counts: dict[str, Counter[Value | Absence]] = defaultdict(Counter)
-    for way, deployments in plans:
-        for slot in way.comes:
-            field, _ = slot
+    for solution, deployments in plans:
+        for fact_ref in solution.comes:
+            field, _ = fact_ref
             if field in fields:
-                counts[field][way.choice[slot]] += deployments
+                counts[field][solution.choice[fact_ref]] += deployments
     return tuple((field, _rank_values(counts[field])) for field in sorted(counts))
 
 

@@ -44,16 +44,16 @@ class Job(NamedTuple):
     all_keys: tuple[str, ...] = ()
     checks: tuple[str, ...] = ()
     checklists: tuple[StepSummary, ...] = ()
-    """The steps in order, each once for each of its sets of instructions. They have no result, which differs between systems."""
+    """The steps in order. A step appears again if its instructions differ between systems. Their resulting status is left out."""
     hosts: HostsShare | None = None
-    """For an upgrade of hosts: whom it concerns."""
+    """If the job upgrades hypervisor hosts: those hosts and their guests."""
     waiting: Groups = ()
     """The releases that hosts must have first, with the number of guests that wait for each."""
     short: tuple[str, ...] = ()
     """For the last upgrade of hosts: the support that still ends too early."""
 
 
-_Pairs = Sequence[tuple[Task, Configuration]]
+_TaskPairs = Sequence[tuple[Task, Configuration]]
 """Tasks, each with the configuration whose plan has it."""
 
 
@@ -67,17 +67,17 @@ def list_work(configurations: Iterable[Configuration]) -> tuple[Job, ...]:
     return _group_tasks([(task, configuration) for configuration in configurations for task in configuration.plan.work])
 
 
-def _group_tasks(pairs: _Pairs) -> tuple[Job, ...]:
+def _group_tasks(pairs: _TaskPairs) -> tuple[Job, ...]:
     pairs_by_job: dict[object, list[tuple[Task, Configuration]]] = {}
     # A job takes its date from its first task, so the earliest must come first.
     for task, configuration in sorted(pairs, key=lambda pair: (pair[0].by or "", pair[0].is_on_hosts_of_guest)):
         titles = tuple(step.title for step in task.steps)
         release_or_date = task.hosts.release if task.hosts else task.by
         pairs_by_job.setdefault((release_or_date, titles), []).append((task, configuration))
-    return tuple(map(_make_job, sorted(pairs_by_job.values(), key=_urgency)))
+    return tuple(map(_make_job, sorted(pairs_by_job.values(), key=_urgency_sort_key)))
 
 
-def _urgency(pairs: _Pairs) -> tuple[object, ...]:
+def _urgency_sort_key(pairs: _TaskPairs) -> tuple[object, ...]:
     """Return the sort key of a job: by date, then hosts first, fixes before routine work, the worst status, the most systems."""
     first_task, _ = pairs[0]
     # Guests wait for their hosts, and hosts get their upgrades in the order of the releases.
@@ -88,7 +88,7 @@ def _urgency(pairs: _Pairs) -> tuple[object, ...]:
     return first_task.by or "", hosts_first, is_routine, worst_status, -deployments, first_task.hours
 
 
-def _make_job(pairs: _Pairs) -> Job:
+def _make_job(pairs: _TaskPairs) -> Job:
     checks: list[str] = []
     instructions: list[str] = []
     all_keys: list[str] = []
@@ -124,7 +124,7 @@ def _make_job(pairs: _Pairs) -> Job:
     return _add_hosts(job, pairs) if first_task.hosts else job
 
 
-def _add_hosts(job: Job, pairs: _Pairs) -> Job:
+def _add_hosts(job: Job, pairs: _TaskPairs) -> Job:
     """Return the job for hosts with its guests, and with the one reason that most systems give for its date."""
     reasons = tallied((task.why[:1], configuration.deployments) for task, configuration in pairs if task.by == job.by)
     systems = [(task.hosts, configuration.deployments, configuration.keys) for task, configuration in pairs if task.hosts]
@@ -132,8 +132,8 @@ def _add_hosts(job: Job, pairs: _Pairs) -> Job:
     for task, configuration in pairs:
         if _is_last_on_hosts(task, configuration.plan) and configuration.plan.hosts_end_early:
             early_ends += configuration.plan.short
-    why = tuple((text, job.deployments) for text, _ in reasons[:1])
-    return job._replace(why=why, hosts=share_hosts(systems), short=tuple(dict.fromkeys(early_ends)))
+    main_reason = tuple((text, job.deployments) for text, _ in reasons[:1])
+    return job._replace(why=main_reason, hosts=share_hosts(systems), short=tuple(dict.fromkeys(early_ends)))
 
 
 def _is_last_on_hosts(task: Task, plan: ConfigurationPlan) -> bool:
@@ -141,7 +141,7 @@ def _is_last_on_hosts(task: Task, plan: ConfigurationPlan) -> bool:
     return not any(later.hosts for later in later_tasks)
 
 
-def _list_variants(pairs: _Pairs) -> Iterator[StepSummary]:
+def _list_variants(pairs: _TaskPairs) -> Iterator[StepSummary]:
     """Yield the steps of a job. Where the instructions differ, each heading says for which systems it is."""
     for same_step_of_each_task in zip(*(task.steps for task, _ in pairs), strict=True):
         variants: dict[object, tuple[StepSummary, list[Configuration]]] = {}
@@ -192,7 +192,7 @@ def without_plan(configurations: Iterable[Configuration]) -> dict[str, list[str]
 
 def tallied(texts: Iterable[tuple[Iterable[str], int]]) -> Groups:
     """Return each text with the number of deployments that it applies to, largest first."""
-    counted = Counter[str]()
+    counts = Counter[str]()
     for sentences, count in texts:
-        counted.update(dict.fromkeys(sentences, count))
-    return ranked(counted)
+        counts.update(dict.fromkeys(sentences, count))
+    return ranked(counts)

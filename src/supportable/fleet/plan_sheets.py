@@ -43,15 +43,15 @@ class PlannedSystem(NamedTuple):
 def add_plans(sheets: Sheets, planned: Sequence[PlannedSystem], jobs: Iterable[Job], today: str) -> None:
     """Give each system of filled sheets its steps and the day on which the first is due, and add the hosts and the budget."""
     checklists: dict[int, list[str]] = {}
-    for place, (plan, nodes) in enumerate(planned):
-        system = sheets.systems[place]
+    for index, (plan, nodes) in enumerate(planned):
+        system = sheets.systems[index]
         if system.row.group is Group.ACT_NOW:
             system = system._replace(deadline=today)
         if plan is not None:
             if id(plan) not in checklists:
                 checklists[id(plan)] = list(_list_instructions(plan))
             system = _add_plan(system, plan, nodes, today, checklists[id(plan)])
-        sheets.systems[place] = system
+        sheets.systems[index] = system
     sheets.hosts = list(_list_hosts_rows(jobs, today))
     sheets.budget = list_budget(zip(sheets.listed, (system.plan for system in planned), strict=True), today)
 
@@ -62,7 +62,7 @@ def _add_plan(system: SheetRow, plan: ConfigurationPlan, nodes: Sequence[str], t
     early_ends = [] if plan.hosts_end_early else _describe_early_ends(plan.short)
     if plan.tasks:
         deadline_task = _choose_task_for_deadline(system, plan)
-        on_hosts = _point_to_hosts(plan, are_hosts_first=deadline_task not in plan.own_work)
+        on_hosts = _refer_to_hosts_sheet(plan, are_hosts_first=deadline_task not in plan.own_work)
         fixes = [*on_hosts, *_describe_tasks(plan.own_work, nodes), *early_ends]
         if plan.leaves_problem and system.row.group in URGENT:
             # The steps may be years away, and be about another product.
@@ -83,38 +83,38 @@ def _choose_task_for_deadline(system: SheetRow, plan: ConfigurationPlan) -> Task
     A guest on Windows Server 2019 and vSphere 8.0 is Fine, and gets the end of Windows, although its hosts are due earlier.
     One on Windows Server 2016 and vSphere 7.0 is "Act now" because of its hosts, so it is due today.
     """
-    earliest = plan.tasks[0]
+    earliest_task = plan.tasks[0]
     if not plan.own_work:
-        return earliest
-    own = plan.own_work[0]
-    if system.row.group in URGENT and own.by != earliest.by:
-        return earliest
-    return own
+        return earliest_task
+    own_task = plan.own_work[0]
+    if system.row.group in URGENT and own_task.by != earliest_task.by:
+        return earliest_task
+    return own_task
 
 
 def _describe_early_ends(ends: Iterable[str]) -> list[str]:
     return [f"Support still ends early. {text}" for text in ends]
 
 
-def _point_to_hosts(plan: ConfigurationPlan, *, are_hosts_first: bool) -> list[str]:
-    """Return a guest's line on its hosts, if their upgrade is all that is due first, and no step of its own waits for it."""
+def _refer_to_hosts_sheet(plan: ConfigurationPlan, *, are_hosts_first: bool) -> list[str]:
+    """Return a line that refers a guest to the sheet of hosts, if their upgrade is due first and no step of its own says so."""
     if not plan.own_work:
         return [f"Only its hosts must change: {_SEE_HOSTS}."]
     if any(task.waits_for for task in plan.own_work):
         return []  # That task names the hosts itself.
     are_hosts_due_now = plan.work[0].by is None and plan.work[0] not in plan.own_work
     if are_hosts_first or are_hosts_due_now:
-        return [f"{_say_when(plan.work[0].by)} Its hosts must change: {_SEE_HOSTS}."]
+        return [f"{_describe_due_day(plan.work[0].by)} Its hosts must change: {_SEE_HOSTS}."]
     return []
 
 
-def _say_when(day: str | None) -> str:
+def _describe_due_day(day: str | None) -> str:
     return f"By {day_in_words(day)}:" if day else "Now:"
 
 
 def _describe_tasks(tasks: Iterable[Task], nodes: Sequence[str]) -> Iterator[str]:
     for task in tasks:
-        when = _say_when(task.by)
+        when = _describe_due_day(task.by)
         first, *others = (f"{step.title}." for step in task.steps)
         # Extended support must be arranged at once, whenever the rest of the task is due.
         if task.begins_with_extension:
@@ -122,8 +122,8 @@ def _describe_tasks(tasks: Iterable[Task], nodes: Sequence[str]) -> Iterator[str
             first, *others = others
         waiting = [f"Wait until its hosts have {task.waits_for} ({_SEE_HOSTS})."] if task.waits_for else []
         yield " ".join([when, *waiting, *task.checks, first])
-        if behind := named(own_name(node, nodes) for node in task.behind):
-            yield f"Nodes that are behind: {joined(behind)}."
+        if lagging_nodes := named(own_name(node, nodes) for node in task.behind):
+            yield f"Nodes that are behind: {joined(lagging_nodes)}."
         yield from (f"{when} {title}" for title in others)
 
 
@@ -143,6 +143,10 @@ def _list_hosts_rows(jobs: Iterable[Job], today: str) -> Iterator[HostsRow]:
     for job in jobs:
         if job.hosts is None or not job.hosts.guests:
             continue
-        fixes = [*(f"{_say_when(job.by)} {title}." for title in job.steps), *describe_waiting(job.hosts), *_describe_early_ends(job.short)]
+        fixes = [
+            *(f"{_describe_due_day(job.by)} {title}." for title in job.steps),
+            *describe_waiting(job.hosts),
+            *_describe_early_ends(job.short),
+        ]
         checklist = [line for step in job.checklists for line in (step.introduction, *step.label_lines())]
         yield HostsRow(job.hosts.release, job.hosts.guests, why(job), job.by or today, fixes, job.hosts.host_keys, checklist)

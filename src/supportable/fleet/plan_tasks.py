@@ -63,7 +63,7 @@ class Task(NamedTuple):
     checks: tuple[str, ...] = ()
     """What to make sure of first. Many tasks share these sentences, so a report has each once."""
     behind: tuple[str, ...] = ()
-    """If it finishes an upgrade: the nodes that are left, named by their position."""
+    """If some nodes already have the upgrade: the others, named by their position."""
     fixes_problem: bool = False
     """Whether it is due now because of a problem, and is no routine update."""
     hosts: OnHosts | None = None
@@ -88,10 +88,10 @@ class _Step(NamedTuple):
     summary: StepSummary
 
 
-def list_tasks(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
+def list_tasks(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, ...]:
     """Return a task for each phase."""
-    problems = [finding.text for finding in advice.before.findings]
-    return _join_urgent([_make_task(phase, steps, advice, problems) for phase, steps in _list_phases(advice, described)])
+    problems = [problem.text for problem in advice.before.findings]
+    return _join_urgent([_make_task(phase, steps, advice, problems) for phase, steps in _list_phases(advice, plan_summary)])
 
 
 def make_plain_step(title: str, how: str, *, impact: str) -> StepSummary:
@@ -100,19 +100,19 @@ def make_plain_step(title: str, how: str, *, impact: str) -> StepSummary:
     return step._replace(heading=f"{title}.", reason=how)
 
 
-def list_work(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
+def list_work(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, ...]:
     """Return the tasks for people. If support ends before the work can be finished, the first step is to buy extended support."""
     if _has_separate_work_on_hosts(advice):
-        tasks = list(_split_off_hosts(advice, described))
+        tasks = list(_split_off_hosts(advice, plan_summary))
     else:
-        tasks = list(list_tasks(advice, described))
+        tasks = list(list_tasks(advice, plan_summary))
     if not advice.short_time:
         return tuple(tasks)
     # With weeks left for Windows Server 2016: "Arrange Extended Security Updates for Windows Server 2016", and then migrate.
     offers = [offer for offer in advice.offers if advice.short_time.needs(offer)]
     first_own_index = next((index for index, task in enumerate(tasks) if task.hosts is None), None)
     if offers and first_own_index is not None:
-        purchase = make_plain_step(printable(f"Arrange {name_offers(offers)}"), " ".join(described.urgent), impact="none")
+        purchase = make_plain_step(printable(f"Arrange {name_offers(offers)}"), " ".join(plan_summary.urgent), impact="none")
         first = tasks[first_own_index]
         moves = (*(Move(printable(offer.product), printable(offer.name), is_extension=True) for offer in offers), *first.moves)
         tasks[first_own_index] = first._replace(steps=(purchase, *first.steps), begins_with_extension=True, moves=moves)
@@ -135,19 +135,19 @@ def _has_separate_work_on_hosts(advice: Advice) -> bool:
     return _is_guest(advice.start) or all(scheduled.hosts for scheduled in steps)
 
 
-def _split_off_hosts(advice: Advice, described: PlanSummary) -> tuple[Task, ...]:
+def _split_off_hosts(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, ...]:
     """Return a task for each upgrade of the hosts, and one for the rest of each phase."""
     host_steps = [scheduled for scheduled in _list_scheduled_steps(advice) if scheduled.hosts]
     is_guest = _is_guest(advice.start)
     clauses_fixed_on_hosts = {rule.clause.id for scheduled in host_steps for rule in scheduled.step.needed}
     # These two describe the hosts at the current step of the plan. Each upgrade of the hosts updates them.
     host_release = _name_present_release(host_steps[0], advice.start)
-    host_problems = [finding.text for finding in _list_problems_of_hosts(advice.before) if finding.clause in clauses_fixed_on_hosts]
-    own_problems = [finding.text for finding in advice.before.findings if finding.text not in host_problems]
+    host_problems = [problem.text for problem in _list_problems_of_hosts(advice.before) if problem.clause in clauses_fixed_on_hosts]
+    own_problems = [problem.text for problem in advice.before.findings if problem.text not in host_problems]
 
     host_tasks: list[Task] = []
     own_tasks: list[Task] = []
-    for phase, steps in _list_phases(advice, described):
+    for phase, steps in _list_phases(advice, plan_summary):
         own_steps, waits_for = [], ""
         for step in steps:
             if step.scheduled.hosts:
@@ -157,7 +157,7 @@ def _split_off_hosts(advice: Advice, described: PlanSummary) -> tuple[Task, ...]
                 host_tasks.append(task._replace(hosts=OnHosts(host_release, is_guest), hours=hours))
                 # From vSphere 6.5, the first step reaches 7.0. That has ended too, which is the reason for the second.
                 host_release = _name_reached_release(step.scheduled)
-                host_problems = [finding.text for finding in _list_problems_of_hosts(step.scheduled.after)] or host_problems
+                host_problems = [problem.text for problem in _list_problems_of_hosts(step.scheduled.after)] or host_problems
             else:
                 own_steps.append(step)
                 if host_tasks and _must_wait_for(host_tasks[-1], step, phase):
@@ -199,7 +199,7 @@ def is_end_of_hosts(day: str, answer: Answer) -> bool:
 def _list_problems_of_hosts(answer: Answer | None) -> list[Problem]:
     if answer is None:
         return []
-    return [finding for finding in answer.findings if not host_fields().isdisjoint(finding.fields)]
+    return [problem for problem in answer.findings if not host_fields().isdisjoint(problem.fields)]
 
 
 def _name_release(field: str, facts: Known) -> str:
@@ -215,14 +215,14 @@ def _name_present_release(first: ScheduledStep, start: Deployment) -> str:
     return min(names, default="an unknown release")
 
 
-def _list_phases(advice: Advice, described: PlanSummary) -> Iterator[tuple[Phase, list[_Step]]]:
-    for phase, summary in zip(advice.phases or advice.meanwhile, described.phases or described.meanwhile, strict=False):
+def _list_phases(advice: Advice, plan_summary: PlanSummary) -> Iterator[tuple[Phase, list[_Step]]]:
+    for phase, summary in zip(advice.phases or advice.meanwhile, plan_summary.phases or plan_summary.meanwhile, strict=False):
         first, *others = summary.steps
         if phase.finishes:
             # The phase finishes an upgrade that some nodes already have. A fleet's report has no heading for a phase in which
             # to say so, and therefore the first step does.
-            finishing = describe_finishing(phase.finishes, advice.start)
-            first = first._replace(title=f"{finishing}. {first.title}", heading=f"{finishing}. {first.heading}")
+            leftover_note = describe_finishing(phase.finishes, advice.start)
+            first = first._replace(title=f"{leftover_note}. {first.title}", heading=f"{leftover_note}. {first.heading}")
         yield phase, list(map(_Step, phase.steps, (first, *others)))
 
 
@@ -234,7 +234,7 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
     else:
         when = f" on {day_in_words(phase.ends)}" if phase.ends else ""
         reasons = [f"{sentence(phase.because)}{when}."]
-    behind = phase.finishes.behind if phase.finishes else ()
+    lagging_nodes = phase.finishes.behind if phase.finishes else ()
     checks = (_CHECK_HOST,) if _needs_host_check(steps, advice.start) else ()
     hours = sum(_count_hours(step.scheduled, advice) for step in steps)
     return Task(
@@ -242,7 +242,7 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
         why=tuple(dict.fromkeys(map(printable, reasons))),
         steps=tuple(step.summary for step in steps),
         fixes_problem=phase.by is None and bool(problems),
-        behind=behind,
+        behind=lagging_nodes,
         checks=checks,
         hours=hours,
         moves=_join_moves(move for step in steps if (move := _find_move(step.scheduled, advice))),
@@ -268,7 +268,7 @@ def _find_move(scheduled: ScheduledStep, advice: Advice) -> Move | None:
 
 
 def _join_moves(moves: Iterable[Move]) -> tuple[Move, ...]:
-    """Make one move of those that lead from one to the next."""
+    """Join consecutive moves: A to B and B to C become A to C."""
     product_by_target: dict[str, list[str]] = {}
     for move in moves:
         product_by_target.setdefault(move.target, []).extend(product_by_target.pop(move.product, [move.product]))
@@ -296,8 +296,8 @@ def _join_urgent(tasks: Sequence[Task]) -> tuple[Task, ...]:
         waits_for = task.waits_for or waits_for
     hours = sum(task.hours for task in urgent)
     moves = _join_moves(move for task in urgent for move in task.moves)
-    now = urgent[0]._replace(steps=tuple(steps), hours=hours, waits_for=waits_for, checks=tuple(dict.fromkeys(checks)), moves=moves)
-    return (now, *(task for task in tasks if task.by is not None))
+    joined_task = urgent[0]._replace(steps=tuple(steps), hours=hours, waits_for=waits_for, checks=tuple(dict.fromkeys(checks)), moves=moves)
+    return (joined_task, *(task for task in tasks if task.by is not None))
 
 
 def _needs_host_check(steps: Sequence[_Step], start: Deployment) -> bool:

@@ -59,23 +59,23 @@ def check_rollout(question: FleetQuestion, changes: Sequence[str], on_progress: 
     systems: dict[Outcome, list[str]] = {}
     errors: list[UsageError] = []
     notes: list[str] = []
-    asked = question.question(cache)
+    query = question.question(cache)
     with opened_fleet(question) as (fleet, _):
         packs_on = lru_cache(compiled_packs)
         for number, row in enumerate(_list_rows(fleet)):
-            facts = _without_names(row)
-            if facts not in outcomes:
+            row_signature = _signature_without_names(row)
+            if row_signature not in outcomes:
                 on_progress(number)
-                stated = derive(doubted_deployment(row, Source(question.inventory)))
-                deployment = assume_single_server(stated)
-                if deployment is not stated:
+                stated_deployment = derive(doubted_deployment(row, Source(question.inventory)))
+                deployment = assume_single_server(stated_deployment)
+                if deployment is not stated_deployment:
                     notes = [_SINGLE_SERVERS]
                 try:
-                    outcomes[facts] = _check_system(deployment, changes, asked, lambda query, _: packs_on(query))
+                    outcomes[row_signature] = _check_system(deployment, changes, query, lambda query, _: packs_on(query))
                 except UsageError as error:
                     errors.append(error)
-                    outcomes[facts] = Outcome(Effect.UNKNOWN, f"Unknown: {error.message}")
-            systems.setdefault(outcomes[facts], []).append(str(row[KEY]))
+                    outcomes[row_signature] = Outcome(Effect.UNKNOWN, f"Unknown: {error.message}")
+            systems.setdefault(outcomes[row_signature], []).append(str(row[KEY]))
         if errors and len(errors) == len(outcomes):
             raise errors[0]
         report = fleet.report()
@@ -87,7 +87,7 @@ def _list_rows(fleet: Any) -> Iterator[dict[str, Any]]:
         yield from batch.to_pylist()
 
 
-def _without_names(row: Mapping[str, Any]) -> str:
+def _signature_without_names(row: Mapping[str, Any]) -> str:
     """Return a text that is equal for rows that differ only in their key and the names of their nodes."""
     nodes = [{**node, "name": None} for node in row.get("nodes") or ()]
     return repr({**row, KEY: None, "nodes": nodes})
@@ -96,10 +96,10 @@ def _without_names(row: Mapping[str, Any]) -> str:
 def _check_system(deployment: Deployment, changes: Sequence[str], question: PolicyQuery, packs_for: PacksFor) -> Outcome:
     """Return the outcome of the changes that concern a system: a rollout neither replaces a product nor goes back to an earlier release."""
     applicable: list[str] = []
-    current, reading = deployment, Reading(deployment, (), ())
-    for words in changes:
+    current, reading = deployment, Reading(deployment, read=(), unread=())
+    for change_text in changes:
         try:
-            after, _, upgrades, _ = make_changes(current, [words], Checker(reading, question, packs_for))
+            after, _, upgrades, _ = make_changes(current, [change_text], Checker(reading, question, packs_for))
         except NotOffered:
             continue
         if any(upgrade.field == upgrade.part.product and upgrade.has_unknown_start for upgrade in upgrades):
@@ -107,8 +107,8 @@ def _check_system(deployment: Deployment, changes: Sequence[str], question: Poli
         has_real_upgrade = any(not upgrade.replaces_product and not upgrade.goes_back for upgrade in upgrades)
         if has_real_upgrade or not upgrades:
             current = after
-            applicable.append(words)
+            applicable.append(change_text)
     if not applicable:
-        return Outcome(None)
-    checked = compare(reading, applicable, question, packs_for, with_plan=False)
-    return Outcome(checked.effect, checked.headline, objections(checked.comparison))
+        return Outcome(effect=None)
+    change_check = compare(reading, applicable, question, packs_for, with_plan=False)
+    return Outcome(change_check.effect, change_check.headline, objections(change_check.comparison))

@@ -1,7 +1,7 @@
 """Gives each normalised row of a fleet the answer that `check` would give, in this process, a worker process or a Spark executor.
 
 A row is a dictionary such as `{"key": "db1", "cluster.name": "moss"}` (see `rows.py`). A *pack* is a set of one vendor's rules. Most packs
-cannot apply to a given row, and a few quick tests (the packs' *heads*) show which. These are replaced by placeholders, to save time.
+cannot apply to a given row, and a few quick tests (*prechecks*) show which. These are replaced by placeholders, to save time.
 """
 
 from __future__ import annotations
@@ -34,9 +34,9 @@ class RowAnswerer:
         """
         self._packs, self._as_of = packs, as_of
         self.names_releases, self._needs_rows = names_releases, needs_rows
-        self._heads = heads_of([pack.pack for pack in packs])
-        self._placeholders = [self._heads.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
-        self._memory = SharedCache()
+        self._prechecks = heads_of([pack.pack for pack in packs])
+        self._placeholders = [self._prechecks.skipped(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
+        self._shared_cache = SharedCache()
         self._packs_by_outcomes: dict[bytes, list[Compiled]] = {}
 
     def answers(self, rows: Rows) -> list[Answer]:
@@ -49,24 +49,24 @@ class RowAnswerer:
         return PortableAnswerer(vocabulary.added_vocabularies(), packs, self._as_of, self.names_releases, self._needs_rows)
 
     def _answer(self, deployment: Deployment) -> Answer:
-        if self._memory.full:
-            self._memory, self._packs_by_outcomes = SharedCache(), {}
+        if self._shared_cache.full:
+            self._shared_cache, self._packs_by_outcomes = SharedCache(), {}
         deployment = derive(deployment)
         packs = self._packs_for(deployment)
-        context_for = partial(context_among_many, packs=packs, memory=self._memory)
+        context_for = partial(context_among_many, packs=packs, memory=self._shared_cache)
         # Rows without programs all differ in their facts.
-        sharing = tuple(packs) if deployment.programs else None
+        sharing_key = tuple(packs) if deployment.programs else None
         answer = answer_in_context(
-            deployment, context_for, as_of=self._as_of, names_releases=self.names_releases, needs_rows=self._needs_rows, sharing=sharing
+            deployment, context_for, as_of=self._as_of, names_releases=self.names_releases, needs_rows=self._needs_rows, sharing=sharing_key
         )
         return answer._replace(typed_words=answer.typed_words._replace(understood=()))  # No report of a fleet shows that.
 
     def _packs_for(self, deployment: Deployment) -> list[Compiled]:
         """Return the packs, with a placeholder for each in which no clause can apply, as in `check`."""
         values, listings = facts_for_selection(deployment)
-        outcomes = bytes(self._heads.questions.run(values, listings).outcomes)
+        outcomes = bytes(self._prechecks.questions.run(values, listings).outcomes)
         if outcomes not in self._packs_by_outcomes:
-            choices = zip(self._packs, self._placeholders, self._heads.silent(values, listings), strict=True)
+            choices = zip(self._packs, self._placeholders, self._prechecks.silent(values, listings), strict=True)
             self._packs_by_outcomes[outcomes] = [placeholder if cannot_apply else pack for pack, placeholder, cannot_apply in choices]
         return self._packs_by_outcomes[outcomes]
 

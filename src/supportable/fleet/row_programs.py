@@ -26,18 +26,18 @@ def with_row_programs(deployment: Deployment, programs: Sequence[Program]) -> De
     """Return the deployment of a row with its programs, and with the likeliest of them as the main application."""
     if not programs:
         return deployment
-    of_machines = [program for program in programs if is_about_machine(program)]
-    applications = [program for program in programs if program not in of_machines and not _is_vaguer(program, programs)]
+    machine_programs = [program for program in programs if is_about_machine(program)]
+    applications = [program for program in programs if program not in machine_programs and not _is_vaguer(program, programs)]
     deployment = with_likeliest_main(_name_unknown_application(deployment.with_programs(applications)))
     if PRODUCT not in deployment.facts and (SERVICE in deployment.values or len(deployment.nodes) > 1):
         deployment = _choose_installed_application(deployment)
-    for program in of_machines:
-        deployment = _add_to_machines(program, of_machines, deployment)
+    for program in machine_programs:
+        deployment = _add_to_machines(program, machine_programs, deployment)
     return deployment
 
 
 def is_about_machine(program: Program) -> bool:
-    """Whether a program that runs is a release, but not just that of one application: `CentOS 7`, `ESXi 6.7`."""
+    """Whether a running program names an operating system or a hypervisor, and no application: `CentOS 7`, `ESXi 6.7`."""
     return program.presence is Presence.RUNNING and not read_program(program) and bool(read_release_name(program.full_name))
 
 
@@ -48,8 +48,8 @@ def _is_vaguer(program: Program, programs: Sequence[Program]) -> bool:
 
 
 def _name_unknown_application(deployment: Deployment) -> Deployment:
-    """Where the cell of the application gave no fact, let an unknown program stand for it, unless a known one can."""
-    is_quoted = any(words.field == PRODUCT for words in deployment.words)
+    """If the application cell was not recognised, quote the first unknown program as the application, unless a known one runs."""
+    is_quoted = any(phrase.field == PRODUCT for phrase in deployment.words)
     if not isinstance(deployment.facts.get(PRODUCT), Unknown) or is_quoted:
         return deployment
     running = deployment.list_running_programs()
@@ -59,30 +59,32 @@ def _name_unknown_application(deployment: Deployment) -> Deployment:
     if RELEASE in deployment.values or any(read_program(program) and not program.node for program in running):
         return deployment.without([PRODUCT])
     main = unknown[0]
-    words = Interpretation(main.full_name, "", (), main.source, field=PRODUCT)
-    named = deployment.with_own_facts({**deployment.facts, PRODUCT: Unknown(UNRECOGNISED, (main.source,))})
-    return named.with_words((*deployment.words, words)).with_programs(program for program in deployment.programs if program != main)
+    phrase = Interpretation(main.full_name, "", (), main.source, field=PRODUCT)
+    with_unknown_product = deployment.with_own_facts({**deployment.facts, PRODUCT: Unknown(UNRECOGNISED, (main.source,))})
+    return with_unknown_product.with_words((*deployment.words, phrase)).with_programs(
+        program for program in deployment.programs if program != main
+    )
 
 
 def _choose_installed_application(cluster: Deployment) -> Deployment:
     """Take a server that is installed on all nodes for the application of their cluster, so that its rules on clusters apply."""
     installed = [program for program in cluster.programs if program.presence is Presence.INSTALLED and read_program(program)]
     as_running = {program._replace(presence=Presence.RUNNING): program for program in installed}
-    chosen = with_likeliest_main(cluster.with_programs(as_running))
+    with_main = with_likeliest_main(cluster.with_programs(as_running))
     others = [program for program in cluster.programs if program not in installed]
-    return chosen.with_programs([*others, *(as_running[program] for program in chosen.programs)])
+    return with_main.with_programs([*others, *(as_running[program] for program in with_main.programs)])
 
 
-def _add_to_machines(program: Program, all_such: Sequence[Program], deployment: Deployment) -> Deployment:
+def _add_to_machines(program: Program, machine_programs: Sequence[Program], deployment: Deployment) -> Deployment:
     """Return the deployment with an operating system or a hypervisor as facts of its nodes, or else as a mention."""
     facts = _read_for_machines(program, deployment)
     # Two cells may name different operating systems.
-    has_rival = any(_read_for_machines(other, deployment).keys() & facts.keys() for other in all_such if other.name != program.name)
+    has_rival = any(_read_for_machines(other, deployment).keys() & facts.keys() for other in machine_programs if other.name != program.name)
     if not facts or has_rival:
         return deployment.with_programs((*deployment.programs, program._replace(presence=Presence.MENTIONED)))
-    known = {field: fact_for(value, program.source) for field, value in facts.items()}
+    new_facts = {field: fact_for(value, program.source) for field, value in facts.items()}
     nodes = deployment.nodes or [item_of(deployment.name, {})]
-    return deployment.with_nodes([node.with_facts({**known, **node.facts}) for node in nodes])
+    return deployment.with_nodes([node.with_facts({**new_facts, **node.facts}) for node in nodes])
 
 
 def _read_for_machines(program: Program, deployment: Deployment) -> Facts:

@@ -75,16 +75,16 @@ LABEL_SUFFIX = "|label"
 """Ends the name of a column that is only passed on, such as the customer. The first such column is the owner."""
 CONFIGURED_MARK = f"{SYSTEM}!configured"
 INFERRED_MARK = f"{SERVICE}!inferred"
-_ASSUMED = f"{SYSTEM}!assumed:"
-_PROGRAM = "program:"
-_STORED_INSTANCE = f"{RELEASE}!instance:"
-_STORED_MENTION = f"{RELEASE}!mentioned:"
+_ASSUMED_PREFIX = f"{SYSTEM}!assumed:"
+_PROGRAM_PREFIX = "program:"
+_OLD_INSTANCE_PREFIX = f"{RELEASE}!instance:"
+_OLD_MENTION_PREFIX = f"{RELEASE}!mentioned:"
 INVENTORY = Source("inventory")
 """The source of what a row says, until its file and line are known."""
 _PRESENCES = {presence.value: presence for presence in Presence}
 INSTANCE_FIELDS = (PRODUCT, *VERSION_ON_NODE, EDITION)
-_OF_PLATFORM = (VIRTUAL, HYPERVISOR, HYPERVISOR_VERSION, CLOUD)
-_CONFIGURED = "the release comes only from the virtual machine's settings"
+_PLATFORM_FIELDS = (VIRTUAL, HYPERVISOR, HYPERVISOR_VERSION, CLOUD)
+_CONFIGURED_WARNING = "the release comes only from the virtual machine's settings"
 
 
 def absent_column(field: str) -> str:
@@ -113,12 +113,12 @@ def unread_mark(field: str, text: str, choices: str = "") -> str:
 
 def assumed_mark(assumption: str) -> str:
     """Return the `|doubts` entry for what was assumed to read the name of an operating system."""
-    return _ASSUMED + quote(assumption, safe="")
+    return _ASSUMED_PREFIX + quote(assumption, safe="")
 
 
 def assumption_in(mark: str) -> str | None:
     """Return the assumption that a `|doubts` entry holds, if any."""
-    return unquote(mark.removeprefix(_ASSUMED)) if mark.startswith(_ASSUMED) else None
+    return unquote(mark.removeprefix(_ASSUMED_PREFIX)) if mark.startswith(_ASSUMED_PREFIX) else None
 
 
 def program_mark(name: str, presence: Presence = Presence.RUNNING, *, version: str = "", node: str = "", column: str = "") -> str:
@@ -127,7 +127,7 @@ def program_mark(name: str, presence: Presence = Presence.RUNNING, *, version: s
     >>> program_mark("MySQL 8.0", Presence.MENTIONED, column="Role, use")
     'program:MySQL%208.0,,mentioned,,Role%2C%20use'
     """
-    return _PROGRAM + ",".join(quote(part, safe="") for part in (name, version, presence.value, node, column))
+    return _PROGRAM_PREFIX + ",".join(quote(part, safe="") for part in (name, version, presence.value, node, column))
 
 
 def list_programs(doubts: str, source: Source = INVENTORY) -> list[Program]:
@@ -139,15 +139,15 @@ def list_programs(doubts: str, source: Source = INVENTORY) -> list[Program]:
 @partial(per_catalogue, maxsize=1 << 16)
 def _parse_program(mark: str) -> Program | None:
     """Return the program of a mark; `None` if the mark is of another kind."""
-    if mark.startswith(_PROGRAM):
+    if mark.startswith(_PROGRAM_PREFIX):
         # In a file that another tool wrote, a part may be missing or misspelt. The program then counts as running.
-        name, version, presence, node, column, *_ = map(unquote, f"{mark.removeprefix(_PROGRAM)},,,,".split(","))
+        name, version, presence, node, column, *_ = map(unquote, f"{mark.removeprefix(_PROGRAM_PREFIX)},,,,".split(","))
         return Program(name, INVENTORY, _PRESENCES.get(presence, Presence.RUNNING), version, node, column) if name else None
-    if mark.startswith(_STORED_MENTION):
-        name, column, alone, *_ = map(unquote, f"{mark.removeprefix(_STORED_MENTION)},,".split(","))
+    if mark.startswith(_OLD_MENTION_PREFIX):
+        name, column, alone, *_ = map(unquote, f"{mark.removeprefix(_OLD_MENTION_PREFIX)},,".split(","))
         return Program(name, INVENTORY, Presence.RUNNING if alone else Presence.MENTIONED, column=column)
-    if mark.startswith(_STORED_INSTANCE):
-        pairs = (pair.partition(":") for pair in mark.removeprefix(_STORED_INSTANCE).split(","))
+    if mark.startswith(_OLD_INSTANCE_PREFIX):
+        pairs = (pair.partition(":") for pair in mark.removeprefix(_OLD_INSTANCE_PREFIX).split(","))
         with suppress(ValueError, KeyError):  # A release of a pack that is no longer there stays in doubt.
             return write_program({field: FIELDS[field].parse(unquote(text)) for field, _, text in pairs}, INVENTORY)
     if mark.count("?") == 2 and mark.endswith("?"):
@@ -161,8 +161,8 @@ def _parse_program(mark: str) -> Program | None:
 
 def list_releases(doubts: str) -> list[Facts]:
     """Return the facts of each application's release that runs or is installed, according to `|doubts`."""
-    present = [read_program(program) for program in list_programs(doubts) if program.presence is not Presence.MENTIONED]
-    return [facts for facts in present if RELEASE in facts]
+    release_facts = [read_program(program) for program in list_programs(doubts) if program.presence is not Presence.MENTIONED]
+    return [facts for facts in release_facts if RELEASE in facts]
 
 
 def disputed_mark(field: str, value: Value) -> str:
@@ -276,7 +276,7 @@ def _with_unknown_facts(deployment: Deployment, marks: Sequence[str], origin: So
 def _reason_for_doubt(field: str, marks: Sequence[str], origin: Source) -> str:
     unread = {mark.partition("?")[0] for mark in marks if "?" in mark}
     # One cell gives all fields of the platform.
-    if field in unread or (field in _OF_PLATFORM and not unread.isdisjoint(_OF_PLATFORM)):
+    if field in unread or (field in _PLATFORM_FIELDS and not unread.isdisjoint(_PLATFORM_FIELDS)):
         return UNRECOGNISED
     prefix = disputed_mark(field, "")
     releases = [unquote(mark.removeprefix(prefix)) for mark in marks if mark.startswith(prefix)]
@@ -308,7 +308,7 @@ def _list_interpretations(marks: Sequence[str], deployment: Deployment, source: 
             field, text, choices = map(unquote, mark.split("?"))
             yield Interpretation(text, choices, (), source, field=field)
         elif mark == CONFIGURED_MARK:
-            yield from _warn_of_releases(deployment, _CONFIGURED, source)
+            yield from _warn_of_releases(deployment, _CONFIGURED_WARNING, source)
         elif assumption := assumption_in(mark):
             yield from _warn_of_releases(deployment, f"assumed: {assumption}", source)
         elif mark == INFERRED_MARK and SERVICE in deployment.values:

@@ -76,8 +76,8 @@ class NameCollector:
 
 def _list_texts(column: Any) -> list[str]:
     texts = column.cast("string").fill_null("").to_pylist()
-    cleaned = {text: redact(text) for text in set(texts)}
-    return [cleaned[text] for text in texts]
+    redacted_by_text = {text: redact(text) for text in set(texts)}
+    return [redacted_by_text[text] for text in texts]
 
 
 def list_machines(batch: Any) -> list[list[str]]:

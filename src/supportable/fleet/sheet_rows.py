@@ -31,10 +31,10 @@ def list_sheet_rows(systems: Iterable[ListedSystem]) -> list[SheetRow]:
     for system in systems:
         if id(system.answer) not in by_answer:
             by_answer[id(system.answer)] = _describe_answer(system.answer)
-        shared = by_answer[id(system.answer)]
-        exceptions = (*(f"{problem} {note}" for problem, note in system.accepted.items()), *shared.exceptions)
-        named = shared._replace(system=system.name, owner=system.owner, machines=system.machines, labels=system.labels)
-        rows.append(named._replace(exceptions=exceptions))
+        answer_row = by_answer[id(system.answer)]
+        exceptions = (*(f"{problem} {note}" for problem, note in system.accepted.items()), *answer_row.exceptions)
+        system_row = answer_row._replace(system=system.name, owner=system.owner, machines=system.machines, labels=system.labels)
+        rows.append(system_row._replace(exceptions=exceptions))
     return rows
 
 
@@ -42,7 +42,7 @@ def _describe_answer(answer: Answer) -> SheetRow:
     row = make_row(answer)
     products = list(dict.fromkeys(product.product for product in answer.stack if not product.is_only_mentioned))
     waivers = [check.text for check in answer.fine if check.by_waiver]
-    return SheetRow("", "", row, row.day, list_fixes(answer), products=products, exceptions=waivers)
+    return SheetRow(system="", owner="", row=row, deadline=row.day, fixes=list_fixes(answer), products=products, exceptions=waivers)
 
 
 def list_fixes(answer: Answer) -> list[str]:

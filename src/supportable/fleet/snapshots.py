@@ -48,7 +48,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
     index_by_version: dict[_ClauseVersion, int] = {}
     clauses: list[Clause] = []
     original_ids: list[str] = []
-    notes = set()
+    tier_only_indices = set()
     indices_by_moment: list[tuple[int, ...]] = []
     # Only a shortcut: most moments share the same clause objects, whose conditions need not be compared again.
     seen_clauses: dict[tuple[str, str], _SeenClause] = {}
@@ -59,9 +59,9 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
             for clause in pack.clauses:
                 if clause.kind != "requirement" or clause.caps is None:
                     continue
-                seen = seen_clauses.get((pack.id, clause.id))
-                if seen is not None and seen.clause is clause and seen.tiers is pack.tiers:
-                    indices.append(seen.place)
+                seen_clause = seen_clauses.get((pack.id, clause.id))
+                if seen_clause is not None and seen_clause.clause is clause and seen_clause.tiers is pack.tiers:
+                    indices.append(seen_clause.place)
                     continue
 
                 # A matrix may change while its clause does not. Naming its version in the conditions makes such clauses differ.
@@ -79,7 +79,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
                     original_ids.append(clause.id)
                 lowers_only_tier = level is Level.FULL and pack.tier_rank(clause.caps) > 0
                 if lowers_only_tier:
-                    notes.add(index)
+                    tier_only_indices.add(index)
                 if not new_matrix_names:  # The shortcut would miss a changed matrix.
                     seen_clauses[pack.id, clause.id] = _SeenClause(clause, pack.tiers, index)
                 indices.append(index)
@@ -95,7 +95,7 @@ def join(issuer: str, moments: Sequence[Sequence[Pack]]) -> MergedPack:
         clauses=tuple(clauses),
         matrices=merged_matrices,
     )
-    return MergedPack(merged, tuple(original_ids), tuple(indices_by_moment), frozenset(notes))
+    return MergedPack(merged, tuple(original_ids), tuple(indices_by_moment), frozenset(tier_only_indices))
 
 
 def _register_matrix(matrix: Matrix, matrices: dict[Matrix, str]) -> str:

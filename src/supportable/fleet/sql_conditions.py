@@ -68,7 +68,7 @@ class Columns(NamedTuple):
     items: Mapping[str, frozenset[str]]
 
 
-class _Place(NamedTuple):
+class _BitPosition(NamedTuple):
     """The location of an item field's code in the item's words: the word, the first bit and the number of bits."""
 
     word: int
@@ -121,7 +121,7 @@ class Conditions:
         self.columns = columns
         self.matrices = {matrix.id: matrix for matrix in matrices}
         # For each field: its classes, and the truth of each test for each class.
-        self.classes = classes_read(_distinct(roots), self.matrices)
+        self.classes = classes_read(_list_distinct_conditions(roots), self.matrices)
         self.item_bits = _pack_item_fields(self.classes, columns)
         self.listing_numbers = {listing: number for number, listing in enumerate(_find_listings(roots))}
         whole_fields = [field for field in self.classes if FIELDS[field].listing is None]
@@ -154,7 +154,7 @@ class Conditions:
         for field, name in self.code_columns.items():
             if field in self.sort_key_columns:
                 sort_keys[self.sort_key_columns[field]] = partial(self._write_sort_key, field)
-            class_codes[name] = partial(self._whole_code, field)
+            class_codes[name] = partial(self._write_deployment_code, field)
         for listing, number in self.listing_numbers.items():
             class_codes[f"n{number}"] = partial(self._write_size, listing)
             class_codes[f"w{number}"] = partial(self._write_complete, listing)
@@ -174,11 +174,11 @@ class Conditions:
         """
         uses: Counter[Condition] = Counter(roots)
         within_item_tests: set[Condition] = set()
-        distinct = _distinct(roots)
+        distinct = _list_distinct_conditions(roots)
         for condition in distinct:
             uses.update(parts_of(condition))
             if isinstance(condition, (Every, Some)):
-                within_item_tests.update(self._whole_parts(condition.part))
+                within_item_tests.update(self._list_deployment_parts(condition.part))
 
         names: dict[Condition, str] = {}
         stages: list[list[Condition]] = []
@@ -189,7 +189,7 @@ class Conditions:
             stage = max((first_stage[part] for part in parts_of(condition)), default=0)
             depth = max((depths[part] for part in parts_of(condition)), default=0) + 1
             # A test of one field is a single lookup, and a condition on an item has no single truth for the row.
-            can_be_column = not isinstance(condition, (Is, Order, Present, Always)) and self._is_whole(condition)
+            can_be_column = not isinstance(condition, (Is, Order, Present, Always)) and self._is_about_deployment(condition)
             needs_column = uses[condition] > 1 or condition in within_item_tests or depth > _DEPTH_MAX
             if can_be_column and needs_column:
                 names[condition] = f"c{len(names)}"
@@ -201,7 +201,7 @@ class Conditions:
                 first_stage[condition], depths[condition] = stage, depth
         return names, stages
 
-    def _is_whole(self, condition: Condition) -> bool:
+    def _is_about_deployment(self, condition: Condition) -> bool:
         """Whether a condition concerns the whole deployment, wherever it appears."""
         match condition:
             case Is(field) | Order(field) | Present(field):
@@ -209,30 +209,30 @@ class Conditions:
             case InMatrix(name):
                 return all(FIELDS[column].listing is None for column in self.matrices[name].columns)
             case All(parts) | Any(parts):
-                return all(map(self._is_whole, parts))
+                return all(map(self._is_about_deployment, parts))
             case Not(part):
-                return self._is_whole(part)
+                return self._is_about_deployment(part)
             case _:
                 return True  # `Every`, `Some`, `Count` and `Same` are about a listing as a whole, and `Always` is a constant.
 
-    def _whole_parts(self, condition: Condition) -> list[Condition]:
+    def _list_deployment_parts(self, condition: Condition) -> list[Condition]:
         """Return the largest parts of a condition that do not depend on an item."""
-        if self._is_whole(condition):
+        if self._is_about_deployment(condition):
             return [condition]
-        return [inner for part in parts_of(condition) for inner in self._whole_parts(part)]
+        return [inner for part in parts_of(condition) for inner in self._list_deployment_parts(part)]
 
     # Class codes of values
 
     def _write_sort_key(self, field: str) -> str:
         return sql_syntax.version(self.read(field))
 
-    def _whole_code(self, field: str) -> str:
+    def _write_deployment_code(self, field: str) -> str:
         value = self.read(field) if field in self.columns.whole else None
         absent = self.read(absent_column(field)) if absent_column(field) in self.columns.whole else None
         order = self.read(self.sort_key_columns[field]) if field in self.sort_key_columns else value
         return class_code(self.classes[field], value, absent, order)
 
-    def _item_code(self, field: str) -> str:
+    def _write_item_code(self, field: str) -> str:
         members = self.columns.items[FIELDS[field].listing or ""]
         value = sql_syntax.member("item", field) if field in members else None
         absent = sql_syntax.member("item", absent_column(field)) if absent_column(field) in members else None
@@ -245,7 +245,7 @@ class Conditions:
         words: dict[int, list[str]] = {}
         for field, place in self.item_bits.items():
             if FIELDS[field].listing == listing:
-                words.setdefault(place.word, []).append(f"({self._item_code(field)}) * {1 << place.first}")
+                words.setdefault(place.word, []).append(f"({self._write_item_code(field)}) * {1 << place.first}")
         sums = [" + ".join(terms) for terms in words.values()]
         body = sums[0] if len(sums) == 1 else sql_syntax.struct_of({f"w{word}": text for word, text in zip(words, sums, strict=True)})
         return sql_syntax.map_items(self.read(listing), "item", body)
@@ -286,20 +286,20 @@ class Conditions:
                 complete = self._read_complete(inner_listing)
                 further_items = f"CASE WHEN {complete} THEN 2 ELSE 1 END"
                 no_items = f"CASE WHEN {complete} THEN {int(if_empty)} ELSE 1 END"
-                items = self._over_items(inner_listing, part, sql_syntax.smallest)
+                items = self._write_over_items(inner_listing, part, sql_syntax.smallest)
                 return f"CASE WHEN {self._read_size(inner_listing)} = 0 THEN {no_items} ELSE {least([items, further_items])} END"
             case Some(inner_listing, part):
                 further_items = f"CASE WHEN {self._read_complete(inner_listing)} THEN 0 ELSE 1 END"
-                items = self._over_items(inner_listing, part, sql_syntax.largest)
+                items = self._write_over_items(inner_listing, part, sql_syntax.largest)
                 return f"CASE WHEN {self._read_size(inner_listing)} = 0 THEN {further_items} ELSE {greatest([items, further_items])} END"
             case Same(field):
-                return self._same(field)
+                return self._write_same(field)
             case Count(inner_listing, operator, bound):
-                return self._count(inner_listing, operator, bound)
+                return self._write_count(inner_listing, operator, bound)
             case InMatrix(name):
-                return self._in_matrix(self.matrices[name], listing)
+                return self._write_in_matrix(self.matrices[name], listing)
 
-    def _over_items(self, listing: str, part: Condition, join: Callable[[str], str]) -> str:
+    def _write_over_items(self, listing: str, part: Condition, join: Callable[[str], str]) -> str:
         """Return the truth of `part` over all items of a listing that has some."""
         body = self._truth(part, listing)
         if "item" not in body:
@@ -319,7 +319,7 @@ class Conditions:
     def _read_complete(self, listing: str) -> str:
         return self.read(f"w{self.listing_numbers[listing]}")
 
-    def _count(self, listing: str, operator: str, bound: int) -> str:
+    def _write_count(self, listing: str, operator: str, bound: int) -> str:
         size, complete = self._read_size(listing), self._read_complete(listing)
         if operator in PARITIES:
             return f"CASE WHEN {complete} THEN CASE WHEN {size} % 2 = {PARITIES.index(operator)} THEN 2 ELSE 0 END ELSE 1 END"
@@ -329,7 +329,7 @@ class Conditions:
             return f"CASE WHEN {holds_so_far} THEN 2 WHEN {complete} THEN 0 ELSE 1 END"
         return f"CASE WHEN NOT ({holds_so_far}) THEN 0 WHEN {complete} THEN 2 ELSE 1 END"
 
-    def _same(self, field: str) -> str:
+    def _write_same(self, field: str) -> str:
         """Return whether all items have the same value, by comparing the least and greatest of their text representations.
 
         An item counts as `=VALUE`, as `absent`, or as NULL if its value is unknown. Two different texts make the result false. It is
@@ -360,16 +360,16 @@ class Conditions:
             f"WHEN {complete} AND {size} < 2 THEN 2 WHEN NOT {complete} OR {has_unknown} = 1 THEN 1 ELSE 2 END"
         )
 
-    def _in_matrix(self, matrix: Matrix, listing: str | None) -> str:
+    def _write_in_matrix(self, matrix: Matrix, listing: str | None) -> str:
         """Return whether a vendor's table allows the combination, by one lookup for each of its columns (see `matrix_walk.py`)."""
         columns = tuple(self.classes[column] for column in matrix.columns)
-        machine = walk_of(matrix, columns)
-        if machine is None:
-            return self._as_formula(matrix, listing)
-        if not machine.tables:
-            return str(machine.truth)  # The matrix has no columns.
+        state_machine = walk_of(matrix, columns)
+        if state_machine is None:
+            return self._write_matrix_formula(matrix, listing)
+        if not state_machine.tables:
+            return str(state_machine.truth)  # The matrix has no columns.
         state = "0"
-        for column, table in zip(columns, machine.tables, strict=True):
+        for column, table in zip(columns, state_machine.tables, strict=True):
             code = self._code(column.field, listing)
             if state == "0":
                 index = code
@@ -380,7 +380,7 @@ class Conditions:
             state = sql_syntax.lookup(table, index)
         return state  # The last table holds truths instead of states.
 
-    def _as_formula(self, matrix: Matrix, listing: str | None) -> str:
+    def _write_matrix_formula(self, matrix: Matrix, listing: str | None) -> str:
         """Return the same as a formula, for a large table: some row lists the combination, and none rules it out."""
         listed, ruled_out = [str(int(matrix.unlisted))], ["0"]
         for row in matrix.rows:
@@ -389,9 +389,9 @@ class Conditions:
         return least([_any_true(listed), _negate(_any_true(ruled_out))])
 
 
-def _pack_item_fields(classes_by_field: Mapping[str, Classes], columns: Columns) -> dict[str, _Place]:
+def _pack_item_fields(classes_by_field: Mapping[str, Classes], columns: Columns) -> dict[str, _BitPosition]:
     """Assign bits to the code of each field of an item, filling one word after the other."""
-    places: dict[str, _Place] = {}
+    places: dict[str, _BitPosition] = {}
     # For each listing: the word and the bit.
     next_free: dict[str, tuple[int, int]] = {}
     for field, classes in classes_by_field.items():
@@ -404,12 +404,12 @@ def _pack_item_fields(classes_by_field: Mapping[str, Classes], columns: Columns)
         word, first = next_free.get(listing, (0, 0))
         if first + bits > _BITS_IN_WORD:
             word, first = word + 1, 0
-        places[field] = _Place(word, first, bits)
+        places[field] = _BitPosition(word, first, bits)
         next_free[listing] = word, first + bits
     return places
 
 
-def _distinct(roots: Iterable[Condition]) -> list[Condition]:
+def _list_distinct_conditions(roots: Iterable[Condition]) -> list[Condition]:
     """Return each condition once, the parts of a condition before it."""
     seen: dict[Condition, None] = {}
 

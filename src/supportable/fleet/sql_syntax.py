@@ -32,9 +32,9 @@ def identifier(name: str) -> str:
     return '"' + name.replace('"', '""') + '"'
 
 
-def member(of: str, name: str) -> str:
+def member(struct: str, name: str) -> str:
     """Return a field of a struct."""
-    return f"struct_extract({of}, {literal(name)})"
+    return f"struct_extract({struct}, {literal(name)})"
 
 
 def size(items: str) -> str:
@@ -83,11 +83,11 @@ def lookup(table: tuple[int, ...], index: str) -> str:
     if bits * len(table) > _SHIFT_BITS:
         entries = ",".join(map(str, table))
         return f"list_extract(CAST('[{entries}]' AS INTEGER[]), {index} + 1)"
-    whole = str(sum(entry << (bits * number) for number, entry in enumerate(table)))
+    packed_table = str(sum(entry << (bits * number) for number, entry in enumerate(table)))
     place = index if bits == 1 else f"({index}) * {bits}"
     if bits * len(table) < _INTEGER_BITS:
-        return shifted(whole, place, (1 << bits) - 1)
-    return f"CAST({shifted(f'CAST({whole} AS BIGINT)', place, (1 << bits) - 1)} AS INTEGER)"
+        return shifted(packed_table, place, (1 << bits) - 1)
+    return f"CAST({shifted(f'CAST({packed_table} AS BIGINT)', place, (1 << bits) - 1)} AS INTEGER)"
 
 
 def pick(table: tuple[int, ...], index: str) -> str:

@@ -44,7 +44,7 @@ class ListedSystem(NamedTuple):
     machines: Sequence[str] = ()
     labels: Sequence[str] = ()
     accepted: Mapping[str, str] = {}
-    """By the text of a problem, the note that somebody accepted it as a risk."""
+    """Maps the text of each problem that somebody accepted as a risk to the note on that."""
 
     @property
     def is_accepted(self) -> bool:
@@ -98,8 +98,8 @@ def list_statement(systems: Iterable[ListedSystem]) -> list[StatementRow]:
         if id(system.answer) not in entries_by_answer:
             entries_by_answer[id(system.answer)] = list_entries(system.answer)
         rows += [StatementRow(system, entry) for entry in entries_by_answer[id(system.answer)]]
-    places = {section: place for place, section in enumerate(Section)}
-    return sorted(rows, key=lambda row: (places[row.entry.section], row.entry.day, row.entry.product.casefold(), row.system.name))
+    section_order = {section: place for place, section in enumerate(Section)}
+    return sorted(rows, key=lambda row: (section_order[row.entry.section], row.entry.day, row.entry.product.casefold(), row.system.name))
 
 
 def count_first_ends(answers: Iterable[tuple[Answer, int]]) -> Counter[Section]:
@@ -126,34 +126,34 @@ def count_listed(systems: Sequence[ListedSystem]) -> Counter[Section]:
 
 
 def write_headline_of(systems: Sequence[ListedSystem], *, is_partial: bool = False) -> str:
-    """Say in one sentence where these systems stand. With `is_partial`, a part of their inventory was left out."""
+    """Summarise the status of these systems in one sentence. With `is_partial`, a part of their inventory was left out."""
     accepted = sum(system.is_accepted for system in systems)
     undated = sum(system.answer.certainty.is_unknown_only_for_software for system in systems)
     return write_headline(Counter(system.answer.group for system in systems), accepted=accepted, is_partial=is_partial, undated=undated)
 
 
 def describe_first_ends(counts: Mapping[Section, int]) -> list[str]:
-    """Return a sentence on the systems that have an end behind them or within a year, if there are any.
+    """Return a sentence on the systems whose support has ended or ends within a year, if there are any.
 
     >>> describe_first_ends({Section.ENDED: 3, Section.YEAR: 1})
     ['Support for a product has ended on 3 systems, and ends within a year on 1 more.']
     """
     parts: list[str] = []
-    for section, words in FIRST_ENDS.items():
+    for section, phrase in FIRST_ENDS.items():
         if count := counts.get(section):
-            parts.append(f"{words} on {number(count)} more" if parts else f"{words} on {many(count)}")
+            parts.append(f"{phrase} on {number(count)} more" if parts else f"{phrase} on {many(count)}")
     if len(parts) > 1:
         parts[-1] = f"and {parts[-1]}"
     return [f"Support for a product {', '.join(parts)}."] if parts else []
 
 
 def list_entries(answer: Answer) -> list[Entry]:
-    """Return an entry for each product, and for each problem, waiver and deadline that no product's end stands for."""
-    entries = [_read_row(row, answer) for row in answer.stack if not _repeats_dates(row, answer.stack)]
-    shown = {entry.problem for entry in entries}
+    """Return an entry for each product, and for each problem, waiver and deadline that no product's entry shows already."""
+    entries = [_make_entry(row, answer) for row in answer.stack if not _repeats_dates(row, answer.stack)]
+    shown_problems = {entry.problem for entry in entries}
     for problem in answer.shown_findings:
-        if problem.text not in shown:
-            shown.add(problem.text)
+        if problem.text not in shown_problems:
+            shown_problems.add(problem.text)
             note = f"{problem.text.removesuffix('.')}, unless {problem.unless}." if problem.unless else problem.text
             product = _name_product(problem.clause, answer)
             entries.append(Entry(Section.OTHER_PROBLEM, product, problem.last_day, note, problem.address, problem.text))
@@ -187,7 +187,7 @@ def _choose_section(day: str, as_of: str) -> Section:
     return Section.YEAR if is_soon(day, as_of, YEAR_DAYS) else Section.LATER
 
 
-def _read_row(row: StackRow, answer: Answer) -> Entry:
+def _make_entry(row: StackRow, answer: Answer) -> Entry:
     product = product_on_nodes(row)
     # The waivers and the extended support that lift its end.
     notes = [check.text for check in answer.other_checks if check.clause in row.clauses]

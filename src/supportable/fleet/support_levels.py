@@ -112,16 +112,16 @@ def choose_engine(name: str, batches: Iterable[Any]) -> tuple[EngineMaker, Itera
     return by_tables, batches
 
 
-def summary_of(issuer: str, found: IssuerCounts) -> IssuerSummary:
+def summary_of(issuer: str, counts: IssuerCounts) -> IssuerSummary:
     """Convert an engine's counts for one issuer into a summary."""
-    groups = {name.removesuffix(LABEL_SUFFIX): _rank_groups(values) for name, values in found.groups.items()}
+    groups = {name.removesuffix(LABEL_SUFFIX): _rank_groups(values) for name, values in counts.groups.items()}
     return IssuerSummary(
         issuer=issuer,
-        levels=_count_by_level(found.states),
-        failed=ranked(found.failed),
-        unknown=ranked(found.unknown),
-        deciding=ranked(found.alone),
-        searched=found.searched,
+        levels=_count_by_level(counts.states),
+        failed=ranked(counts.failed),
+        unknown=ranked(counts.unknown),
+        deciding=ranked(counts.alone),
+        searched=counts.searched,
         groups=groups,
     )
 
@@ -142,33 +142,33 @@ def _rank_groups(values: Mapping[str | None, Mapping[int, int]]) -> tuple[Group,
 
 def clause_texts(issuers: Sequence[IssuerSummary], compiled: Iterable[Compiled]) -> dict[str, str]:
     """Return the text of each clause that fails or is unknown."""
-    named = {clause for issuer in issuers for clause, _ in (*issuer.failed, *issuer.unknown)}
+    clause_ids = {clause for issuer in issuers for clause, _ in (*issuer.failed, *issuer.unknown)}
     texts: dict[str, str] = {}
-    for prepared in compiled:
-        texts |= {clause.id: clause.says for clause in prepared.pack.clauses if clause.id in named}
+    for compiled_pack in compiled:
+        texts |= {clause.id: clause.says for clause in compiled_pack.pack.clauses if clause.id in clause_ids}
     return texts
 
 
 def by_issuer(compiled: Iterable[Compiled]) -> dict[str, list[Compiled]]:
     """Group packs by issuer."""
     packs_by_issuer: dict[str, list[Compiled]] = {}
-    for prepared in compiled:
-        packs_by_issuer.setdefault(prepared.pack.issuer, []).append(prepared)
+    for compiled_pack in compiled:
+        packs_by_issuer.setdefault(compiled_pack.pack.issuer, []).append(compiled_pack)
     return packs_by_issuer
 
 
 def with_levels(compiled: Sequence[Compiled]) -> dict[str, list[Compiled]]:
     """Group packs by issuer, keeping only the issuers that assign support levels."""
-    wanted = issuers_of_fleets([prepared.pack for prepared in compiled])
-    return by_issuer(prepared for prepared in compiled if prepared.pack.issuer in wanted)
+    level_issuers = issuers_of_fleets([compiled_pack.pack for compiled_pack in compiled])
+    return by_issuer(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer in level_issuers)
 
 
 def issuers_of_fleets(packs: Sequence[Pack]) -> set[str]:
     """Return the issuers that assign support levels, omitting built-in ones that only answer questions and have no requirements."""
-    involved = involved_issuers()
+    involvement_by_issuer = involved_issuers()
     issuers = set()
     for pack in packs:
-        only_answers_questions = involved.get(pack.issuer) == ()
+        only_answers_questions = involvement_by_issuer.get(pack.issuer) == ()
         if not only_answers_questions or any(clause.kind == "requirement" for clause in pack.clauses):
             issuers.add(pack.issuer)
     return issuers or {pack.issuer for pack in packs}

@@ -21,12 +21,12 @@ _HIDDEN_ENTRY = '    "NAME": other   # copy the name that is not shown from the 
 
 
 def advise_on_software(names: Sequence[str]) -> list[str]:
-    """Return the two ways, as the lines of a cell in a workbook; nothing without names."""
+    """Return both options, as the lines of a cell in a workbook; nothing without names."""
     return [_GIVE_DATES, _IMPORT, _ACCEPT, *_write_mapping_lines(names)] if names else []
 
 
 def render_advice(names: Sequence[str], width: int) -> str:
-    """Return the two ways as a section of `fleet explain`. What is to be pasted is neither wrapped nor indented."""
+    """Return both options as a section of `fleet explain`. What is to be pasted is neither wrapped nor indented."""
     if not names:
         return ""
     give_dates, accept = (wrap_lines(text, width, 2, 2) for text in (_GIVE_DATES, _ACCEPT))
@@ -35,6 +35,6 @@ def render_advice(names: Sequence[str], width: int) -> str:
 
 
 def _write_mapping_lines(names: Sequence[str]) -> list[str]:
-    """Indent them as `fleet init` does, so that the entries fit among its own."""
+    """Return the mapping entries that accept these names, indented as `fleet init` does."""
     entries = [f"    {quoted(name)}: other" if is_shown(name) else _HIDDEN_ENTRY for name in names]
     return ["names:", "  products:", *dict.fromkeys(entries)]

@@ -10,4 +10,4 @@ from supportable.files.installation import install_command
 
 def not_installed(what: str, extra: str) -> UsageError:
     """Return the error for an engine whose libraries are not installed."""
-    return UsageError(f"{what} is not installed", None, f"run `{install_command(extra)}`")
+    return UsageError(f"{what} is not installed", hint=f"run `{install_command(extra)}`")

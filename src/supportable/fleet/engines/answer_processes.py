@@ -53,9 +53,9 @@ def on_all_cores(answerer: RowAnswerer, chunks: Iterable[Rows], rows: int) -> Ge
 
 def in_workers(answerer: Answerer, chunks: Iterable[Any], *, workers_max: int) -> Generator[list[Any], None, None]:
     """Yield the results of each chunk in order. No worker is left when the generator is exhausted or closed."""
-    wanted = min(usable_cores(), workers_max)
+    worker_count = min(usable_cores(), workers_max)
     # In a frozen application, `sys.executable` is the application itself.
-    if wanted < 2 or not sys.executable or getattr(sys, "frozen", False):
+    if worker_count < 2 or not sys.executable or getattr(sys, "frozen", False):
         yield from map(answerer.answers, chunks)
         return
     setup = pickle.dumps(answerer.portable())
@@ -63,16 +63,16 @@ def in_workers(answerer: Answerer, chunks: Iterable[Any], *, workers_max: int) -
         workers: list[_Worker] = []
         # Where the system refuses further processes, fewer do the work.
         with suppress(OSError):
-            while len(workers) < wanted:
+            while len(workers) < worker_count:
                 workers.append(_Worker(setup))
                 stack.callback(workers[-1].close)
         if workers:
-            yield from _in_order(workers, chunks)
+            yield from _run_in_order(workers, chunks)
         else:
             yield from map(answerer.answers, chunks)
 
 
-def _in_order(workers: Sequence[_Worker], chunks: Iterable[Any]) -> Iterator[list[Any]]:
+def _run_in_order(workers: Sequence[_Worker], chunks: Iterable[Any]) -> Iterator[list[Any]]:
     """Give each chunk to the next idle worker. A thread waits for each, because Windows cannot wait for several pipes at once."""
     idle: SimpleQueue[_Worker] = SimpleQueue()
     for worker in workers:
@@ -129,10 +129,10 @@ class _Worker:
             self._process.stdin.flush()
             answers: list[Any] = pickle.load(self._process.stdout)  # noqa: S301 - written by our own process
         except (EOFError, pickle.UnpicklingError, OSError):
-            raise EngineError(f"a process that computes answers {self._how_it_ended()}", hint=_HINT) from None
+            raise EngineError(f"a process that computes answers {self._describe_exit()}", hint=_HINT) from None
         return answers
 
-    def _how_it_ended(self) -> str:
+    def _describe_exit(self) -> str:
         try:
             code = self._process.wait(timeout=5)
         except subprocess.TimeoutExpired:

@@ -1,7 +1,7 @@
 """Give each row of a fleet its answer (status, problems and fixes), with the same code as `check`.
 
 An answer costs as much as hundreds of table lookups, so rows with the same facts are answered once. Such rows form a *configuration*: a
-thousand clusters that differ only in their names are one. Configurations are numbered from 0, and the code calls that number `kind`.
+thousand clusters that differ only in their names are one. Configurations are numbered from 0, and that number is the index of their answer.
 
 A row's *key* names its deployment. Its *label* is the value of the column by which the user groups the fleet, usually the owner.
 """
@@ -48,7 +48,7 @@ ANSWER_ROWS = (
 def answer_schema() -> Any:
     import pyarrow
 
-    return pyarrow.schema([(name, pyarrow.list_(pyarrow.string()) if many else pyarrow.string()) for name, many in ANSWER_ROWS])
+    return pyarrow.schema([(name, pyarrow.list_(pyarrow.string()) if is_list else pyarrow.string()) for name, is_list in ANSWER_ROWS])
 
 
 class AnswerCollector:
@@ -84,7 +84,7 @@ class AnswerCollector:
         self._reset()
 
     def _reset(self) -> None:
-        self._kind_by_digest: dict[int, int] = {}
+        self._index_by_digest: dict[int, int] = {}
         self._groups: list[DeploymentGroup] = []
         """For each configuration, the first few keys, and the number of deployments with each label."""
         self._machines: list[int] = []
@@ -113,23 +113,23 @@ class AnswerCollector:
             return None
         self._digester = self._digester or RowDigester([pack.pack for pack in self._packs], possible_topics(batch.schema))
         digests, first_rows, digest_of_row = numpy.unique(self._digester.marks(batch), return_index=True, return_inverse=True)
-        kinds = numpy.asarray(
-            [self._kind_by_digest.setdefault(digest, len(self._kind_by_digest)) for digest in digests.tolist()], numpy.int64
+        indices = numpy.asarray(
+            [self._index_by_digest.setdefault(digest, len(self._index_by_digest)) for digest in digests.tolist()], numpy.int64
         )
-        if len(self._kind_by_digest) > self._different_max:
+        if len(self._index_by_digest) > self._different_max:
             self.too_many = True
             self._reset()
             return None
-        self._add_configurations(batch, first_rows[kinds >= len(self._groups)])
-        kind_of_row = kinds[digest_of_row]
+        self._add_configurations(batch, first_rows[indices >= len(self._groups)])
+        index_of_row = indices[digest_of_row]
 
         self._label_column = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), "")
         label = batch.column(self._label_column) if self._label_column else pyarrow.nulls(batch.num_rows)
-        rows = pyarrow.table({KEY: batch.column(KEY).cast("string"), "whose": label.cast("string"), "kind": kind_of_row})
+        rows = pyarrow.table({KEY: batch.column(KEY).cast("string"), "whose": label.cast("string"), "kind": index_of_row})
         self._count_rows(rows, retired)
         self._rows_taken += batch.num_rows
         self._listed_rows = [*self._listed_rows, rows] if self._rows_taken <= self._keys_max else []
-        return kind_of_row
+        return index_of_row
 
     def _add_configurations(self, batch: Any, example_rows: Any) -> None:
         """Start a configuration for each of these row indices."""
@@ -142,16 +142,16 @@ class AnswerCollector:
 
     def _count_rows(self, rows: Any, retired: Container[str]) -> None:
         """Count each row in its configuration, and also among that configuration's retired deployments or those in use."""
-        for key, owner, kind in zip(*rows.to_pydict().values(), strict=True):
-            keys, labels = self._groups[kind]
+        for key, owner, index in zip(*rows.to_pydict().values(), strict=True):
+            keys, labels = self._groups[index]
             labels[owner] += 1
             if len(keys) < KEYS_MAX:
                 keys.append(key)
             if key in retired:
-                keys_of_same_use, retired_labels = self._retired.setdefault(kind, DeploymentGroup([], Counter()))
+                keys_of_same_use, retired_labels = self._retired.setdefault(index, DeploymentGroup([], Counter()))
                 retired_labels[owner] += 1
             else:
-                keys_of_same_use = self._keys_in_use[kind]
+                keys_of_same_use = self._keys_in_use[index]
             if len(keys_of_same_use) < ROWS_MAX:
                 keys_of_same_use.append(key)
 
@@ -180,21 +180,21 @@ class AnswerCollector:
         """Return each answer with the deployments that have it."""
         return list(zip(self.answers(), self._groups, strict=True))
 
-    def split_by_use(self, kind: int) -> list[Usage]:
+    def split_by_use(self, index: int) -> list[Usage]:
         """Return the deployments that have the answer at this index: those in use, and then the retired ones."""
-        retired = self._retired.get(kind, DeploymentGroup([], Counter()))
-        in_use = DeploymentGroup(self._keys_in_use[kind], self._groups[kind].labels - retired.labels)
+        retired = self._retired.get(index, DeploymentGroup([], Counter()))
+        in_use = DeploymentGroup(self._keys_in_use[index], self._groups[index].labels - retired.labels)
         parts = ((in_use, False), (retired, True))
-        return [Usage(group, group.labels.total() * self._machines[kind], is_retired) for group, is_retired in parts if group.keys]
+        return [Usage(group, group.labels.total() * self._machines[index], is_retired) for group, is_retired in parts if group.keys]
 
-    def example(self, kind: int) -> Deployment:
+    def example(self, index: int) -> Deployment:
         """Return a deployment that has the answer at this index."""
-        return doubted_deployment(row_at(self._examples, kind))
+        return doubted_deployment(row_at(self._examples, index))
 
-    def name_releases(self, kinds: Sequence[int]) -> dict[int, Answer]:
+    def name_releases(self, indices: Sequence[int]) -> dict[int, Answer]:
         """Return the answers at some indexes again, with the releases to move to in their fixes."""
         answerer = RowAnswerer(self._packs, self._as_of, names_releases=True)
-        return dict(zip(kinds, answerer.answers([row_at(self._examples, kind) for kind in kinds]), strict=True))
+        return dict(zip(indices, answerer.answers([row_at(self._examples, index) for index in indices]), strict=True))
 
     def rows(self) -> Iterator[Any]:
         """Yield tables with the columns of `ANSWER_ROWS` and one row per deployment, sorted by key."""
@@ -216,8 +216,8 @@ class AnswerCollector:
     def list_answered(self) -> Iterator[ListedSystem]:
         """Yield each deployment with its answer and its accepted risks."""
         answers = self.answers()
-        for key, owner, kind in self.list_systems():
-            system = ListedSystem(key, owner or "", answers[kind])
+        for key, owner, index in self.list_systems():
+            system = ListedSystem(key, owner or "", answers[index])
             yield system._replace(accepted=self._find_accepted(key, system.answer)) if self._find_accepted else system
 
     def by_key(self, on_progress: Callable[[str], None] = lambda _: None) -> dict[str, Answer] | None:
@@ -225,11 +225,11 @@ class AnswerCollector:
         if self.too_many or self._rows_taken > self._keys_max:
             return None
         self.answers(on_progress)
-        return {key: self._answers[kind] for key, _, kind in self.list_systems()}
+        return {key: self._answers[index] for key, _, index in self.list_systems()}
 
     def kind_by_key(self) -> dict[str, int]:
         """Return the index of each listed deployment's answer."""
-        return {key: kind for key, _, kind in self.list_systems()}
+        return {key: index for key, _, index in self.list_systems()}
 
     def found(self, on_progress: Callable[[str], None] = lambda _: None) -> FleetAnswers | None:
         """Return the aggregated answers, or `None` if there are none."""
@@ -241,22 +241,22 @@ class AnswerCollector:
         rules = sorted({rule for answer in answers for rule in rules_behind(answer)})
         totals = count_answers(zip(answers, self._groups, strict=True), life_cycles)
         rows = [make_row(answer) for answer in answers]
-        listed = self._list_by_urgency(rows)
-        each = []
-        for key, owner, kind in listed:
-            answer = answers[kind]
-            each.append(DeploymentAnswer(key, owner, answer.status, answer.headline, answer.conditions, answer.group))
+        listed_systems = self._list_by_urgency(rows)
+        system_answers = []
+        for key, owner, index in listed_systems:
+            answer = answers[index]
+            system_answers.append(DeploymentAnswer(key, owner, answer.status, answer.headline, answer.conditions, answer.group))
         if self._rows_taken <= ROWS_MAX:
-            shown = tuple(rows[kind]._replace(names=(key,), owner=owner or "") for key, owner, kind in listed)
+            report_rows = tuple(rows[index]._replace(names=(key,), owner=owner or "") for key, owner, index in listed_systems)
         else:
-            shown = self._merge_rows(rows, names_urgent=names_all_urgent(totals.urgency))
-        each_by_status = sorted(each, key=lambda system: (STATUSES.index(system.status), system.whose or "", system.key))
+            report_rows = self._merge_rows(rows, names_urgent=names_all_urgent(totals.urgency))
+        each_by_status = sorted(system_answers, key=lambda system: (STATUSES.index(system.status), system.whose or "", system.key))
         return totals._replace(
-            rows=shown,
+            rows=report_rows,
             each=tuple(each_by_status),
-            each_by_urgency=tuple(each),
+            each_by_urgency=tuple(system_answers),
             first_ends=count_first_ends((answer, group.labels.total()) for answer, group in self.kinds()),
-            listed=tuple(self.list_answered()) if listed and self._needs_rows else (),
+            listed=tuple(self.list_answered()) if listed_systems and self._needs_rows else (),
             sources=documents_of(rules, (compiled.pack for compiled in self._packs)),
             dates_as_of=_earliest(answer.policy_data.dates_as_of for answer in answers),
             renewable_as_of=_earliest(answer.policy_data.renewable_as_of for answer in answers),
@@ -270,8 +270,8 @@ class AnswerCollector:
             return []
 
         def urgency_and_key(system: tuple[str, str | None, int]) -> tuple[Any, str]:
-            key, _, kind = system
-            return rows[kind].urgency, key
+            key, _, index = system
+            return rows[index].urgency, key
 
         return sorted(self.list_systems(), key=urgency_and_key)
 
@@ -279,10 +279,10 @@ class AnswerCollector:
         """Merge the report rows of configurations that have the same cause. `names_urgent` keeps more keys for the urgent ones."""
         groups = list(self._groups)
         rows = self._with_one_cause_for_software(rows)
-        for kind, row in enumerate(rows):
+        for index, row in enumerate(rows):
             if names_urgent and row.group in URGENT:
-                keys = [key for usage in self.split_by_use(kind) for key in usage.systems.keys]
-                groups[kind] = groups[kind]._replace(keys=keys)
+                keys = [key for usage in self.split_by_use(index) for key in usage.systems.keys]
+                groups[index] = groups[index]._replace(keys=keys)
         return merge_causes(zip(rows, groups, strict=True), names_urgent=names_urgent)
 
     def _with_one_cause_for_software(self, rows: Sequence[SystemRow]) -> list[SystemRow]:
@@ -340,10 +340,10 @@ def _without_names(batch: Any) -> Any:
 
 def _cells_of(answer: Answer) -> dict[str, Any]:
     """Return an answer's cells in the table of answers, without the key and the owner."""
-    texts = [finding.text for finding in answer.findings]
-    fixes = [finding.fix for finding in answer.findings if finding.fix]
+    texts = [problem.text for problem in answer.findings]
+    fixes = [problem.fix for problem in answer.findings if problem.fix]
     assumptions = [assumption.text for assumption in answer.assumed]
-    not_checked = [f"Not checked: {words}" for words in answer.not_understood]
+    not_checked = [f"Not checked: {text}" for text in answer.not_understood]
     return {
         "status": answer.status,
         "matters": list(dict.fromkeys(texts)),

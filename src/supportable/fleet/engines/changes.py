@@ -92,10 +92,10 @@ class ResponsibleClauses:
     def __init__(self, moment_tables: MomentTables) -> None:
         tables, pack = moment_tables.tables, moment_tables.joined.pack
         # A clause has a bit for each of its versions, so an id can occur twice here, but only once in `names`.
-        clause_ids = [moment_tables.joined.clauses[place] for place in tables.order]
+        clause_ids = [moment_tables.joined.clauses[clause_index] for clause_index in tables.order]
         self.names = tuple(dict.fromkeys(moment_tables.joined.clauses))
         # For each bit, the level that the clause allows if it fails. Ranks count the other way: rank 0 is full.
-        self.caps = np.array([2 - pack.tier_rank(pack.clauses[place].caps or "") for place in tables.order], np.int8)
+        self.caps = np.array([2 - pack.tier_rank(pack.clauses[clause_index].caps or "") for clause_index in tables.order], np.int8)
         # A 1 where the clause of a bit (row) has an id (column). `_by_clause_id` multiplies flags by it to merge the versions.
         self.by_name = np.zeros((len(clause_ids), len(self.names)), np.float32)
         self.by_name[np.arange(len(clause_ids)), [self.names.index(clause_id) for clause_id in clause_ids]] = 1
@@ -148,8 +148,8 @@ class ResponsibleClauses:
 
     def _by_clause_id(self, flags: NDArray[np.bool_]) -> NDArray[np.bool_]:
         """Convert flags by bit into flags by clause id; a clause has one bit for each of its versions."""
-        named: NDArray[np.bool_] = flags.astype(np.float32) @ self.by_name > 0
-        return named
+        flags_by_id: NDArray[np.bool_] = flags.astype(np.float32) @ self.by_name > 0
+        return flags_by_id
 
 
 def _unpack_flags(words: Words, clauses: Words, bits: int) -> NDArray[np.bool_]:

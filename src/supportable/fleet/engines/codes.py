@@ -38,8 +38,8 @@ def smallest_type(size: int) -> type[Any]:
 
 def bits_of(buffer: Any, offset: int, length: int) -> NDArray[np.uint8]:
     """Unpack an Arrow bitmap into one 0 or 1 per row."""
-    whole = np.frombuffer(buffer, np.uint8)[offset // 8 : (offset + length + 7) // 8]
-    return np.unpackbits(whole, bitorder="little")[offset % 8 : offset % 8 + length]
+    octets = np.frombuffer(buffer, np.uint8)[offset // 8 : (offset + length + 7) // 8]
+    return np.unpackbits(octets, bitorder="little")[offset % 8 : offset % 8 + length]
 
 
 def valid_of(array: Any) -> NDArray[np.uint8] | None:
@@ -67,9 +67,9 @@ def _raw_values(array: Any, kind: Any) -> NDArray[Any]:
     return np.frombuffer(array.buffers()[1], kind)[array.offset : array.offset + len(array)]
 
 
-def _wrong_type(name: str, found: Any, kind: str) -> EngineError:
+def _wrong_type(name: str, actual_type: Any, kind: str) -> EngineError:
     return EngineError(
-        f"column `{name}` holds `{found}`, not {_TYPE_IN_WORDS.get(kind, 'text')}", None, "convert it to the type of the field"
+        f"column `{name}` holds `{actual_type}`, not {_TYPE_IN_WORDS.get(kind, 'text')}", hint="convert it to the type of the field"
     )
 
 

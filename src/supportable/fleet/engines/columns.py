@@ -104,17 +104,17 @@ class Columns:
             # A column without a type, or with a dictionary, is converted even if no cell is filled.
             if has_type and not where.any() and not pa.types.is_dictionary(kind):
                 return False
-            plain = kind.value_type if pa.types.is_dictionary(kind) else kind
-            old = pa.nulls(self.rows, plain) if column is None else column.cast(plain)
-            new = value.cast(plain) if isinstance(value, pa.Array) else pa.scalar(value, plain)
+            plain_type = kind.value_type if pa.types.is_dictionary(kind) else kind
+            old = pa.nulls(self.rows, plain_type) if column is None else column.cast(plain_type)
+            new = value.cast(plain_type) if isinstance(value, pa.Array) else pa.scalar(value, plain_type)
             self._put(field, pc.if_else(pa.array(where), new, old))
         self._forget_tests((field,))
         return is_new or bool(where.any())
 
     def replace(self, field: str, values: Sequence[str], where: Flags) -> None:
         """Give a field of names these values, one for each row in which `where` holds."""
-        plain = as_array(self.columns[field]).cast(pa.string())
-        self._put(field, pc.replace_with_mask(plain, pa.array(where), pa.array(values, pa.string())))
+        plain_type = as_array(self.columns[field]).cast(pa.string())
+        self._put(field, pc.replace_with_mask(plain_type, pa.array(where), pa.array(values, pa.string())))
         self._forget_tests((field,))
 
     def list_values(self, fields: Iterable[str], where: Flags) -> list[dict[str, Any]]:
@@ -173,10 +173,10 @@ class Rows(NamedTuple):
         columns = self.of(field)
         if columns is None:
             return np.zeros(self.whole.rows, np.int64)
-        held = columns.test(field, test).astype(np.int64)
+        matches = columns.test(field, test).astype(np.int64)
         if columns is self.whole:
-            return held
-        sums = np.concatenate([[0], np.cumsum(held)])
+            return matches
+        sums = np.concatenate([[0], np.cumsum(matches)])
         counts: NDArray[np.int64] = sums[self.offsets[1:]] - sums[self.offsets[:-1]]
         return counts
 

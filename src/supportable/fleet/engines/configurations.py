@@ -77,21 +77,25 @@ class Configurations:
         """Count each row of a batch in its configuration, adding the configurations that are new."""
         rows = batch.num_rows
         columns = {name: batch.column(name) for name in batch.schema.names}
-        whole = self._encode_fields(columns, self.whole, rows)
-        listed = {name: self._order_listing(columns, name, rows) for name in self.items}
+        deployment_codes = self._encode_fields(columns, self.whole, rows)
+        ordered_listings = {name: self._order_listing(columns, name, rows) for name in self.items}
         numbers = np.empty(rows, np.int32)
-        names: dict[str, list[list[str]]] = {name: [] for name in listed}
+        names: dict[str, list[list[str]]] = {name: [] for name in ordered_listings}
         keys = columns[KEY].to_pylist()
         labels: list[Any] = next((column.to_pylist() for name, column in columns.items() if name.endswith(LABEL_SUFFIX)), [None] * rows)
         doubts = columns[DOUBTS].to_pylist() if DOUBTS in columns else [None] * rows
         for index in range(rows):
             row_signature = b"".join(
-                [whole[index].tobytes(), *(ordered.parts[index] for ordered in listed.values()), (doubts[index] or "").encode()]
+                [
+                    deployment_codes[index].tobytes(),
+                    *(ordered.parts[index] for ordered in ordered_listings.values()),
+                    (doubts[index] or "").encode(),
+                ]
             )
             number = self.numbers.setdefault(row_signature, len(self.numbers))
-            places = {name: ordered.order[ordered.starts[index] : ordered.starts[index + 1]] for name, ordered in listed.items()}
+            places = {name: ordered.order[ordered.starts[index] : ordered.starts[index + 1]] for name, ordered in ordered_listings.items()}
             if number == len(self.counts):
-                places_in_row = {name: places[name] - ordered.starts[index] for name, ordered in listed.items()}
+                places_in_row = {name: places[name] - ordered.starts[index] for name, ordered in ordered_listings.items()}
                 self._add_configuration(batch.slice(index, 1).to_pylist()[0], places_in_row)
             self.counts[number] += 1
             numbers[index] = number
@@ -100,7 +104,7 @@ class Configurations:
                 self.keys[number].append(str(keys[index]))
             if labels[index] is not None:
                 self.groups[number][labels[index]] += 1
-            for name, ordered in listed.items():
+            for name, ordered in ordered_listings.items():
                 names[name].append(
                     [ordered.names[place] or placeholder_name(place - ordered.starts[index] + 1) for place in places[name].tolist()]
                 )
@@ -160,8 +164,8 @@ class Configurations:
         signatures = [numbers[order]]
         for field in self.renamed[listing]:
             array = items.columns.get(field, pa.nulls(total))
-            same = Identities(field).numbers(array, items.columns.get(absent_column(field)))
-            signatures.append(renumber_within_rows(same[order], items.counts))
+            value_ids = Identities(field).numbers(array, items.columns.get(absent_column(field)))
+            signatures.append(renumber_within_rows(value_ids[order], items.counts))
         stacked = np.ascontiguousarray(np.stack(signatures, axis=1).astype(np.uint32))
         starts = np.concatenate(([0], np.cumsum(items.counts))).astype(np.int64)
         sizes = zip(items.counts.tolist(), items.complete.tolist(), strict=True)

@@ -82,12 +82,12 @@ def take_counts(judge: IssuerJudge, counts: Any, schema: Any, search: bool = Tru
             case outcome:
                 counters[outcome][row["name"]] += row["count"]
     judge.undecided.add(sorted(patterns, key=lambda pattern: (-pattern.rows, pattern.pattern)), schema)
-    alone = judge.undecided.alone() if search else None
+    single_fields = judge.undecided.alone() if search else None
     return IssuerCounts(
         states=counters["state"],
         failed=counters["failed"],
         unknown=counters["unknown"],
-        alone=Counter() if alone is None else alone.fields,
-        searched=0 if alone is None else alone.rows,
+        alone=Counter() if single_fields is None else single_fields.fields,
+        searched=0 if single_fields is None else single_fields.rows,
         groups=groups,
     )

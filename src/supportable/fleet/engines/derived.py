@@ -93,13 +93,13 @@ def _dispute_clashes(nodes: Columns) -> None:
 
 
 def _apply_rules(rows: Rows) -> None:
-    tested = {field for rule in rules() for field, _ in rule.when}
-    present = set()
-    for field in tested:
+    tested_fields = {field for rule in rules() for field, _ in rule.when}
+    present_fields = set()
+    for field in tested_fields:
         columns = rows.of(field)
         if columns is not None and columns.has(field):
-            present.add(field)
-    to_fixed_point(lambda rule: _apply(rule, rows), present)
+            present_fields.add(field)
+    to_fixed_point(lambda rule: _apply_rule(rule, rows), present_fields)
 
 
 def _name_upgraded_layers(rows: Rows) -> None:
@@ -115,8 +115,8 @@ def _name_upgraded_layers(rows: Rows) -> None:
     for values, count in zip(deployment_values, node_counts, strict=True):
         layers.append([*list_differing_layers(values, list(islice(node_values, count)))])
     for rule in list_signs_of_layers():
-        held = reduce(np.logical_and, [rows.some(field, test) for field, test in rule.when if field != ROLLING], names_no_layer)
-        for row in np.flatnonzero(held[names_no_layer]):
+        matching_rows = reduce(np.logical_and, [rows.some(field, test) for field, test in rule.when if field != ROLLING], names_no_layer)
+        for row in np.flatnonzero(matching_rows[names_no_layer]):
             layers[row].append(rule.value)
     rows.whole.replace(ROLLING, list(map(choose_value, layers)), names_no_layer)
 
@@ -145,7 +145,7 @@ def _add_agreed_levels(rows: Rows) -> bool:
     return has_added
 
 
-def _apply(rule: Rule, rows: Rows) -> bool:
+def _apply_rule(rule: Rule, rows: Rows) -> bool:
     """Apply a rule to all rows that meet its conditions."""
     target = rows.of(rule.field)
     if target is None:
@@ -159,11 +159,11 @@ def _apply(rule: Rule, rows: Rows) -> bool:
             conditions_met.append(rows.spread(rule.field, rows.some(field, test)))
     selected = reduce(np.logical_and, conditions_met)
     if rule.lookup is not None:
-        return _look_up(rule, rule.lookup, rows, selected)
+        return _add_value_of_build(rule, rule.lookup, rows, selected)
     if rule.length is not None:
-        return _measure(rule, rule.length, rows, selected)
+        return _add_name_length(rule, rule.length, rows, selected)
     if rule.quotient is not None:
-        return _divide(rule, rule.quotient, rows, selected)
+        return _add_quotient(rule, rule.quotient, rows, selected)
     value = rule.value
     if rule.value_of is not None:
         copied = rows.whole.columns.get(rule.value_of, pa.nulls(rows.whole.rows))
@@ -171,42 +171,42 @@ def _apply(rule: Rule, rows: Rows) -> bool:
     return target.add(rule.field, value, selected)
 
 
-def _measure(rule: Rule, measured: NameLength, rows: Rows, waiting: NDArray[np.bool_]) -> bool:
-    """Give each waiting row the length of the name in `measured.field`, if that is above the rule's limit."""
+def _add_name_length(rule: Rule, name_length: NameLength, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+    """Give each selected row the length of the name in `name_length.field`, if that is above the rule's limit."""
     # The column must exist even if no row gets a value.
-    has_added = rows.whole.add(rule.field, 0, np.zeros_like(waiting))
-    if not waiting.any():
+    has_added = rows.whole.add(rule.field, 0, np.zeros_like(selected_rows))
+    if not selected_rows.any():
         return has_added
-    names = rows.whole.columns[measured.field].filter(pa.array(waiting)).to_pylist()
-    lengths = np.zeros(len(waiting), np.int64)
-    lengths[waiting] = [measured.of(name) or 0 for name in names]
+    names = rows.whole.columns[name_length.field].filter(pa.array(selected_rows)).to_pylist()
+    lengths = np.zeros(len(selected_rows), np.int64)
+    lengths[selected_rows] = [name_length.of(name) or 0 for name in names]
     for length in np.unique(lengths[lengths > 0]):
         has_added |= rows.whole.add(rule.field, int(length), lengths == length)
     return has_added
 
 
-def _divide(rule: Rule, fields: Quotient, rows: Rows, waiting: NDArray[np.bool_]) -> bool:
-    """Give each waiting row the quotient of its two numbers, if they have one."""
+def _add_quotient(rule: Rule, fields: Quotient, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+    """Give each selected row the quotient of its two numbers, if they have one."""
     unknown = pa.nulls(rows.whole.rows, pa.int64())
-    mask = pa.array(waiting)
+    mask = pa.array(selected_rows)
     dividends, divisors = (rows.whole.columns.get(field, unknown).filter(mask).cast("int64").to_pylist() for field in fields)
     quotients = pa.array(map(fields.of, dividends, divisors), pa.int64())
     column = pc.replace_with_mask(unknown, mask, quotients)
     return rows.whole.add(rule.field, column, as_flags(column.is_valid()))
 
 
-def _look_up(rule: Rule, lookup: BuildLookup, rows: Rows, waiting: NDArray[np.bool_]) -> bool:
-    """Give each waiting row the value, such as the service pack, that a table of builds has for the row's oldest build.
+def _add_value_of_build(rule: Rule, lookup: BuildLookup, rows: Rows, selected_rows: NDArray[np.bool_]) -> bool:
+    """Give each selected row the value, such as the service pack, that a table of builds has for the row's oldest build.
 
-    Builds are visited oldest first, and a row stops waiting at the first that it has. A node's build does not count if the application's
+    Builds are visited oldest first, and a row is settled by the first that it has. A node's build does not count if the application's
     own version is an older one of the same release: such a row gets no value.
 
     Nodes with the builds 15.0.4043.16 (cumulative update 5) and 15.0.4073.23 of SQL Server give the row the update 5.
     """
     # The column must exist even if no row gets a value.
-    has_added = rows.whole.add(rule.field, True if rule.field == PREVIEW else 0, np.zeros_like(waiting))
+    has_added = rows.whole.add(rule.field, True if rule.field == PREVIEW else 0, np.zeros_like(selected_rows))
     build_columns = rows.of(lookup.field)
-    if build_columns is None or not waiting.any():
+    if build_columns is None or not selected_rows.any():
         return has_added
     _, in_range = rule.when[-1]
     distinct_builds = build_columns.columns[lookup.field].unique().drop_null().to_pylist()
@@ -220,10 +220,10 @@ def _look_up(rule: Rule, lookup: BuildLookup, rows: Rows, waiting: NDArray[np.bo
     for (value, older_versions), similar_builds in groupby(builds, key=value_and_older_versions):
         has_build = rows.some(lookup.field, Is(lookup.field, tuple(similar_builds)))
         if older_versions:
-            waiting = waiting & ~rows.some(VERSION, Is(VERSION, older_versions))
+            selected_rows = selected_rows & ~rows.some(VERSION, Is(VERSION, older_versions))
         if value is not None:
-            has_added |= rows.whole.add(rule.field, value, waiting & has_build)
-        waiting = waiting & ~has_build
+            has_added |= rows.whole.add(rule.field, value, selected_rows & has_build)
+        selected_rows = selected_rows & ~has_build
     return has_added
 
 

@@ -80,18 +80,18 @@ def masks_of(tables: Tables, marks: NDArray[np.uint8]) -> Masks:
 def _pack_into_words(flags: NDArray[np.bool_], words: int) -> Words:
     """Pack flags with one column per clause into 64-bit words of shape `[words, rows]`."""
     octets = np.packbits(flags, axis=1, bitorder="little")
-    whole = np.zeros((len(flags), 8 * words), np.uint8)
-    whole[:, : octets.shape[1]] = octets
-    return np.ascontiguousarray(whole.view(np.uint64).T)
+    padded = np.zeros((len(flags), 8 * words), np.uint8)
+    padded[:, : octets.shape[1]] = octets
+    return np.ascontiguousarray(padded.view(np.uint64).T)
 
 
 def regrouped(batches: Iterable[Any], rows: int = ROWS_AT_ONCE) -> Iterator[Any]:
     """Yield the same rows in batches of at least `rows` rows, except for the last."""
-    waiting: list[Any] = []
+    pending_batches: list[Any] = []
     for batch in batches:
-        waiting.append(batch)
-        if sum(pending.num_rows for pending in waiting) >= rows:
-            yield pa.concat_batches(waiting)
-            waiting = []
-    if waiting:
-        yield pa.concat_batches(waiting)
+        pending_batches.append(batch)
+        if sum(pending.num_rows for pending in pending_batches) >= rows:
+            yield pa.concat_batches(pending_batches)
+            pending_batches = []
+    if pending_batches:
+        yield pa.concat_batches(pending_batches)

@@ -56,7 +56,7 @@ class EndOfSupportCounter:
         self._node_fields = [name for name in fields if FIELDS[name].listing == NODES]
         self._deployment_fields = [name for name in fields if FIELDS[name].listing is None]
         self._cached_ends: dict[str, list[End]] = {}
-        self._programs = ProgramEnds(as_of, partial(self._look_up, is_of_node=False))
+        self._programs = ProgramEnds(as_of, partial(self._look_up_ends, is_of_node=False))
         self._counts: Counter[End] = Counter()
         self._keys: dict[End, list[str]] = {}
         self._groups: dict[End, Counter[str]] = {}
@@ -79,57 +79,59 @@ class EndOfSupportCounter:
             nodes = batch.column(NODES)
             items = nodes.flatten()
             parents = pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)  # The row of each node.
-            for ending, node_indices in self._ends_by_row(items, self._node_fields, len(items)):
-                rows_by_ending.setdefault(ending, []).append(parents[node_indices])
+            for end_date, node_indices in self._ends_by_row(items, self._node_fields, len(items)):
+                rows_by_ending.setdefault(end_date, []).append(parents[node_indices])
             is_judged_by_node[parents[_has_own_version(items)]] = True
             members = numpy.flatnonzero(is_judged_by_node[parents])
-            for ending, rows in self._ends_of_application_on_nodes(batch, items, parents, members):
-                rows_by_ending.setdefault(ending, []).append(rows)
+            for end_date, rows in self._ends_of_application_on_nodes(batch, items, parents, members):
+                rows_by_ending.setdefault(end_date, []).append(rows)
         is_package = numpy.zeros(batch.num_rows, bool)
         for endings, rows in self._programs.of_main_packages(batch):
             is_package[rows] = True
-            for ending in endings:
-                rows_by_ending.setdefault(ending, []).append(rows)
-        for ending, rows in self._ends_by_row(batch, self._deployment_fields, batch.num_rows):
+            for end_date in endings:
+                rows_by_ending.setdefault(end_date, []).append(rows)
+        for end_date, rows in self._ends_by_row(batch, self._deployment_fields, batch.num_rows):
             judged_as_whole = rows[~(is_judged_by_node[rows] | is_package[rows])]
             if len(judged_as_whole):
-                rows_by_ending.setdefault(ending, []).append(judged_as_whole)
-        for ending, rows in (*self._ends_of_release_sets(batch), *self._programs.of_programs(batch)):
-            rows_by_ending.setdefault(ending, []).append(rows)
-        return {ending: numpy.unique(numpy.concatenate(indices)) for ending, indices in rows_by_ending.items()}
+                rows_by_ending.setdefault(end_date, []).append(judged_as_whole)
+        for end_date, rows in (*self._ends_of_release_sets(batch), *self._programs.of_programs(batch)):
+            rows_by_ending.setdefault(end_date, []).append(rows)
+        return {end_date: numpy.unique(numpy.concatenate(indices)) for end_date, indices in rows_by_ending.items()}
 
     def take(self, batch: Any) -> None:
         """Count the rows of a batch."""
         import pyarrow.compute as pc
 
         label = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), None)
-        for ending, rows in self.rows_having(batch).items():
-            self._counts[ending] += len(rows)
-            keys = self._keys.setdefault(ending, [])
+        for end_date, rows in self.rows_having(batch).items():
+            self._counts[end_date] += len(rows)
+            keys = self._keys.setdefault(end_date, [])
             keys += batch.column(KEY).take(rows[: ROWS_MAX - len(keys)]).to_pylist()
             if label is not None:
                 groups = pc.value_counts(batch.column(label).take(rows)).to_pylist()
-                self._groups.setdefault(ending, Counter()).update({group["values"]: group["counts"] for group in groups if group["values"]})
+                self._groups.setdefault(end_date, Counter()).update(
+                    {group["values"]: group["counts"] for group in groups if group["values"]}
+                )
 
-    def losses(self, answered: Iterable[tuple[Answer, DeploymentGroup]], until: str | None = None) -> tuple[EndOfSupport, ...]:
+    def losses(self, answers: Iterable[tuple[Answer, DeploymentGroup]], until: str | None = None) -> tuple[EndOfSupport, ...]:
         """Return the upcoming ends of support, earliest first, optionally up to a date.
 
         A release on its own does not show two kinds of end, so they are taken from the deployments' answers: the last day of extended
         support for a release whose regular support is over, and the ends that depend on the whole system.
         """
         losses = [
-            EndOfSupport(ending.day, ending.text, count, tuple(self._keys[ending]), ranked(self._groups.get(ending, {})))
-            for ending, count in self._counts.items()
-            if isinstance(ending, Ending)
+            EndOfSupport(end_date.day, end_date.text, count, tuple(self._keys[end_date]), ranked(self._groups.get(end_date, {})))
+            for end_date, count in self._counts.items()
+            if isinstance(end_date, Ending)
         ]
         from_answers: dict[Ending, list[DeploymentGroup]] = {}
-        for answer, group in answered:
+        for answer, group in answers:
             is_limited_by_release = answer.status == LIMITED and answer.outlook.ending_release
             if is_limited_by_release and answer.until and answer.ends:
                 from_answers.setdefault(Ending(answer.until, answer.ends), []).append(group)
             for end in list_system_ends(answer):
                 from_answers.setdefault(Ending(end.day, end.text), []).append(group)
-        losses += [_loss_of(ending, groups) for ending, groups in from_answers.items() if ending not in self._counts]
+        losses += [_loss_of(end_date, groups) for end_date, groups in from_answers.items() if end_date not in self._counts]
         if until is not None:
             losses = [loss for loss in losses if loss.day <= until]
         return tuple(sorted(losses))
@@ -162,15 +164,15 @@ class EndOfSupportCounter:
         if not names or not rows:
             return
         columns = [table.column(name) if is_batch else table.field(name) for name in names]
-        codes, firsts = distinct_rows(columns, rows)
-        values = zip(*(column.take(firsts).to_pylist() for column in columns), strict=True)
+        codes, first_rows = distinct_rows(columns, rows)
+        values = zip(*(column.take(first_rows).to_pylist() for column in columns), strict=True)
         is_of_node = fields is self._node_fields
         codes_by_end: dict[End, list[int]] = {}
         for code, row in enumerate(values):
-            for ending in self._look_up(dict(zip(names, row, strict=True)), is_of_node=is_of_node):
-                codes_by_end.setdefault(ending, []).append(code)
-        for ending, affected in codes_by_end.items():
-            yield ending, numpy.flatnonzero(numpy.isin(codes, affected))
+            for end_date in self._look_up_ends(dict(zip(names, row, strict=True)), is_of_node=is_of_node):
+                codes_by_end.setdefault(end_date, []).append(code)
+        for end_date, affected in codes_by_end.items():
+            yield end_date, numpy.flatnonzero(numpy.isin(codes, affected))
 
     def _ends_of_application_on_nodes(self, batch: Any, items: Any, parents: Any, members: Any) -> Iterator[tuple[End, Any]]:
         """Yield the ends of the application on some nodes, with the indices of their rows.
@@ -189,12 +191,12 @@ class EndOfSupportCounter:
             if name.partition("|")[0] in (PRODUCT, *self._deployment_fields)
         }
         columns |= {part.name: items.field(part.name).take(members) for part in items.type if part.name.partition("|")[0] in OF_CLUSTER}
-        for ending, indices in self._ends_by_row(
+        for end_date, indices in self._ends_by_row(
             pyarrow.record_batch(columns), [PRODUCT, *self._deployment_fields, *OF_CLUSTER], len(members)
         ):
-            yield ending, rows[indices]
+            yield end_date, rows[indices]
 
-    def _look_up(self, facts: dict[str, Any], *, is_of_node: bool) -> list[End]:
+    def _look_up_ends(self, facts: dict[str, Any], *, is_of_node: bool) -> list[End]:
         """Return the ends of the releases that the facts of one node, or of one application, name."""
         cache_key = repr(sorted((name, value) for name, value in facts.items() if value is not None))
         if cache_key not in self._cached_ends:
@@ -208,17 +210,17 @@ class EndOfSupportCounter:
 
         if DOUBTS not in batch.schema.names or batch.column(DOUBTS).null_count == batch.num_rows:
             return
-        codes, firsts = distinct_rows([batch.column(DOUBTS)], batch.num_rows)
+        codes, first_rows = distinct_rows([batch.column(DOUBTS)], batch.num_rows)
         codes_by_mark: dict[str, list[int]] = {}
-        for code, doubts in enumerate(batch.column(DOUBTS).take(firsts).to_pylist()):
+        for code, doubts in enumerate(batch.column(DOUBTS).take(first_rows).to_pylist()):
             for mark in marks_of_release_sets(doubts or ""):
                 codes_by_mark.setdefault(mark, []).append(code)
         for mark, indices in codes_by_mark.items():
             if mark not in self._cached_ends:
                 row = {**_row_with_only_node({}), DOUBTS: mark}
                 self._cached_ends[mark] = self._ends_of(doubted_deployment(row))
-            for ending in self._cached_ends[mark]:
-                yield ending, numpy.flatnonzero(numpy.isin(codes, indices))
+            for end_date in self._cached_ends[mark]:
+                yield end_date, numpy.flatnonzero(numpy.isin(codes, indices))
 
     def _ends_of(self, deployment: Deployment) -> list[End]:
         assessment = assessment_of(make_judgement(deployment, self._packs, as_of=self._as_of, known=self._known))
@@ -234,23 +236,23 @@ def _has_own_version(nodes: Any) -> Any:
     """Return a mask of the nodes that state a version or purchase of the application."""
     import numpy
 
-    stated = numpy.zeros(len(nodes), bool)
+    has_version = numpy.zeros(len(nodes), bool)
     for part in nodes.type:
         if part.name in OF_CLUSTER and nodes.field(part.name).null_count < len(nodes):
-            stated |= nodes.field(part.name).is_valid().to_numpy(zero_copy_only=False)
-    return stated
+            has_version |= nodes.field(part.name).is_valid().to_numpy(zero_copy_only=False)
+    return has_version
 
 
 def _as_application(facts: dict[str, Any]) -> Deployment:
     """Return the application that these facts describe, in the version of their node if they have one."""
     deployment = deployment_of_row({KEY: "", **facts, NODES: [facts]})
-    own = find_own_facts(deployment.nodes[0])
-    if not own:
+    node_facts = find_own_facts(deployment.nodes[0])
+    if not node_facts:
         return deployment.without_listing(NODES)
-    return derive(only_nodes(deployment, [deployment.nodes[0].name]).without_listing(NODES).with_facts(own))
+    return derive(only_nodes(deployment, [deployment.nodes[0].name]).without_listing(NODES).with_facts(node_facts))
 
 
-def _loss_of(ending: Ending, groups: Sequence[DeploymentGroup]) -> EndOfSupport:
+def _loss_of(end_date: Ending, groups: Sequence[DeploymentGroup]) -> EndOfSupport:
     keys, labels = merge_groups(groups)
     owners = ranked({owner: count for owner, count in labels.items() if owner})
-    return EndOfSupport(ending.day, ending.text, labels.total(), tuple(keys), owners)
+    return EndOfSupport(end_date.day, end_date.text, labels.total(), tuple(keys), owners)

@@ -30,20 +30,20 @@ class _Listing:
     """One listing of all rows: the `columns` of all its `items`, and for each row the item count and whether the list is complete."""
 
     def __init__(self, columns: dict[str, Any], rows: int, name: str) -> None:
-        listed = items_of(columns, rows, name)
-        total = int(listed.counts.sum())
-        empty = (listed.counts == 0) & (listed.complete == 0)
+        listing_items = items_of(columns, rows, name)
+        total = int(listing_items.counts.sum())
+        empty = (listing_items.counts == 0) & (listing_items.complete == 0)
         # A list without items that is not known to be complete gets one placeholder item, whose values are all NULL.
         # With the counts 2, 0, 1, the new counts are 2, 1, 1, and `sources` (each item's old index) is 0, 1, NULL, 2.
-        counts = np.where(empty, 1, listed.counts)
+        counts = np.where(empty, 1, listing_items.counts)
         ends = np.cumsum(counts)
-        places = np.zeros(int(counts.sum()), np.int64)
-        is_placeholder = np.zeros(len(places), bool)
+        old_indices = np.zeros(int(counts.sum()), np.int64)
+        is_placeholder = np.zeros(len(old_indices), bool)
         is_placeholder[(ends - counts)[empty]] = True
-        places[~is_placeholder] = np.arange(total)
-        sources = pa.array(places, mask=is_placeholder)
-        self.columns = {column: array.take(sources) for column, array in listed.columns.items()}
-        self.counts, self.complete, self.items = counts, listed.complete.astype(bool), len(places)
+        old_indices[~is_placeholder] = np.arange(total)
+        sources = pa.array(old_indices, mask=is_placeholder)
+        self.columns = {column: array.take(sources) for column, array in listing_items.columns.items()}
+        self.counts, self.complete, self.items = counts, listing_items.complete.astype(bool), len(old_indices)
 
 
 class Rows:
@@ -65,8 +65,8 @@ class Rows:
 
     def any_empty(self, listing: str) -> bool:
         """Return whether a listing is known to be empty in any row."""
-        listed = self.listed[listing]
-        return bool((listed.complete & (listed.counts == 0)).any())
+        listing_items = self.listed[listing]
+        return bool((listing_items.complete & (listing_items.counts == 0)).any())
 
     def unknown(self, field: str) -> NDArray[np.bool_]:
         """Return a mask of the rows in which the field is unknown for any item, or in which the listing is not known to be complete."""
@@ -75,10 +75,10 @@ class Rows:
         listing = FIELDS[field].listing
         if listing is None:
             return _is_unknown(self.whole, field, self.rows)
-        listed = self.listed[listing]
-        row_of_item = np.repeat(np.arange(self.rows), listed.counts)
+        listing_items = self.listed[listing]
+        row_of_item = np.repeat(np.arange(self.rows), listing_items.counts)
         is_unknown = np.zeros(self.rows, bool)
-        is_unknown[row_of_item[_is_unknown(listed.columns, field, listed.items)]] = True
+        is_unknown[row_of_item[_is_unknown(listing_items.columns, field, listing_items.items)]] = True
         return is_unknown
 
     def filled(self, rows: NDArray[np.intp], field: str = "", value: Value | Absence = ABSENT) -> Any:
@@ -87,16 +87,16 @@ class Rows:
         whole = {name: array.take(row_indices) for name, array in self.whole.items()}
         if field in FIELDS and FIELDS[field].listing is None:
             _fill(whole, field, value, len(rows))
-        for name, listed in self.listed.items():
-            starts = np.cumsum(listed.counts) - listed.counts
-            counts = listed.counts[rows]
+        for name, listing_items in self.listed.items():
+            starts = np.cumsum(listing_items.counts) - listing_items.counts
+            counts = listing_items.counts[rows]
             offsets = np.concatenate(([0], np.cumsum(counts)))
             # The indices of the chosen rows' items. With the counts 2, 1, 3 and the rows 0 and 2, they are 0, 1, 3, 4, 5.
             item_indices = np.arange(offsets[-1]) + np.repeat(starts[rows] - offsets[:-1], counts)
-            items = {column: array.take(pa.array(item_indices)) for column, array in listed.columns.items()}
+            items = {column: array.take(pa.array(item_indices)) for column, array in listing_items.columns.items()}
             if field in FIELDS and FIELDS[field].listing == name:
                 _fill(items, field, value, len(item_indices))
-            complete = listed.complete[rows] if field != name else np.ones(len(rows), bool)
+            complete = listing_items.complete[rows] if field != name else np.ones(len(rows), bool)
             if items:
                 structs = pa.StructArray.from_arrays(list(items.values()), list(items))
             else:

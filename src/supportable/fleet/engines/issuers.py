@@ -101,29 +101,29 @@ class IssuerJudge:
         """Judge one batch; return its rows for `with_deciding_facts`, or `None` where only the counts are wanted."""
         masks = self.engine(batch)
         moment = self.moment_tables.moments[0]
-        ends = level_range_at(moment, masks)
-        states = states_of(ends)
+        levels = level_range_at(moment, masks)
+        states = states_of(levels)
         keys = batch.column(KEY).cast(_TEXT)
         if counts_wanted:
             self.masks.add(mask_columns(masks, _COUNTED_MASKS), keys)
             for name in self.groups:
                 self.levels[name].add({"group": _column_as_text(batch, name), "state": states}, keys)
         if self.searching:
-            patterns = self.undecided.note(batch, masks, ends)
+            patterns = self.undecided.note(batch, masks, levels)
         else:
-            patterns = np.where(ends.covered & ~ends.decided, NOT_STORED, DECIDED)
+            patterns = np.where(levels.covered & ~levels.decided, NOT_STORED, DECIDED)
         if not rows_wanted:
             return None
-        applies_index = np.where(ends.applies, 0, np.where(ends.covered, 1, 2)).astype(np.int8)
-        decided = np.where(ends.decided, ends.best, -1)
+        applies_index = np.where(levels.applies, 0, np.where(levels.covered, 1, 2)).astype(np.int8)
+        decided = np.where(levels.decided, levels.best, -1)
         return pa.table(
             {
                 KEY: keys,
                 "issuer": pa.repeat(self.issuer, batch.num_rows),
                 "applies": pa.array(["yes", "perhaps", "no"], _TEXT).take(pa.array(applies_index)),
                 "level": name_levels(decided),
-                "worst": name_levels(np.where(ends.covered, ends.worst, -1)),
-                "best": name_levels(np.where(ends.covered, ends.best, -1)),
+                "worst": name_levels(np.where(levels.covered, levels.worst, -1)),
+                "best": name_levels(np.where(levels.covered, levels.best, -1)),
                 "failed": named_clauses(self.moment_tables, moment, masks.failed),
                 "unknown": named_clauses(self.moment_tables, moment, masks.unknown),
                 "pattern": patterns,
@@ -131,10 +131,10 @@ class IssuerJudge:
             }
         )
 
-    def _item_name_columns(self, batch: Any, wanted: NDArray[np.bool_]) -> dict[str, Any]:
+    def _item_name_columns(self, batch: Any, row_mask: NDArray[np.bool_]) -> dict[str, Any]:
         """Return the item names of each listing for the selected rows, so that deciding facts can refer to them."""
         name_columns: dict[str, Any] = {}
-        rows = np.flatnonzero(wanted)
+        rows = np.flatnonzero(row_mask)
         for listing in self.undecided.listings:
             names: list[list[str] | None] = [None] * batch.num_rows
             if listing in batch.schema.names:
@@ -149,17 +149,17 @@ class IssuerJudge:
         # `places` has each row's index in `deciding`: 0 if no search was made, 1 if it is decided, or an entry of its own.
         deciding: list[Sequence[str] | None] = [None, ()]
         places = (numbers == DECIDED).astype(np.int64)
-        for at in np.flatnonzero(np.isin(numbers, list(decided_by))).tolist():
-            names_by_listing = {name: rows.column(f"names|{name}")[at].as_py() or [] for name in self.undecided.listings}
-            places[at] = len(deciding)
-            deciding.append(describe_slots(decided_by[int(numbers[at])], names_by_listing))
+        for row_index in np.flatnonzero(np.isin(numbers, list(decided_by))).tolist():
+            names_by_listing = {name: rows.column(f"names|{name}")[row_index].as_py() or [] for name in self.undecided.listings}
+            places[row_index] = len(deciding)
+            deciding.append(describe_slots(decided_by[int(numbers[row_index])], names_by_listing))
         kept = rows.select([name for name in ROWS.names if name != "deciding"])
         return kept.append_column(ROWS.field("deciding"), pa.array(deciding, _TEXTS).take(places)).cast(ROWS)
 
     def final_counts(self) -> IssuerCounts:
         """Return the counts so far, with the fields that would decide rows alone."""
-        alone = self.undecided.alone()
-        return self.partial_counts()._replace(alone=alone.fields, searched=alone.rows)
+        single_fields = self.undecided.alone()
+        return self.partial_counts()._replace(alone=single_fields.fields, searched=single_fields.rows)
 
     def partial_counts(self) -> IssuerCounts:
         """Return the counts so far without the deciding facts. These counts can be summed over partitions."""

@@ -60,9 +60,9 @@ class TargetLevelJudge:
             all_apply &= levels.applies
             covered |= levels.covered
         required_apply = all_apply if self.named else any_applies
-        reached = (worst >= self.level) & required_apply
+        is_at_level = (worst >= self.level) & required_apply
         below = covered & (best < self.level)
-        status = np.select([~covered, reached, below], [_SILENT, _AT_LEVEL, _BELOW], default=_UNDECIDED)
+        status = np.select([~covered, is_at_level, below], [_SILENT, _AT_LEVEL, _BELOW], default=_UNDECIDED)
 
         covered_rows = np.flatnonzero(covered)
         assignment = configurations.note(observed.take(pa.array(covered_rows)))

@@ -98,22 +98,22 @@ def formula_of(condition: Condition, either_way: bool = True) -> Formula:
     """
     straight, opposite = tuple(_conjuncts(condition, True)), tuple(_conjuncts(condition, False))
     if either_way and len(straight) == 1 and len(opposite) > 1:
-        return Formula(opposite, True)
-    return Formula(straight, False)
+        return Formula(opposite, negated=True)
+    return Formula(straight, negated=False)
 
 
-def _conjuncts(condition: Condition, wanted: bool) -> Iterable[tuple[Condition, bool]]:
+def _conjuncts(condition: Condition, wanted_truth: bool) -> Iterable[tuple[Condition, bool]]:
     match condition:
-        case All(parts) if wanted:
+        case All(parts) if wanted_truth:
             for part in parts:
                 yield from _conjuncts(part, True)
-        case Any(parts) if not wanted:
+        case Any(parts) if not wanted_truth:
             for part in parts:
                 yield from _conjuncts(part, False)
         case Not(part):
-            yield from _conjuncts(part, not wanted)
+            yield from _conjuncts(part, not wanted_truth)
         case _:
-            yield condition, wanted
+            yield condition, wanted_truth
 
 
 class Scope:
@@ -200,8 +200,8 @@ class Scope:
     def _reads_of(self, condition: Condition) -> frozenset[int]:
         leaf = self.leaf(condition)
         if leaf is not None:
-            source, _ = leaf
-            return frozenset((source,))
+            input_index, _ = leaf
+            return frozenset((input_index,))
         match condition:
             case All(parts) | Any(parts):
                 return frozenset[int]().union(*(self.reads(part) for part in parts))
@@ -216,7 +216,7 @@ class Scope:
 
     def size(self, inputs: Iterable[int]) -> int:
         """Return how many combinations of codes these inputs have."""
-        return prod(self.sizes[source] for source in inputs)
+        return prod(self.sizes[input_index] for input_index in inputs)
 
     def strides(self, inputs: tuple[int, ...]) -> tuple[int, ...]:
         """Return each input's multiplier in the index of a combination; the last input varies fastest."""
@@ -224,16 +224,16 @@ class Scope:
 
     def table(self, condition: Condition, inputs: tuple[int, ...]) -> Truths:
         """Return the truth of a condition for every combination of the codes of `inputs`, among which are all it reads."""
-        shape = tuple(self.sizes[source] for source in inputs)
+        shape = tuple(self.sizes[input_index] for input_index in inputs)
         return np.broadcast_to(self._truths(condition, inputs), shape).ravel()
 
     def _truths(self, condition: Condition, inputs: tuple[int, ...]) -> Truths:
         """Return the truths of a condition with an axis for each input. The axis of an input that it does not read has length 1."""
         leaf = self.leaf(condition)
         if leaf is not None:
-            source, truths = leaf
+            input_index, truths = leaf
             # The truths lie along their input's axis, so that NumPy broadcasts them over the codes of the other inputs.
-            axis = inputs.index(source)
+            axis = inputs.index(input_index)
             return truths.reshape(tuple(len(truths) if at == axis else 1 for at in range(len(inputs))))
         all_true = np.full((1,) * len(inputs), 2, np.uint8)
         match condition:
@@ -303,8 +303,8 @@ class Scope:
         for batch in batches:
             combined = type(condition)(tuple(batch))
             self.derive(combined)
-            source, _ = self._derived_leaf(combined)
-            inputs.append(source)
+            input_index, _ = self._derived_leaf(combined)
+            inputs.append(input_index)
         return self._add_input(JoinCodes(tuple(inputs), isinstance(condition, All)), 3)
 
     def _derive_large_matrix(self, matrix: Matrix, inputs: tuple[int, ...]) -> int:
@@ -357,8 +357,8 @@ class Scope:
                 leaf = self.leaf(cell) if cell is not None else None
                 if leaf is None:
                     continue
-                source, truths = leaf
-                if source == column:
+                input_index, truths = leaf
+                if input_index == column:
                     flags[:, 2 * row_index] &= truths != CODE_FALSE
                     flags[:, 2 * row_index + 1] &= truths == CODE_TRUE
         return np.packbits(flags, axis=1)
@@ -390,14 +390,14 @@ def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer
     combinations_max = min(GROUP_MAX, max(GROUP_MIN, GROUP_BYTES // (16 * words)))
     clusters = _find_clusters(scope, parts, combinations_max)
     groups = _pack_groups(scope, clusters, combinations_max)
-    group_of_input = {source: group_index for group_index, group in enumerate(groups) for source in group}
+    group_of_input = {input_index: group_index for group_index, group in enumerate(groups) for input_index in group}
     # The parts by group, and then by their formula's bit. Those that read no input are under `None`.
     by_group: dict[int | None, dict[int, list[tuple[Condition, bool]]]] = {}
     for bit, formula in formulas.items():
-        for part, wanted in formula.parts:
+        for part, wanted_truth in formula.parts:
             reads = scope.reads(part)
             group_index = group_of_input[next(iter(reads))] if reads else None
-            by_group.setdefault(group_index, {}).setdefault(bit, []).append((part, wanted))
+            by_group.setdefault(group_index, {}).setdefault(bit, []).append((part, wanted_truth))
     constant = _fill_group_table(scope, by_group.pop(None, {}), (), words)[0]
     group_tables = [
         Group(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(group_index, {}), inputs, words))
@@ -416,7 +416,7 @@ def _find_clusters(scope: Scope, parts: list[Condition], limit: int) -> list[fro
     # Smallest first: each part that fits saves one step per row.
     for part in sorted(parts, key=lambda part: scope.size(scope.reads(part))):
         reads = scope.reads(part)
-        merged = reads.union(*(cluster_of_input.get(source, frozenset((source,))) for source in reads))
+        merged = reads.union(*(cluster_of_input.get(input_index, frozenset((input_index,))) for input_index in reads))
         if len(reads) > 1 and scope.size(merged) > limit:
             scope.derive(part)
             merged = scope.reads(part)
@@ -453,10 +453,10 @@ def _fill_group_table(
     # The axes: not false or true, the byte within the words, and the combination of codes.
     octets = np.full((2, 8 * words, size), 0xFF, np.uint8)
     for bit, parts in by_bit.items():
-        for part, wanted in parts:
-            if (part, wanted) not in tables:
+        for part, wanted_truth in parts:
+            if (part, wanted_truth) not in tables:
                 table = scope.table(part, inputs)
-                tables[part, wanted] = table if wanted else 2 - table
+                tables[part, wanted_truth] = table if wanted_truth else 2 - table
         truth = reduce(np.minimum, (tables[part] for part in parts))
         # Clear the "not false" bit where the formula is false, and the "true" bit where it is not true.
         mask = np.uint8(1 << bit % 8)

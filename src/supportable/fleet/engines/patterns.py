@@ -118,16 +118,18 @@ class UndecidedPatterns:
         """Batches that together hold one row for each pattern, in order."""
         self._inputs_by_open: dict[bytes, _Inputs] = {}
 
-    def note(self, batch: Any, masks: Masks, ends: LevelRange) -> NDArray[np.int32]:
+    def note(self, batch: Any, masks: Masks, levels: LevelRange) -> NDArray[np.int32]:
         """Count the undecided rows of a batch, and return each row's pattern number, `DECIDED` or `NOT_STORED`."""
         pattern_numbers = np.full(batch.num_rows, DECIDED, np.int32)
-        undecided_rows = np.flatnonzero(ends.covered & ~ends.decided)
+        undecided_rows = np.flatnonzero(levels.covered & ~levels.decided)
         if not len(undecided_rows):
             return pattern_numbers
         # The examples of all patterns stay in memory, and Spark sends them to the driver, so they hold only what is read.
         undecided = batch.select([name for name in batch.schema.names if name in self.columns]).take(pa.array(undecided_rows))
         first_of_new_patterns: list[int] = []
-        for at, (open_clauses, pattern) in enumerate(self._make_patterns(undecided, self._flag_open_clauses(masks, ends, undecided_rows))):
+        for at, (open_clauses, pattern) in enumerate(
+            self._make_patterns(undecided, self._flag_open_clauses(masks, levels, undecided_rows))
+        ):
             number = self.numbers.get(pattern)
             if number is None and len(self.counts) < PATTERNS_AT_MOST:
                 number = self.numbers[pattern] = len(self.counts)
@@ -143,17 +145,17 @@ class UndecidedPatterns:
             self._examples.append(undecided.take(pa.array(first_of_new_patterns)))
         return pattern_numbers
 
-    def _flag_open_clauses(self, masks: Masks, ends: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
+    def _flag_open_clauses(self, masks: Masks, levels: LevelRange, rows: NDArray[np.intp]) -> NDArray[np.uint8]:
         """Return, for each of these rows and each clause, whether the clause is open.
 
         If a requirement definitely applies to the row, an unknown clause is open if it could lower the row's best level. So for a row that
         is limited at best, a clause that would also make it limited is not. If none definitely applies, every unknown or harmless clause
         is open, because it could be the first that applies.
         """
-        applies = ends.applies[rows, None]
-        unsettled_words = np.where(ends.applies, masks.unknown, masks.unknown | masks.harmless)[:, rows]
+        applies = levels.applies[rows, None]
+        unsettled_words = np.where(levels.applies, masks.unknown, masks.unknown | masks.harmless)[:, rows]
         flags = np.unpackbits(np.ascontiguousarray(unsettled_words.T).view(np.uint8), axis=1, bitorder="little")[:, : len(self.caps)]
-        could_lower = self.caps[None, :] < ends.best[rows, None]
+        could_lower = self.caps[None, :] < levels.best[rows, None]
         return flags & (~applies | could_lower).astype(np.uint8)
 
     def _make_patterns(self, batch: Any, flags: NDArray[np.uint8]) -> list[tuple[bytes, bytes]]:
@@ -214,16 +216,16 @@ class UndecidedPatterns:
         rows = (row for part in self._examples for row in part.to_pylist())
         yield from map(Pattern, self.numbers, self.open, self.counts, rows)
 
-    def add(self, noted: Sequence[Pattern], schema: Any) -> None:
+    def add(self, patterns: Sequence[Pattern], schema: Any) -> None:
         """Add new patterns that were collected elsewhere; `schema` describes their example rows."""
-        for pattern in noted:
+        for pattern in patterns:
             self.numbers[pattern.pattern] = len(self.counts)
             self.counts.append(pattern.rows)
             self.open.append(pattern.open)
             if pattern.open not in self._inputs_by_open:
                 self._note_inputs(pattern.open, np.unpackbits(np.frombuffer(pattern.open, np.uint8))[: len(self.caps)])
-        if noted:
-            self._examples.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in noted], schema))
+        if patterns:
+            self._examples.append(pa.RecordBatch.from_pylist([dict(pattern.example) for pattern in patterns], schema))
 
     def alone(self) -> SingleDecidingFields:
         """Count the rows that each field would decide by itself if it were known for every item, whatever its value.
@@ -251,7 +253,7 @@ class UndecidedPatterns:
             if field in LISTINGS or FIELDS[field].listing is not None:
                 # So far all items were given the same value; the slow search also tries nodes that differ from each other.
                 candidate_patterns = np.array(
-                    [number for number in candidate_patterns.tolist() if self._decides(number, field, remainders)], np.intp
+                    [number for number in candidate_patterns.tolist() if self._decides_alone(number, field, remainders)], np.intp
                 )
             if len(candidate_patterns):
                 rows_by_field[field] += int(rows_by_pattern[candidate_patterns].sum())
@@ -286,7 +288,7 @@ class UndecidedPatterns:
 
         return is_settled
 
-    def _decides(self, number: int, field: str, remainders: Remainders) -> bool:
+    def _decides_alone(self, number: int, field: str, remainders: Remainders) -> bool:
         deployment = deployment_of_row(row_at(self._examples, number))
         return search_for(deployment, self.packs, remainders).decides_alone(field)
 
@@ -296,10 +298,10 @@ class UndecidedPatterns:
         # Break ties by pattern, so that the choice does not depend on row order.
         most_frequent = sorted(range(len(patterns)), key=lambda number: (-self.counts[number], patterns[number]))[:at_most]
         remainders: Remainders = {}
-        slots_by_pattern = {number: self._find_slots(number, remainders) for number in most_frequent}
-        return {number: slots for number, slots in slots_by_pattern.items() if slots is not None}
+        facts_by_pattern = {number: self._find_deciding_facts(number, remainders) for number in most_frequent}
+        return {number: fact_refs for number, fact_refs in facts_by_pattern.items() if fact_refs is not None}
 
-    def _find_slots(self, number: int, remainders: Remainders) -> Slots | None:
+    def _find_deciding_facts(self, number: int, remainders: Remainders) -> Slots | None:
         """Return the facts that decide one pattern, or `None` if the search takes too long."""
         row = row_at(self._examples, number)
         names_by_listing = item_names(row, self.listings)
@@ -328,15 +330,15 @@ def item_names(row: Mapping[str, Any], listings: Sequence[str]) -> dict[str, lis
     return names
 
 
-def describe_slots(slots: Slots, called: Mapping[str, Sequence[str]]) -> list[str]:
-    """Format deciding facts for display. `called` has a row's item names for each listing.
+def describe_slots(fact_refs: Slots, names_by_listing: Mapping[str, Sequence[str]]) -> list[str]:
+    """Format deciding facts for display. `names_by_listing` has a row's item names for each listing.
 
     >>> describe_slots((("cluster.fencing_enabled", None), ("nodes.virtual", 1)), {"nodes": ["db1", "db2"]})
     ['cluster.fencing_enabled', 'nodes.virtual of db2']
     """
     described = []
-    for field, item in slots:
-        name = called[FIELDS[field].listing or ""][item] if isinstance(item, int) else item
+    for field, item in fact_refs:
+        name = names_by_listing[FIELDS[field].listing or ""][item] if isinstance(item, int) else item
         described.append(field if item is None else f"{field} of {name}")
     return described
 

@@ -25,8 +25,8 @@ from supportable.program_dates.support import Standing
 End = Ending | Problem
 """An end that is still to come, or one that is past."""
 _Facts = tuple[tuple[str, Any], ...]
-_OF_MACHINE = (SYSTEM, DISTRIBUTION_PACKAGES)
-_OF_APPLICATION = (PRODUCT, RELEASE, DISTRIBUTION_PACKAGE)
+_MACHINE_FIELDS = (SYSTEM, DISTRIBUTION_PACKAGES)
+_APPLICATION_FIELDS = (PRODUCT, RELEASE, DISTRIBUTION_PACKAGE)
 
 
 class ProgramEnds:
@@ -38,13 +38,13 @@ class ProgramEnds:
 
     def of_main_packages(self, batch: Any) -> Iterator[tuple[list[End], Any]]:
         """Yield the ends of each main application that is its distribution's package, with the indices of its rows."""
-        for application, machine, rows, _ in _group_machines(batch, _OF_APPLICATION):
+        for application, machine, rows, _ in _group_machines(batch, _APPLICATION_FIELDS):
             if RELEASE in application and (ends := self._list_packages_ends(application, machine)) is not None:
                 yield ends, rows
 
     def of_programs(self, batch: Any) -> Iterator[tuple[End, Any]]:
         """Yield the ends of the programs and appliances in the column `|doubts`, with the indices of their rows."""
-        list_present = cache(_list_present)
+        list_present = cache(_list_present_programs)
         for row, machine, rows, names in _group_machines(batch, (DOUBTS,)):
             for program in list_present(row.get(DOUBTS, "")):
                 key = (program._replace(node=""), machine)
@@ -54,10 +54,10 @@ class ProgramEnds:
                 yield from ((end, own_rows) for end in self._ends_of_program[key] if len(own_rows))
 
     def _list_ends(self, program: Program, machine: _Facts) -> list[End]:
-        stated = _make_deployment({}, machine)
-        ways = sort_programs([program], stated, self._as_of)
-        if not ways.ruled:
-            return _list_dated_ends(ways.dated, stated)
+        deployment = _make_deployment({}, machine)
+        sorted_programs = sort_programs([program], deployment, self._as_of)
+        if not sorted_programs.ruled:
+            return _list_dated_ends(sorted_programs.dated, deployment)
         application = dict(read_program(program))
         if RELEASE not in application:
             return []
@@ -65,14 +65,14 @@ class ProgramEnds:
         return self._list_vendors_ends(application) if ends is None else ends
 
     def _list_packages_ends(self, application: dict[str, Any], machine: _Facts) -> list[End] | None:
-        """Return the distribution's ends of an application, or `None` if the vendor's count, as they do once both have passed."""
-        stated = _make_deployment(application, machine)
-        dating = date_main_package(stated, self._as_of)
+        """Return the ends that the distribution gives its package. `None` means that the vendor's apply, also once both have passed."""
+        deployment = _make_deployment(application, machine)
+        dating = date_main_package(deployment, self._as_of)
         if dating is None or dating.match.origin is not Origin.DISTRIBUTION:
             return None
         if dating.support.standing is Standing.ENDED and any(isinstance(end, Problem) for end in self._list_vendors_ends(application)):
             return None
-        return _list_dated_ends([dating], stated)
+        return _list_dated_ends([dating], deployment)
 
 
 def _group_machines(batch: Any, fields: tuple[str, ...]) -> Iterator[tuple[dict[str, Any], _Facts, Any, Any]]:
@@ -84,8 +84,8 @@ def _group_machines(batch: Any, fields: tuple[str, ...]) -> Iterator[tuple[dict[
     import pyarrow
     import pyarrow.compute as pc
 
-    present = [name for name in fields if name in batch.schema.names and batch.column(name).null_count < batch.num_rows]
-    if not present:
+    present_fields = [name for name in fields if name in batch.schema.names and batch.column(name).null_count < batch.num_rows]
+    if not present_fields:
         return
     rows, columns, names = numpy.arange(batch.num_rows), {}, numpy.full(batch.num_rows, "", object)
     if NODES in batch.schema.names:
@@ -93,20 +93,20 @@ def _group_machines(batch: Any, fields: tuple[str, ...]) -> Iterator[tuple[dict[
         parents = pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)
         rows = numpy.concatenate([parents, numpy.setdiff1d(rows, parents)])
         items = pyarrow.concat_arrays([nodes.flatten(), pyarrow.nulls(len(rows) - len(parents), nodes.type.value_type)])
-        columns = {name: pc.struct_field(items, name) for name in _OF_MACHINE if items.type.get_field_index(name) >= 0}
+        columns = {name: pc.struct_field(items, name) for name in _MACHINE_FIELDS if items.type.get_field_index(name) >= 0}
         names = pc.struct_field(items, "name").to_numpy(zero_copy_only=False)
-    columns |= {name: batch.column(name).take(rows) for name in present}
-    codes, firsts = distinct_rows(list(columns.values()), len(rows))
+    columns |= {name: batch.column(name).take(rows) for name in present_fields}
+    codes, first_rows = distinct_rows(list(columns.values()), len(rows))
     by_code = numpy.argsort(codes, kind="stable")
-    starts = numpy.searchsorted(codes[by_code], numpy.arange(len(firsts) + 1))
-    for code, values in enumerate(pyarrow.record_batch(columns).take(firsts).to_pylist()):
+    starts = numpy.searchsorted(codes[by_code], numpy.arange(len(first_rows) + 1))
+    for code, values in enumerate(pyarrow.record_batch(columns).take(first_rows).to_pylist()):
         facts = {name: value for name, value in values.items() if value is not None}
-        machine = tuple((name, facts.pop(name)) for name in _OF_MACHINE if name in facts)
+        machine = tuple((name, facts.pop(name)) for name in _MACHINE_FIELDS if name in facts)
         members = by_code[starts[code] : starts[code + 1]]
         yield facts, machine, rows[members], names[members]
 
 
-def _list_present(doubts: str) -> list[Program]:
+def _list_present_programs(doubts: str) -> list[Program]:
     appliances = [Program(name, INVENTORY) for name in list_unread_systems(doubts) if is_appliance(name)]
     return [*(program for program in list_programs(doubts) if program.presence is not Presence.MENTIONED), *appliances]
 
@@ -119,10 +119,10 @@ def _make_deployment(application: Mapping[str, Any], machine: _Facts) -> Deploym
     return deployment_of_row({KEY: "", **application, NODES: [{"name": "", **dict(machine)}]})
 
 
-def _list_dated_ends(datings: list[Dating], stated: Deployment) -> list[End]:
+def _list_dated_ends(datings: list[Dating], deployment: Deployment) -> list[End]:
     ends: list[End] = []
     # A package that lasts as long as its operating system needs no entry beside that system's.
-    for program in judge_dated_programs(datings, stated, find_system_end=lambda: ""):
+    for program in judge_dated_programs(datings, deployment, find_system_end=lambda: ""):
         ends += [Ending(end.day, end.text) for end in program.end_dates]
         ends += [problem._replace(application="", where=()) for problem in program.list_problems()]
     return ends

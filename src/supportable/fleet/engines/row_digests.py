@@ -44,15 +44,15 @@ class RowDigester:
         compared: set[str] = set()
         for pack in packs:
             for clause in pack.clauses:
-                read = _list_fields_read(clause, pack)
-                exact |= read.exact
-                compared |= read.compared
+                fields_read = _list_fields_read(clause, pack)
+                exact |= fields_read.exact
+                compared |= fields_read.compared
         self.compared = {name for name in compared - exact if FIELDS[name].kind == "text"}
         self._special_digests = _list_special_texts()
-        relevant = exact | compared | self._special_digests.keys()
-        relevant.update(name for entry in defaults() for name in entry.values)
-        relevant.update(difference.field for difference in node_differences())
-        self.columns = {column for name in (*(relevant & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
+        relevant_fields = exact | compared | self._special_digests.keys()
+        relevant_fields.update(name for entry in defaults() for name in entry.values)
+        relevant_fields.update(difference.field for difference in node_differences())
+        self.columns = {column for name in (*(relevant_fields & FIELDS.keys()), *topics) for column in (name, absent_column(name))}
         self.columns |= {DOUBTS, *map(complete_column, LISTINGS)}
 
     def marks(self, batch: Any) -> Any:
@@ -167,8 +167,8 @@ def _digest_name_lengths(batch: Any) -> Any:
             continue
         derived = with_derived(batch.take(long_rows))
         if rule.field in derived.schema.names:
-            measured = derived.column(rule.field).cast("uint64").fill_null(0).to_numpy()
-            sums[long_rows] += measured * numpy.uint64(_digest(rule.field, None))
+            name_lengths = derived.column(rule.field).cast("uint64").fill_null(0).to_numpy()
+            sums[long_rows] += name_lengths * numpy.uint64(_digest(rule.field, None))
     return sums
 
 

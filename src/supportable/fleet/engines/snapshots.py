@@ -81,17 +81,17 @@ class LevelRange(NamedTuple):
         return is_decided
 
 
-def compile_moments(joined: MergedPack) -> MomentTables:
+def compile_moments(merged: MergedPack) -> MomentTables:
     """Return the tables of a joined pack, and the masks of its moments."""
-    tables = compile_tables(joined.pack)
-    bit_of = {place: bit for bit, place in enumerate(tables.order)}
+    tables = compile_tables(merged.pack)
+    bit_of = {clause_index: bit for bit, clause_index in enumerate(tables.order)}
     moments = []
-    for places in joined.moments:
-        clauses = mask_of((bit_of[place] for place in places), tables.words)
+    for clause_indices in merged.moments:
+        clauses = mask_of((bit_of[clause_index] for clause_index in clause_indices), tables.words)
         ranks_in_effect = tuple((rank, words & clauses[: len(words)]) for rank, words in tables.ranks)
-        notes = [bit_of[place] for place in joined.notes.intersection(places)]
+        notes = [bit_of[clause_index] for clause_index in merged.notes.intersection(clause_indices)]
         moments.append(Moment(clauses, ranks_in_effect, mask_of(notes, tables.words) if notes else None))
-    return MomentTables(joined, tables, tuple(moments))
+    return MomentTables(merged, tables, tuple(moments))
 
 
 def level_range_at(moment: Moment, masks: Masks) -> LevelRange:
@@ -113,11 +113,11 @@ def level_range_at(moment: Moment, masks: Masks) -> LevelRange:
     return LevelRange(applies=applies, covered=covered, worst=np.where(applies, worst_if_applies, worst_otherwise), best=best)
 
 
-def states_of(ends: LevelRange) -> NDArray[np.uint8]:
+def states_of(levels: LevelRange) -> NDArray[np.uint8]:
     """Return the index of each row's state in `STATES`."""
-    is_perhaps_full = ~ends.applies & (ends.worst == Level.FULL)
-    states = np.where(is_perhaps_full, np.uint8(PERHAPS_FULL), _STATE_OF[ends.worst, ends.best])
-    return np.where(ends.covered, states, np.uint8(SILENT))
+    is_perhaps_full = ~levels.applies & (levels.worst == Level.FULL)
+    states = np.where(is_perhaps_full, np.uint8(PERHAPS_FULL), _STATE_OF[levels.worst, levels.best])
+    return np.where(levels.covered, states, np.uint8(SILENT))
 
 
 def named_clauses(moment_tables: MomentTables, moment: Moment, mask: Words) -> Any:
@@ -129,10 +129,10 @@ def named_clauses(moment_tables: MomentTables, moment: Moment, mask: Words) -> A
     bits = np.unpackbits(distinct_words.view(np.uint8), axis=1, bitorder="little")[:, : len(moment_tables.tables.order)]
     in_order = np.empty_like(bits)
     in_order[:, list(moment_tables.tables.order)] = bits
-    rows, places = np.nonzero(in_order)
+    rows, clause_indices = np.nonzero(in_order)
     offsets = np.zeros(len(distinct_words) + 1, np.int32)
     np.cumsum(np.bincount(rows, minlength=len(distinct_words)), out=offsets[1:])
-    names = pa.DictionaryArray.from_arrays(pa.array(places.astype(np.int32)), pa.array(moment_tables.joined.clauses, pa.string()))
+    names = pa.DictionaryArray.from_arrays(pa.array(clause_indices.astype(np.int32)), pa.array(moment_tables.joined.clauses, pa.string()))
     return pa.ListArray.from_arrays(pa.array(offsets), names.cast(pa.string())).take(codes)
 
 
@@ -148,9 +148,9 @@ class Patterns:
     def add(self, columns: Mapping[str, Any], keys: Any) -> None:
         """Count the rows of one batch."""
         rows = pa.table({**columns, "row": np.arange(len(keys))})
-        counted = rows.group_by(self.names, use_threads=False).aggregate([("row", "first"), ("row", "count")])
-        first = keys.take(counted.column("row_first").combine_chunks())
-        part = counted.select(self.names).append_column("count", counted.column("row_count")).append_column("key", first)
+        counts = rows.group_by(self.names, use_threads=False).aggregate([("row", "first"), ("row", "count")])
+        first = keys.take(counts.column("row_first").combine_chunks())
+        part = counts.select(self.names).append_column("count", counts.column("row_count")).append_column("key", first)
         self._pending.append(part)
         self._pending_rows += part.num_rows
         if self._pending_rows > ROWS_AT_ONCE + (0 if self._totals is None else self._totals.num_rows):
@@ -158,9 +158,9 @@ class Patterns:
 
     def _merge_pending(self) -> None:
         parts = self._pending if self._totals is None else [self._totals, *self._pending]
-        joined = pa.concat_tables(parts, promote_options="permissive")
-        counted = joined.group_by(self.names, use_threads=False).aggregate([("count", "sum"), ("key", "first")])
-        self._totals = counted.rename_columns([*self.names, "count", "key"])
+        merged = pa.concat_tables(parts, promote_options="permissive")
+        counts = merged.group_by(self.names, use_threads=False).aggregate([("count", "sum"), ("key", "first")])
+        self._totals = counts.rename_columns([*self.names, "count", "key"])
         self._pending, self._pending_rows = [], 0
 
     def table(self) -> Any:

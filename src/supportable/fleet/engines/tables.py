@@ -35,7 +35,7 @@ except ImportError as error:
     from supportable.errors import EngineError
     from supportable.files.installation import install_command
 
-    raise EngineError(f"`{error.name}` is not installed", None, f"run `{install_command('fleet')}`") from None
+    raise EngineError(f"`{error.name}` is not installed", hint=f"run `{install_command('fleet')}`") from None
 
 from numpy.typing import NDArray
 
@@ -87,8 +87,8 @@ def compile_tables(pack: Pack) -> Tables:
     clauses = [pack.clauses[index] for index in order]
     deployment_scope, item_layers = _compile_scopes(pack, clauses)
     words = max(1, (len(clauses) + 63) // 64)
-    judged = [bit for bit, clause in enumerate(clauses) if clause.requires is not None]
-    judged_words = (judged[-1] + 64) // 64 if judged else 0  # The words up to the last of these bits.
+    bits_with_requires = [bit for bit, clause in enumerate(clauses) if clause.requires is not None]
+    judged_words = (bits_with_requires[-1] + 64) // 64 if bits_with_requires else 0  # The words up to the last of these bits.
     formulas = _assign_formulas(clauses, words)
     layer = layer_of(deployment_scope, formulas, words + judged_words)
     requirements = [bit for bit, clause in enumerate(clauses) if clause.kind == "requirement"]
@@ -97,14 +97,14 @@ def compile_tables(pack: Pack) -> Tables:
         pack=pack,
         clauses=tuple(clause.id for clause in clauses),
         order=tuple(order),
-        columns=_columns(pack),
+        columns=_list_columns_read(pack),
         classes=deployment_scope.classes,
         layer=layer,
         below=item_layers,
         words=words,
         judged_words=judged_words,
         negated=mask_of(negated, words + judged_words),
-        judged=mask_of(judged, judged_words),
+        judged=mask_of(bits_with_requires, judged_words),
         ranks=_mask_ranks(pack, clauses, judged_words),
         requirements=mask_of(requirements, words),
         used=mask_of(range(len(clauses)), words),
@@ -131,7 +131,7 @@ def _assign_formulas(clauses: Sequence[Clause], words: int) -> dict[int, Formula
 
 def _mask_ranks(pack: Pack, clauses: Sequence[Clause], words: int) -> tuple[tuple[int, Words], ...]:
     """Return each rank at which a requirement caps the tier, with the mask of the requirements of that rank or a worse one."""
-    ranks = [_rank(pack, clause) for clause in clauses]
+    ranks = [_tier_rank(pack, clause) for clause in clauses]
     masks = []
     for least in sorted(set(ranks) - {0}):
         bits = [bit for bit, rank in enumerate(ranks) if rank >= least]
@@ -148,12 +148,12 @@ def _in_bit_order(pack: Pack) -> list[int]:
 
     def kind_and_rank(index: int) -> tuple[int, int]:
         clause = pack.clauses[index]
-        return kinds.get(clause.kind, 2), -_rank(pack, clause)
+        return kinds.get(clause.kind, 2), -_tier_rank(pack, clause)
 
     return sorted(range(len(pack.clauses)), key=kind_and_rank)
 
 
-def _rank(pack: Pack, clause: Clause) -> int:
+def _tier_rank(pack: Pack, clause: Clause) -> int:
     return pack.tier_rank(clause.caps) if clause.kind == "requirement" and clause.caps else 0
 
 
@@ -189,10 +189,14 @@ def _list_count_bounds(conditions: list[Condition]) -> dict[str, tuple[int, ...]
 
 
 def _compile_item_layer(
-    listing: str, slots: Mapping[Condition, tuple[str, int]], classes: Mapping[str, Classes], matrices: Mapping[str, Anything], top: Scope
+    listing: str,
+    slots: Mapping[Condition, tuple[str, int]],
+    classes: Mapping[str, Classes],
+    matrices: Mapping[str, Anything],
+    deployment_scope: Scope,
 ) -> ItemLayer:
     """Return the tables of the conditions on the items of a listing; "some" is kept as "not every ... not"."""
-    scope = Scope(classes, matrices, top)
+    scope = Scope(classes, matrices, deployment_scope)
     formulas: dict[int, Formula] = {}
     if_empty: dict[int, Truth] = {}
     for condition, (name, slot) in slots.items():
@@ -210,7 +214,7 @@ def _compile_item_layer(
     return ItemLayer(layer_of(scope, formulas, words), np.concatenate([not_false, true]))
 
 
-def _columns(pack: Pack) -> tuple[str, ...]:
+def _list_columns_read(pack: Pack) -> tuple[str, ...]:
     fields, listings = columns_read([pack])
     whole = [name for name in fields if FIELDS[name].listing is None]
     columns = [column for name in whole for column in (name, absent_column(name))]
@@ -283,8 +287,8 @@ def highest(ranks: tuple[tuple[int, Words], ...], mask: Words) -> NDArray[np.uin
     top_ranks = np.zeros(mask.shape[1], np.uint8)
     for rank, bits in ranks:
         reached = np.zeros(mask.shape[1], np.bool_)
-        for word, wanted in enumerate(bits):
-            if wanted:
-                reached |= (mask[word] & wanted) != 0
+        for word, word_bits in enumerate(bits):
+            if word_bits:
+                reached |= (mask[word] & word_bits) != 0
         top_ranks[reached] = rank
     return top_ranks

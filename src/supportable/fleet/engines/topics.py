@@ -26,15 +26,15 @@ def add_fields_of_topics(rows: Rows) -> None:
     whole = rows.whole
     for topic in topics_among(whole.columns):
         if DOUBTS in whole.columns:
-            doubted = pc.match_substring_regex(whole.columns[DOUBTS].cast(pa.string()), f"(^| ){topic}( |$)")
-            whole.dispute((topic,), as_flags(doubted) & ~whole.known(topic))
+            is_doubted = pc.match_substring_regex(whole.columns[DOUBTS].cast(pa.string()), f"(^| ){topic}( |$)")
+            whole.dispute((topic,), as_flags(is_doubted) & ~whole.known(topic))
         if topic in definitions():
             _add_fields(definitions()[topic], rows)
 
 
-def mark_unused(whole: Columns, more: Iterable[str]) -> None:
-    """Mark the topics of a batch, and those in `more`, as not used in the rows where they have no value and are not disputed."""
-    for topic in topics_among((*whole.columns, *more)):
+def mark_unused(whole: Columns, further_topics: Iterable[str]) -> None:
+    """Mark the topics of a batch, and those in `further_topics`, as not used in the rows where they have no value and are not disputed."""
+    for topic in topics_among((*whole.columns, *further_topics)):
         if unused(topic) is False:
             # The engines read a yes/no topic from one column.
             whole.replace_absent(topic, False)
@@ -48,36 +48,36 @@ def _add_fields(definition: Definition, rows: Rows) -> None:
     topic is true and the field false, or the reverse, both become unknown. A *case* is a set of values from which the topic follows.
     """
     topic, whole = definition.topic, rows.whole
-    used = whole.test(topic, topic_test(topic))
-    denied = (whole.known(topic) | whole.absent(topic)) & ~used
+    is_used = whole.test(topic, topic_test(topic))
+    is_denied = (whole.known(topic) | whole.absent(topic)) & ~is_used
     rows_by_case = []
     for case in definition.cases:
         rows_by_case.append(reduce(np.logical_and, [rows.some(setting.field, setting.test) for setting in case]))
-    used_without_case = used & ~rows.any_of(rows_by_case)
+    used_without_case = is_used & ~rows.any_of(rows_by_case)
 
     # Each entry is a test for the cells to dispute, and the rows in which to do so.
     contradictions = []
     for case, has_case in zip(definition.cases, rows_by_case, strict=True):
         # The row denies the topic, but its fields show it. The last setting is the subject; those before it only limit the scope.
-        contradictions.append((case[-1].test, denied & has_case))
+        contradictions.append((case[-1].test, is_denied & has_case))
     for setting in definition.says:
         # The row states the topic, but a field says the opposite, on every node if it is a field of nodes.
         contradictions.append((setting.contradiction, used_without_case & rows.every(setting.field, setting.contradiction)))
-    for test, where in contradictions:
+    for test, mask in contradictions:
         columns = rows.of(test.field)
         if columns is not None:
-            columns.dispute((test.field,), rows.spread(test.field, where) & columns.test(test.field, test))
-    contradicted = rows.any_of(where for _, where in contradictions)
-    whole.dispute((topic,), contradicted)
+            columns.dispute((test.field,), rows.spread(test.field, mask) & columns.test(test.field, test))
+    is_contradicted = rows.any_of(mask for _, mask in contradictions)
+    whole.dispute((topic,), is_contradicted)
 
     for setting in definition.denies:
-        _fill_setting(setting, denied & ~contradicted, rows)
+        _fill_setting(setting, is_denied & ~is_contradicted, rows)
     for setting in definition.says:
-        _fill_setting(setting, used_without_case & ~contradicted & ~rows.some(setting.field, setting.test), rows)
+        _fill_setting(setting, used_without_case & ~is_contradicted & ~rows.some(setting.field, setting.test), rows)
 
 
-def _fill_setting(setting: Setting, where: Flags, rows: Rows) -> None:
+def _fill_setting(setting: Setting, mask: Flags, rows: Rows) -> None:
     columns = rows.of(setting.field)
     # `Own` stands for the topic's own value, such as a number of instances. A rule in `derived.py` copies that.
     if columns is not None and not isinstance(setting.value, Own):
-        columns.add(setting.field, setting.value, rows.spread(setting.field, where))
+        columns.add(setting.field, setting.value, rows.spread(setting.field, mask))

@@ -48,7 +48,7 @@ class Cells(NamedTuple):
 
 def unknown_cells(field: str, rows: int) -> Cells:
     """Return cells that say nothing about a field."""
-    return Cells(None, pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
+    return Cells(texts=pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
 
 
 def stored_as_text(field: str) -> bool:
@@ -79,8 +79,8 @@ class FieldCoder:
         """Return the values of codes as an Arrow array, NULL where unknown or absent."""
         if self.kind == "integer":
             return _list_positions(codes)
-        kind = pyarrow.bool_() if self.kind == "boolean" else pyarrow.string()
-        return pyarrow.array(self.values, kind).take(_list_positions(codes))
+        arrow_type = pyarrow.bool_() if self.kind == "boolean" else pyarrow.string()
+        return pyarrow.array(self.values, arrow_type).take(_list_positions(codes))
 
 
 def _list_positions(codes: Any) -> Any:
@@ -111,9 +111,8 @@ def cell_type(array: Any) -> Any:
     return array.type.value_type if pyarrow.types.is_dictionary(array.type) else array.type
 
 
-def is_text(kind: Any) -> bool:
-    """Whether an Arrow type is one of strings."""
-    return kind in (pyarrow.string(), pyarrow.large_string())
+def is_text(arrow_type: Any) -> bool:
+    return arrow_type in (pyarrow.string(), pyarrow.large_string())
 
 
 def concatenated(array: Any, beside: Any, separator: str = " ") -> Any:
@@ -169,24 +168,24 @@ def count_texts(texts: Any) -> dict[str, int]:
     return dict(zip(counts.field("values").to_pylist(), counts.field("counts").to_pylist(), strict=True))
 
 
-def map_texts(texts: Any, function: Callable[[str], object], kind: str = "string") -> Any:
-    """Return a function's result for each cell, as an Arrow array of the type `kind`. Each distinct text is read once; NULL stays."""
+def map_texts(texts: Any, function: Callable[[str], object], arrow_type: str = "string") -> Any:
+    """Return a function's result for each cell, as an Arrow array of the type `arrow_type`. Each distinct text is read once; NULL stays."""
     encoded = encoded_column(texts)
-    return pyarrow.array(map(function, distinct_texts(encoded.dictionary)), kind).take(encoded.indices)
+    return pyarrow.array(map(function, distinct_texts(encoded.dictionary)), arrow_type).take(encoded.indices)
 
 
 def rows_by_text(array: Any, is_wanted: Callable[[str], object] = bool) -> Iterator[tuple[str, Any]]:
     """Yield each wanted text of a column with the numbers of its rows."""
     encoded = encoded_column(array)
     texts = distinct_texts(encoded.dictionary)
-    wanted = [number for number, text in enumerate(texts) if is_wanted(text)]
-    if not wanted:
+    wanted_indices = [number for number, text in enumerate(texts) if is_wanted(text)]
+    if not wanted_indices:
         return
     # One sort finds the rows of all texts: those of text `n` lie between `starts[n]` and `starts[n + 1]`.
     positions = encoded.indices.fill_null(len(texts)).to_numpy(zero_copy_only=False)
     by_text = numpy.argsort(positions, kind="stable")
     starts = numpy.searchsorted(positions[by_text], numpy.arange(len(texts) + 1))
-    for number in wanted:
+    for number in wanted_indices:
         rows = by_text[starts[number] : starts[number + 1]]
         # A value in the column's dictionary need not occur in this batch.
         if len(rows):
@@ -244,11 +243,11 @@ def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tal
 
     If `texts` is given, the codes stand for its strings.
     """
-    differ = (highest != UNKNOWN) & (lowest != highest)
-    tally.disagreements[field] += int(differ.sum())
+    do_differ = (highest != UNKNOWN) & (lowest != highest)
+    tally.disagreements[field] += int(do_differ.sum())
     if keys is not None and field in FIELDS and FIELDS[field].kind != "text":
-        tally.dispute(field, keys.filter(differ).to_pylist())
-    codes = numpy.where(differ, UNKNOWN, highest)
+        tally.dispute(field, keys.filter(do_differ).to_pylist())
+    codes = numpy.where(do_differ, UNKNOWN, highest)
     return Cells(codes) if texts is None else Cells(None, texts.take(_list_positions(codes)), codes == IS_ABSENT)
 
 
@@ -271,7 +270,6 @@ def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], An
 
 
 def encoded_column(array: Any) -> Any:
-    """Return a column in dictionary encoding."""
     if pyarrow.types.is_dictionary(array.type):
         return array
     if pyarrow.types.is_boolean(array.type) or pyarrow.types.is_null(array.type):

@@ -106,8 +106,6 @@ class InventoryReport(NamedTuple):
 
 
 class Tally:
-    """The running counts while an inventory is read."""
-
     def __init__(self, columns_not_mapped: Iterable[str] = (), files_ignored: Iterable[str] = ()) -> None:
         self.show: Callable[[str, str], str] = lambda _text, _cell: NOT_SHOWN
         """Returns what may be shown of a text in a cell. Nothing may, until the mapping is known (`formats/noted_secrets.py`)."""
@@ -121,7 +119,7 @@ class Tally:
         """Sentences about the sheets and columns with releases that the mapping does not read."""
         self.left_out: list[LeftOut] = []
         self.empty_cluster_note = ""
-        """What an empty cell in the column of clusters was taken for."""
+        """A sentence on how empty cells in the cluster column were read."""
         self.found_in: dict[str, str] = {}
         """For each column in which the search found releases that gave no fact, the first one."""
         self.nameless_versions: dict[str, str] = {}
@@ -149,7 +147,7 @@ class Tally:
         self.unknown_texts: Counter[tuple[str, str]] = Counter()
         self.cell_of_unknown: dict[tuple[str, str], str] = {}
         self.places: Mapping[tuple[str, str], str] = {}
-        """By column and cell, where those of `list_hidden_cells` first stand, such as `line 4`."""
+        """For each column and cell that is not shown, its first position, such as `line 4`."""
         self.names_not_listed = 0
         self.partly_read: Counter[str] = Counter()
         """For each column, the number of unrecognised cells that still gave a fact."""
@@ -171,7 +169,6 @@ class Tally:
         self.files_ignored = tuple(files_ignored)
 
     def note(self, text: str) -> None:
-        """Record a remark on how a file was read."""
         self.notes[text] = None
 
     def note_grouping(self, case: str) -> None:
@@ -230,9 +227,9 @@ class Tally:
 
     def add_marks(self, marks: Iterable[str], keys: Iterable[str]) -> None:
         """Add entries of `|doubts` to the deployments with these keys."""
-        added = frozenset(marks)
-        for key in keys if added else ():
-            merged = added.union(self.disputed.get(key, ()))
+        new_marks = frozenset(marks)
+        for key in keys if new_marks else ():
+            merged = new_marks.union(self.disputed.get(key, ()))
             self.disputed[key] = self._shared_mark_sets.setdefault(merged, merged)
 
 
@@ -331,11 +328,11 @@ def _describe_omissions(tally: Tally) -> Iterator[str]:
 
 def _count_instance_fields(tally: Tally) -> Counter[str]:
     """Count the fields in which the instances of a system differ. That is no disagreement, because each is judged."""
-    counted: Counter[str] = Counter()
+    counts: Counter[str] = Counter()
     for marks, systems in Counter(tally.disputed.values()).items():
         if has_instances(" ".join(marks)):
-            counted.update(dict.fromkeys(marks.intersection(INSTANCE_FIELDS), systems))
-    return counted
+            counts.update(dict.fromkeys(marks.intersection(INSTANCE_FIELDS), systems))
+    return counts
 
 
 def is_shown(text: str) -> bool:
@@ -347,13 +344,13 @@ def _describe_assumptions(marks: Counter[str]) -> Iterator[str]:
     """Yield what was inferred and assumed, given the number of systems with each entry of `|doubts`."""
     if inferred := marks[INFERRED_MARK]:
         yield f"For {many(inferred, 'cluster')}, the cluster software was inferred from the operating system and the application."
-    assumed = []
+    assumptions = []
     for mark, systems in _most_frequent_first(marks):
         if assumption := assumption_in(mark):
-            assumed.append(f"{assumption} ({many(systems)})")
-    if assumed:
-        yield f"Assumed: {'; '.join(shortened(assumed, _ASSUMPTIONS_SHOWN))}."
+            assumptions.append(f"{assumption} ({many(systems)})")
+    if assumptions:
+        yield f"Assumed: {'; '.join(shortened(assumptions, _ASSUMPTIONS_SHOWN))}."
 
 
-def _most_frequent_first(counted: Counter[str]) -> tuple[tuple[str, int], ...]:
-    return tuple(sorted(counted.items(), key=lambda entry: (-entry[1], entry[0])))
+def _most_frequent_first(counts: Counter[str]) -> tuple[tuple[str, int], ...]:
+    return tuple(sorted(counts.items(), key=lambda entry: (-entry[1], entry[0])))

@@ -89,31 +89,31 @@ def without_rows_left_out(table: Any, leave_out: Sequence[tuple[str, frozenset[s
     return table
 
 
-def without_totals(table: Any, naming: Sequence[str], place: Place, tally: Tally) -> Any:
-    """Remove totals, footers and separator lines. `naming` lists the columns that identify a row, the most specific first."""
-    naming = [name for name in naming if name not in _ADDED_COLUMNS]
-    kept = numpy.ones(table.num_rows, bool)
-    rows = rows_without_text(table, naming)
+def without_totals(table: Any, name_columns: Sequence[str], place: Place, tally: Tally) -> Any:
+    """Remove totals, footers and separator lines. `name_columns` lists the columns that identify a row, the most specific first."""
+    name_columns = [name for name in name_columns if name not in _ADDED_COLUMNS]
+    is_kept = numpy.ones(table.num_rows, bool)
+    rows = rows_without_text(table, name_columns)
     if not len(rows):
         return table
     # Only rows with a label or a separator remain, so that numbered systems are not examined one by one.
     labels = [pc.match_substring_regex(texts_if_any(column), NO_ROW) for column in table.take(rows).columns]
     rows = rows[reduce(pc.or_kleene, labels).fill_null(False).to_numpy(zero_copy_only=False)]
     for row, cells in zip(rows.tolist(), table.take(rows).to_pylist(), strict=True):
-        if label := _label_of(cells, naming):
-            kept[row] = False
+        if label := _find_total_label(cells, name_columns):
+            is_kept[row] = False
             reason = "a total, a footer or a separator line"
             # What follows the label, as in `Exported by ann summer`, is not needed and may be a password.
             start = re.match(NO_ROW, label)
             words = start[0].strip() if start else label
             tally.set_aside(place, f"{reason}: `{tally.show(words, words)}`", reason, lost=False)
-    return table if kept.all() else table.filter(pyarrow.array(kept))
+    return table if is_kept.all() else table.filter(pyarrow.array(is_kept))
 
 
-def rows_without_text(table: Any, naming: Sequence[str]) -> Any:
+def rows_without_text(table: Any, name_columns: Sequence[str]) -> Any:
     """Return the indices of the rows that have only labels and numbers. Most rows are ruled out by the first column that is read."""
     rows = numpy.arange(table.num_rows)
-    for name in dict.fromkeys([*naming, *table.schema.names]):
+    for name in dict.fromkeys([*name_columns, *table.schema.names]):
         if name in _ADDED_COLUMNS or not len(rows):
             continue
         column = table.column(table.schema.get_field_index(name))
@@ -123,7 +123,7 @@ def rows_without_text(table: Any, naming: Sequence[str]) -> Any:
         except pyarrow.ArrowException:
             rows = rows[~non_empty(column)]
             continue
-        is_filler = pc.match_substring_regex(texts, _FILLER_IN_NAME_COLUMN if name in naming else _FILLER).fill_null(True)
+        is_filler = pc.match_substring_regex(texts, _FILLER_IN_NAME_COLUMN if name in name_columns else _FILLER).fill_null(True)
         rows = rows[is_filler.to_numpy(zero_copy_only=False)]
     return rows
 
@@ -133,7 +133,7 @@ def has_no_text(cells: Iterable[str | None]) -> bool:
     return all(re.match(_FILLER, cell) for cell in cells if cell)
 
 
-def _label_of(cells: Mapping[str, object], naming: Sequence[str]) -> str | None:
+def _find_total_label(cells: Mapping[str, object], name_columns: Sequence[str]) -> str | None:
     """Return the cell, such as `Total`, that makes a row of labels and numbers a total. Without one, the row is a numbered machine."""
     texts = {}
     for name, cell in cells.items():
@@ -143,7 +143,7 @@ def _label_of(cells: Mapping[str, object], naming: Sequence[str]) -> str | None:
     if all(re.match(_SEPARATOR_LINE, text) for text in texts.values()):
         return next(iter(texts.values()), None)
     # If the row has a name, only that can be a label, apart from a bare word such as `Total` in any cell.
-    names = [texts[name] for name in naming if name in texts]
+    names = [texts[name] for name in name_columns if name in texts]
     candidates = names or texts.values()
     labels = [text for text in candidates if re.match(_LABEL, text, re.IGNORECASE)]
     labels += [text for text in texts.values() if re.match(_BARE_TOTAL, text)]

@@ -50,56 +50,56 @@ _JSON_NUMBER = re.compile(r"[\d.]+")
 
 def remove_secrets(path: Path, mapping: InventoryMapping | None) -> None:
     """Rewrite a file without its secrets, except in the columns that the mapping needs."""
-    needed = _list_needed_columns(mapping) if mapping else set()
+    needed_columns = _list_needed_columns(mapping) if mapping else set()
     with explain_errors(Place(path.name), "the file cannot be read"):
         if path.suffix.lower() in KINDS:
-            _clean_workbook(path, needed, mapping)
+            _clean_workbook(path, needed_columns, mapping)
         elif kind_of(path) == "parquet":
-            _clean_parquet(path, needed, find_notes_in_file(path, mapping))
+            _clean_parquet(path, needed_columns, find_notes_in_file(path, mapping))
         elif kind_of(path) == "json":
-            _clean_json(path, needed, find_notes_in_file(path, mapping))
+            _clean_json(path, needed_columns, find_notes_in_file(path, mapping))
         else:
-            _clean_csv(path, needed, mapping)
+            _clean_csv(path, needed_columns, mapping)
 
 
 def _list_needed_columns(mapping: InventoryMapping) -> set[str]:
-    needed = set(mapping.columns_read())
+    needed_columns = set(mapping.columns_read())
     # An extra column is free text that is only searched for releases, which redaction leaves alone.
     extra = [column.name for column in mapping.columns if column.is_extra]
-    needed -= {name for name in extra if not is_secret_column(name)}
-    needed.update(column.name for listing in mapping.lists for column in listing.columns)
+    needed_columns -= {name for name in extra if not is_secret_column(name)}
+    needed_columns.update(column.name for listing in mapping.lists for column in listing.columns)
     if mapping.members:
-        needed.update((mapping.members.node, mapping.members.cluster))
+        needed_columns.update((mapping.members.node, mapping.members.cluster))
     if mapping.join:
-        needed |= {name.removeprefix(f"{mapping.join.sheet}.") for name in needed}
-        needed.update((mapping.join.column, mapping.join.matches))
-    return needed
+        needed_columns |= {name.removeprefix(f"{mapping.join.sheet}.") for name in needed_columns}
+        needed_columns.update((mapping.join.column, mapping.join.matches))
+    return needed_columns
 
 
-def _list_unneeded(names: Sequence[str], needed: Collection[str]) -> list[int]:
+def _list_unneeded(names: Sequence[str], needed_columns: Collection[str]) -> list[int]:
     """Return the indices of the columns that the mapping does not read."""
-    kept = {column_called(name, names) for name in needed}
-    return [place for place, name in enumerate(names) if name not in kept]
+    kept = {column_called(name, names) for name in needed_columns}
+    return [index for index, name in enumerate(names) if name not in kept]
 
 
 class _RowCleaner:
     """Cleans the rows below a header. `secret` has the indices of the columns that are emptied."""
 
-    def __init__(self, header: Header, needed: Collection[str]) -> None:
+    def __init__(self, header: Header, needed_columns: Collection[str]) -> None:
         self._headers = header.names
-        self._needed = needed
-        names = header.name_columns(needed)
-        self._unneeded = _list_unneeded(names, needed)
-        self.secret = {place for place in self._unneeded if is_secret_column(names[place])}
-        if header.is_missing and needed:
+        self._needed = needed_columns
+        names = header.name_columns(needed_columns)
+        self._unneeded = _list_unneeded(names, needed_columns)
+        self.secret = {index for index in self._unneeded if is_secret_column(names[index])}
+        if header.is_missing and needed_columns:
             # No title says which column holds passwords, so only those that the mapping reads are kept.
             self.secret = set(self._unneeded)
 
     def clean(self, row: Sequence[Any]) -> list[Any]:
         cells = list(row)
-        for place in self._unneeded:
-            if place < len(cells) and cells[place] != self._headers[place]:
-                cells[place] = "" if place in self.secret else _redact_cell(cells[place])
+        for index in self._unneeded:
+            if index < len(cells) and cells[index] != self._headers[index]:
+                cells[index] = "" if index in self.secret else _redact_cell(cells[index])
         return cells
 
     def clean_title(self, row: Sequence[Any]) -> list[Any]:
@@ -114,7 +114,7 @@ def _redact_cell(cell: Any) -> Any:
 def _clean_free_row(row: Sequence[Any]) -> list[Any]:
     """Clean a row whose cells belong to no column, such as a title, a note or a footer. The value after `Root password:` is hidden."""
     cells = list(map(_redact_cell, row))
-    filled = [place for place, cell in enumerate(row) if cell != ""]
+    filled = [index for index, cell in enumerate(row) if cell != ""]
     for label, value in pairwise(filled):
         if may_be_label(str(row[label]).strip()):
             cells[value] = SECRET
@@ -125,9 +125,9 @@ def _replace_notes(row: Sequence[Any], notes: Mapping[str, str]) -> list[Any]:
     return [notes.get(cell_text(cell).strip(), cell) for cell in row]
 
 
-def _clean_workbook(path: Path, needed: Collection[str], mapping: InventoryMapping | None) -> None:
+def _clean_workbook(path: Path, needed_columns: Collection[str], mapping: InventoryMapping | None) -> None:
     sheets = read_all_sheets(path)
-    cleaned = [sheet._replace(rows=_clean_sheet(path, sheet, needed, mapping)) for sheet in sheets]
+    cleaned = [sheet._replace(rows=_clean_sheet(path, sheet, needed_columns, mapping)) for sheet in sheets]
     if cleaned != sheets or _may_have_secret_comment(path):
         # The reader goes by content, so the file keeps its name even if that ends in `.ods`.
         _write_workbook(path, cleaned)
@@ -179,38 +179,38 @@ def _make_cell(sheet: Any, value: Any) -> Any:
     return cell
 
 
-def _clean_sheet(path: Path, sheet: SheetCells, needed: Collection[str], mapping: InventoryMapping | None) -> list[list[Any]]:
-    rows, first = sheet.rows, []
+def _clean_sheet(path: Path, sheet: SheetCells, needed_columns: Collection[str], mapping: InventoryMapping | None) -> list[list[Any]]:
+    rows, first_records = sheet.rows, []
     for line, row in enumerate(rows[:RECORDS_SAMPLED], 1):
-        first.append(Record(line, join_cells([cell_text(cell) for cell in row], ",")))
-    header = header_of(first, ",")
+        first_records.append(Record(line, join_cells([cell_text(cell) for cell in row], ",")))
+    header = header_of(first_records, ",")
     if header is None:
         return [_clean_free_row(row) for row in rows]
-    cleaner = _RowCleaner(header, needed)
+    cleaner = _RowCleaner(header, needed_columns)
     # A sheet may hold further tables, above or below the main one, with passwords under headers of their own.
     above = list(map(LaterTables(header).clean_row, rows[: header.above]))
     below = list(map(LaterTables(header).clean_row, rows[header.through :]))
     texts = [list(map(cell_text, row)) for row in (*above, *below)]
-    if notes := find_notes_in_rows(path, sheet.name, header.name_columns(needed), texts, mapping):
+    if notes := find_notes_in_rows(path, sheet.name, header.name_columns(needed_columns), texts, mapping):
         above, below = ([_replace_notes(row, notes) for row in part] for part in (above, below))
     # The first line of a sheet of notes looks like a header.
     headers = [list(map(_redact_cell, row)) for row in rows[header.above : header.through]]
     return [*map(cleaner.clean_title, above), *headers, *map(cleaner.clean, below)]
 
 
-def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | None) -> None:
+def _clean_csv(path: Path, needed_columns: Collection[str], mapping: InventoryMapping | None) -> None:
     encoding = encoding_of(path, mapping.encoding if mapping else None)
-    first = list(islice(records(path, encoding, None, None), RECORDS_SAMPLED))
-    header = header_of(first, None)
+    first_records = list(islice(records(path, encoding, None, None), RECORDS_SAMPLED))
+    header = header_of(first_records, None)
     if header and len(header.names) == 1 and mapping:
         # None of the usual delimiters splits the header, but the mapping may state another.
-        header = header_of(first, mapping.delimiter)
+        header = header_of(first_records, mapping.delimiter)
     if header is None:
         return
     lossless = _choose_lossless_encoding(path, encoding)
-    cleaner = _RowCleaner(header, needed)
-    later = LaterTables(header)
-    notes = _find_notes_in_csv(path, lossless, header, needed, mapping)
+    cleaner = _RowCleaner(header, needed_columns)
+    later_tables = LaterTables(header)
+    notes = _find_notes_in_csv(path, lossless, header, needed_columns, mapping)
     lines: list[str] = []
     is_changed = False
     ending = "\n"
@@ -222,9 +222,9 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
         text = record.text
         if header.above < record.line <= header.through:
             # The main table begins, so forget the secret columns of any table above it.
-            later = LaterTables(header)
+            later_tables = LaterTables(header)
         else:
-            text = later.clean_line(text, header.delimiter)
+            text = later_tables.clean_line(text, header.delimiter)
             if notes and not notes.keys().isdisjoint(map(str.strip, cells := cells_of(text, header.delimiter))):
                 text = join_cells(_replace_notes(cells, notes), header.delimiter)
             text = _clean_record(record._replace(text=text), header, cleaner)
@@ -235,13 +235,13 @@ def _clean_csv(path: Path, needed: Collection[str], mapping: InventoryMapping | 
 
 
 def _find_notes_in_csv(
-    path: Path, encoding: Encoding, header: Header, needed: Collection[str], mapping: InventoryMapping | None
+    path: Path, encoding: Encoding, header: Header, needed_columns: Collection[str], mapping: InventoryMapping | None
 ) -> dict[str, str]:
-    later = LaterTables(header)
+    later_tables = LaterTables(header)
     lines = records(path, encoding, header.delimiter, len(header.names))
-    texts = (later.clean_line(line.text, header.delimiter) for line in lines if not header.above < line.line <= header.through)
+    texts = (later_tables.clean_line(line.text, header.delimiter) for line in lines if not header.above < line.line <= header.through)
     rows = [cells_of(text, header.delimiter) for text in texts]
-    return find_notes_in_rows(path, None, header.name_columns(needed), rows, mapping)
+    return find_notes_in_rows(path, None, header.name_columns(needed_columns), rows, mapping)
 
 
 def _choose_lossless_encoding(path: Path, encoding: Encoding) -> Encoding:
@@ -294,36 +294,36 @@ def _split_row(record: Record, header: Header) -> list[str] | None:
     return None
 
 
-def _clean_json(path: Path, needed: Collection[str], notes: Mapping[str, str]) -> None:
+def _clean_json(path: Path, needed_columns: Collection[str], notes: Mapping[str, str]) -> None:
     """Replace values in the text, because parsing would lose malformed lines and the zero of 8.10."""
     with opened(path) as file:
         text, encoding, _ = decoded(file.read())
-    needed_keys = _list_needed_keys(needed)
+    needed_keys = _list_needed_keys(needed_columns)
     pieces = []
-    done = 0  # The text before this index is in `pieces`.
-    while match := _JSON_STRING.search(text, done):
+    position = 0  # The text before this index is in `pieces`.
+    while match := _JSON_STRING.search(text, position):
         string, colon = match.groups("")
         content = _unquote(string)
         if not colon and (kept := redact(notes.get(content.strip(), content))) != content:
             string = json.dumps(kept)
-        pieces.append(text[done : match.start()] + string + colon)
-        done = match.end()
+        pieces.append(text[position : match.start()] + string + colon)
+        position = match.end()
         if colon and _is_unneeded_secret(content, needed_keys):
             # A key such as `NextToken` keeps a placeholder, because a token there shows that pages of the export are missing.
-            has_next_page = leads_to_next_page(content) and re.match('"[^"]', text[done : done + 2])
+            has_next_page = leads_to_next_page(content) and re.match('"[^"]', text[position : position + 2])
             pieces.append(json.dumps(SECRET) if has_next_page else "null")
-            done = _find_end_of_value(text, done)
-        elif colon and (number := _JSON_NUMBER.match(text, done)) and number[0] in notes:
+            position = _find_end_of_value(text, position)
+        elif colon and (number := _JSON_NUMBER.match(text, position)) and number[0] in notes:
             pieces.append("null")
-            done = number.end()
-    cleaned = "".join(pieces) + text[done:]
+            position = number.end()
+    cleaned = "".join(pieces) + text[position:]
     if cleaned != text:
         _write(path, encoding.encode(cleaned))
 
 
-def _list_needed_keys(needed: Collection[str]) -> set[str]:
+def _list_needed_keys(needed_columns: Collection[str]) -> set[str]:
     """A mapping names a nested value by its keys, joined with dots."""
-    return {*needed, *(key for name in needed for key in name.split("."))}
+    return {*needed_columns, *(key for name in needed_columns for key in name.split("."))}
 
 
 def _is_unneeded_secret(key: str, needed_keys: Collection[str]) -> bool:
@@ -346,25 +346,25 @@ def _find_end_of_value(text: str, start: int) -> int:
         return len(text) if end_of_line < 0 else end_of_line
 
 
-def _clean_parquet(path: Path, needed: Collection[str], notes: Mapping[str, str]) -> None:
+def _clean_parquet(path: Path, needed_columns: Collection[str], notes: Mapping[str, str]) -> None:
     table = parquet.read_table(path)
     unique = unique_names(table.schema.names)
     cleaned = table
-    for place in _list_unneeded(unique, needed):
-        name, column = table.schema.names[place], table.column(place)
-        if is_secret_column(unique[place]):
-            cleaned = cleaned.set_column(place, name, pyarrow.nulls(len(table), pyarrow.string()))
+    for index in _list_unneeded(unique, needed_columns):
+        name, column = table.schema.names[index], table.column(index)
+        if is_secret_column(unique[index]):
+            cleaned = cleaned.set_column(index, name, pyarrow.nulls(len(table), pyarrow.string()))
         elif any(redact(cell) != cell for cell in _list_distinct(column)):
-            cleaned = cleaned.set_column(place, name, pyarrow.array(map(_redact_cell, column.to_pylist()), pyarrow.string()))
-    for place, field in enumerate(cleaned.schema):
-        if notes and not notes.keys().isdisjoint(map(str.strip, _list_distinct(cleaned.column(place)))):
-            cells = [cell and notes.get(cell.strip(), cell) for cell in cleaned.column(place).to_pylist()]
-            cleaned = cleaned.set_column(place, field.name, pyarrow.array(cells, pyarrow.string()))
+            cleaned = cleaned.set_column(index, name, pyarrow.array(map(_redact_cell, column.to_pylist()), pyarrow.string()))
+    for index, field in enumerate(cleaned.schema):
+        if notes and not notes.keys().isdisjoint(map(str.strip, _list_distinct(cleaned.column(index)))):
+            cells = [cell and notes.get(cell.strip(), cell) for cell in cleaned.column(index).to_pylist()]
+            cleaned = cleaned.set_column(index, field.name, pyarrow.array(cells, pyarrow.string()))
         elif pyarrow.types.is_nested(field.type):
-            cells = cleaned.column(place).to_pylist()
-            without_secrets = _clean_nested(cells, _list_needed_keys(needed))
+            cells = cleaned.column(index).to_pylist()
+            without_secrets = _clean_nested(cells, _list_needed_keys(needed_columns))
             if without_secrets != cells:
-                cleaned = cleaned.set_column(place, field, pyarrow.array(without_secrets, field.type))
+                cleaned = cleaned.set_column(index, field, pyarrow.array(without_secrets, field.type))
     if cleaned is not table:
         parquet.write_table(cleaned, path)
 

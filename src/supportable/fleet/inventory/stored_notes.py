@@ -1,4 +1,4 @@
-"""Says what the server stores instead of a cell that is noted like a secret (`formats/noted_secrets.py` finds those).
+"""Chooses what the server stores instead of a cell that may be a password, because it follows a label such as `Root PW`.
 
 The row may be a machine's after all, and a lost fact could pass a gate. So the cell keeps whatever gives a fact: `Root PW,hunter2` becomes
 `Root PW,[secret]`, and `Root PW,CentOS7!x` becomes `Root PW,CentOS7; [secret]`. The result maps each such text to its replacement.
@@ -38,7 +38,7 @@ def find_notes_in_rows(
     path: Path, sheet: str | None, names: Sequence[str], rows: Sequence[Sequence[str]], mapping: InventoryMapping | None
 ) -> dict[str, str]:
     """Return the replacements for the rows of a CSV file or a sheet, whose columns have these names."""
-    columns = [pyarrow.array([row[place] if place < len(row) else "" for row in rows], pyarrow.string()) for place in range(len(names))]
+    columns = [pyarrow.array([row[index] if index < len(row) else "" for row in rows], pyarrow.string()) for index in range(len(names))]
     return _find_notes(path, sheet, [pyarrow.RecordBatch.from_arrays(columns, names=list(names))], mapping)
 
 
@@ -51,8 +51,8 @@ def find_notes_in_file(path: Path, mapping: InventoryMapping | None) -> dict[str
     return _find_notes(path, None, tables, mapping)
 
 
-def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved: InventoryMapping | None) -> dict[str, str]:
-    mapping = saved or _NO_MAPPING
+def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved_mapping: InventoryMapping | None) -> dict[str, str]:
+    mapping = saved_mapping or _NO_MAPPING
     if mapping.join and any(mapping.join.matches in table.schema.names for table in tables):
         # The mapping calls the column `OS` of the sheet `Hosts` `Hosts.OS`.
         prefix = f"{mapping.join.sheet}."
@@ -64,33 +64,33 @@ def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved: Inv
     # What a proposal reads stays too, because the user may map another column or sheet later.
     with suppress(InventoryError, MappingError), open_inventory(str(path), mapping.delimiter, mapping.encoding, sheet=sheet) as inventory:
         proposal = read_first_choice(propose_mapping(inventory, shows_cells=False))
-        mapping = mapping._replace(columns=(*mapping.columns, *proposal.columns)) if saved else proposal
-    noted: Counter[tuple[str, str]] = Counter()
+        mapping = mapping._replace(columns=(*mapping.columns, *proposal.columns)) if saved_mapping else proposal
+    suspects: Counter[tuple[str, str]] = Counter()
     for table in tables:
-        noted.update(noted_secrets.count_noted(table, mapping, noted_secrets.find_understood_rows(table, mapping)))
-    secrets = noted_secrets.select_secrets(noted, tables)
-    names = noted_secrets.number_names(noted, secrets, mapping)
+        suspects.update(noted_secrets.count_noted(table, mapping, noted_secrets.find_understood_rows(table, mapping)))
+    secrets = noted_secrets.select_secrets(suspects, tables)
+    names = noted_secrets.number_names(suspects, secrets, mapping)
     replacements = {}
-    for name, text in noted:
+    for name, text in suspects:
         if fold(text) in secrets:
             replacements[text] = names[name][text] if name in names else _keep_facts(tables, mapping, name, text)
-    return {text: kept for text, kept in replacements.items() if kept != text}
+    return {text: replacement for text, replacement in replacements.items() if replacement != text}
 
 
 def _keep_facts(tables: Sequence[Any], mapping: InventoryMapping, name: str, text: str) -> str:
-    """Return the least of a cell in the column `name` that gives the same facts and names the same releases."""
+    """Return the shortest form of a cell in the column `name` that gives the same facts and names the same releases."""
     if " " in text and list_releases(text):
         return text  # A sentence may say that its release is a former one.
     row = _find_row(tables, name, text) if name in mapping.columns_read() else None
-    cells = _read(row, mapping, name, text)
+    cells = _read_cell_as_mapped(row, mapping, name, text)
     if any(_is_brand_with_number(text, cell) for cell in cells):
         return SECRET
     if any(cell.whole for cell in cells):
         return text
-    for kept in _list_shortenings(text):
-        has_same_facts = [cell.facts for cell in _read(row, mapping, name, kept)] == [cell.facts for cell in cells]
-        if has_same_facts and set(list_releases(kept)).issuperset(list_releases(text)):
-            return kept
+    for replacement in _list_shortenings(text):
+        has_same_facts = [cell.facts for cell in _read_cell_as_mapped(row, mapping, name, replacement)] == [cell.facts for cell in cells]
+        if has_same_facts and set(list_releases(replacement)).issuperset(list_releases(text)):
+            return replacement
     return text
 
 
@@ -122,7 +122,7 @@ def _find_row(tables: Sequence[Any], name: str, text: str) -> Any:
     return next(table.slice(position, 1) for table, position in positions if position >= 0)
 
 
-def _read(row: Any, mapping: InventoryMapping, name: str, text: str) -> list[CellValue]:
+def _read_cell_as_mapped(row: Any, mapping: InventoryMapping, name: str, text: str) -> list[CellValue]:
     """Return what the mapping would read from a text in the column `name` of a row, with the cells that complete it."""
     if row is None:
         return []

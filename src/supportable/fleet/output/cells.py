@@ -97,7 +97,7 @@ def _as_postgresql_arrays(lists: Any) -> Any:
         needs_quotes = pc.or_(
             pc.invert(pc.match_substring_regex(items, "^[-_.:/A-Za-z0-9]+$")), pc.match_substring_regex(items, "(?i)null")
         )
-        items = _rewrite_where(items, needs_quotes, _quoted_items)
+        items = _rewrite_where(items, needs_quotes, _quote_items)
     inside = pc.binary_join(_with_items(lists, pc.fill_null(items, "NULL")), ",")
     return pc.binary_join_element_wise("{", inside, "}", "")
 
@@ -113,7 +113,7 @@ def _needs_no_quotes(items: Any) -> bool:
     return not has_empty_item
 
 
-def _quoted_items(items: Any) -> Any:
+def _quote_items(items: Any) -> Any:
     import pyarrow.compute as pc
 
     return pc.binary_join_element_wise('"', pc.replace_substring_regex(items, r'(["\\])', r"\\\1"), '"', "")
@@ -139,8 +139,8 @@ def bytes_of(texts: Any) -> Any:
     _, ends, characters = texts.buffers()
     if characters is None:
         return b""
-    places = memoryview(ends).cast("i")
-    return memoryview(characters)[places[texts.offset] : places[texts.offset + len(texts)]]
+    offsets = memoryview(ends).cast("i")
+    return memoryview(characters)[offsets[texts.offset] : offsets[texts.offset + len(texts)]]
 
 
 def _columns(rows: Any) -> list[Any]:
@@ -162,14 +162,14 @@ def _contains_any(texts: Any, characters: bytes) -> bool:
     return any(all_bytes.find(character) >= 0 for character in characters)
 
 
-def _rewrite_where(texts: Any, where: Any, rewrite: Any) -> Any:
-    """Apply `rewrite` to the texts selected by `where`."""
+def _rewrite_where(texts: Any, mask: Any, rewrite: Any) -> Any:
+    """Apply `rewrite` to the texts selected by `mask`."""
     import pyarrow.compute as pc
 
-    where = pc.fill_null(where, False)
-    if not pc.any(where).as_py():
+    mask = pc.fill_null(mask, False)
+    if not pc.any(mask).as_py():
         return texts
-    return pc.replace_with_mask(texts, where, rewrite(texts.filter(where)))
+    return pc.replace_with_mask(texts, mask, rewrite(texts.filter(mask)))
 
 
 def _with_items(lists: Any, items: Any) -> Any:
@@ -178,8 +178,8 @@ def _with_items(lists: Any, items: Any) -> Any:
     import pyarrow.compute as pc
 
     ends = pc.cumulative_sum(pc.fill_null(pc.list_value_length(lists), 0))
-    places = pyarrow.concat_arrays([pyarrow.array([0], pyarrow.int32()), ends.cast(pyarrow.int32())])
-    return pyarrow.ListArray.from_arrays(places, items, mask=lists.is_null())
+    offsets = pyarrow.concat_arrays([pyarrow.array([0], pyarrow.int32()), ends.cast(pyarrow.int32())])
+    return pyarrow.ListArray.from_arrays(offsets, items, mask=lists.is_null())
 
 
 def _join_lines(cells: list[Any], separator: str, null: str) -> bytes:

@@ -44,17 +44,17 @@ class _Database(Protocol):
 @contextmanager
 def open_table(where: str, schema: pyarrow.Schema, optional: str = "") -> Iterator[Writer]:
     """Yield a writer for a table, which is committed if the block succeeds. An existing one may lack the column `optional`."""
-    kind, head, table = table_named(where)
+    kind, address, table = table_named(where)
     parts = table.split(".")
     if len(parts) > 2 or not all(parts):
         raise UsageError(f"`{table}` is not a valid table name", hint="write TABLE, or SCHEMA.TABLE")
     database: _Database
     if kind.startswith("postgres"):
-        database = _Postgresql(head, parts, schema, optional)
+        database = _Postgresql(address, parts, schema, optional)
     elif kind == "duckdb":
-        database = _Duckdb(Path(head.removeprefix("duckdb:")), parts, schema)
+        database = _Duckdb(Path(address.removeprefix("duckdb:")), parts, schema)
     else:
-        database = _Sqlite(Path(head.removeprefix("sqlite:")), parts, schema, optional)
+        database = _Sqlite(Path(address.removeprefix("sqlite:")), parts, schema, optional)
     database.check()
     with closing(_RowBuffer(schema)) as buffer:
         yield buffer
@@ -105,21 +105,21 @@ class _Duckdb:
         with explain_errors(self.place):
             self.path = real_target(path)
 
-    def type_of(self, kind: Any) -> str:
+    def type_of(self, column_type: Any) -> str:
         from pyarrow import types
 
-        if types.is_list(kind):
+        if types.is_list(column_type):
             return "VARCHAR[]"
-        if types.is_integer(kind):
-            return _DUCKDB_INTEGERS[_INTEGER_SIZES[str(kind)]]
-        if types.is_boolean(kind):
+        if types.is_integer(column_type):
+            return _DUCKDB_INTEGERS[_INTEGER_SIZES[str(column_type)]]
+        if types.is_boolean(column_type):
             return "BOOLEAN"
-        return "DATE" if types.is_date(kind) else "VARCHAR"
+        return "DATE" if types.is_date(column_type) else "VARCHAR"
 
     def check(self) -> None:
         """Test whether the file can be created, without leaving anything behind."""
         if self.path.exists():
-            raise self._refusal()
+            raise self._make_exists_error()
         _check_schema(self.parts, self.place)
         with explain_errors(self.place), temporary_file(self.path.parent):
             pass
@@ -131,7 +131,7 @@ class _Duckdb:
                 with write_atomically(self.path, replace=False) as temporary:
                     self._write(temporary, batches)
             except FileExistsError:
-                raise self._refusal() from None
+                raise self._make_exists_error() from None
 
     def _write(self, path: Path, batches: Iterator[Any]) -> None:
         name = quoted(self.parts[-1])
@@ -142,7 +142,7 @@ class _Duckdb:
                 connection.execute(f"INSERT INTO {name} FROM rows_to_write")
             connection.execute("CHECKPOINT")  # Closing would also do this, but would not report a full disk.
 
-    def _refusal(self) -> OutputError:
+    def _make_exists_error(self) -> OutputError:
         """Return the error for an existing file, with two ways to get the rows into it."""
         parquet, new_file = str(free_name(self.given_path.with_suffix(".parquet"))), str(free_name(self.given_path))
         table = self.parts[-1]
@@ -171,10 +171,10 @@ class _Sqlite:
         _check_schema(parts, self.place)
         self.name = ".".join(map(quoted, parts))
 
-    def type_of(self, kind: Any) -> str:
+    def type_of(self, column_type: Any) -> str:
         from pyarrow import types
 
-        return "INTEGER" if types.is_integer(kind) or types.is_boolean(kind) else "TEXT"
+        return "INTEGER" if types.is_integer(column_type) or types.is_boolean(column_type) else "TEXT"
 
     def check(self) -> None:
         """Test whether the table can be created, without leaving anything behind."""
@@ -242,12 +242,12 @@ class _Sqlite:
     def insert(self, connection: Any, batches: Iterator[Any]) -> None:
         from pyarrow import string, types
 
-        into = f"INSERT INTO {self.name} VALUES ({', '.join('?' * len(self.columns))})"  # noqa: S608 - quoted
+        insert_sql = f"INSERT INTO {self.name} VALUES ({', '.join('?' * len(self.columns))})"  # noqa: S608 - quoted
         for batch in batches:
             columns = (
                 column.cast(string()) if types.is_date(column.type) else joined(column) for column in map(batch.column, self.columns)
             )
-            connection.executemany(into, zip(*(column.to_pylist() for column in columns), strict=True))
+            connection.executemany(insert_sql, zip(*(column.to_pylist() for column in columns), strict=True))
 
 
 _SQLITE_MESSAGES = {
@@ -270,16 +270,16 @@ class _Postgresql:
         self.columns = {column.name: self.type_of(column.type) for column in schema}
         self.name = ".".join(map(quoted, parts))
 
-    def type_of(self, kind: Any) -> str:
+    def type_of(self, column_type: Any) -> str:
         from pyarrow import types
 
-        if types.is_list(kind):
+        if types.is_list(column_type):
             return "text[]"
-        if types.is_integer(kind):
-            return _POSTGRESQL_INTEGERS[_INTEGER_SIZES[str(kind)]]
-        if types.is_boolean(kind):
+        if types.is_integer(column_type):
+            return _POSTGRESQL_INTEGERS[_INTEGER_SIZES[str(column_type)]]
+        if types.is_boolean(column_type):
             return "boolean"
-        return "date" if types.is_date(kind) else "text"
+        return "date" if types.is_date(column_type) else "text"
 
     def check(self) -> None:
         """Test whether the table can be created, without leaving anything behind."""
@@ -317,23 +317,25 @@ class _Postgresql:
     @contextmanager
     def _transaction(self) -> Iterator[Any]:
         """Yield a connection in a transaction, which is rolled back unless committed."""
-        opened, self.place = connected(self.url, ".".join(self.parts), "the output", OutputError)
+        new_connection, self.place = connected(self.url, ".".join(self.parts), "the output", OutputError)
         import psycopg
 
-        with closing(opened) as connection:
+        with closing(new_connection) as connection:
             try:
                 connection.execute("SELECT set_config('lock_timeout', %s, false)", (f"{BUSY_S * 1000:.0f}ms",))
                 connection.execute("BEGIN")
                 yield connection
             except psycopg.Error as error:
-                raise self._error_of(error, connection.broken) from None
+                raise self._explain_error(error, connection.broken) from None
 
-    def _error_of(self, error: Any, is_disconnected: bool) -> OutputError:
+    def _explain_error(self, error: Any, is_disconnected: bool) -> OutputError:
         """Wrap the server's message about the statement, which contains no secrets."""
         # The codes 57P.. mean that the server ended the session. An error without a code did not come from the server.
         if is_disconnected or (error.sqlstate or "57P")[:3] == "57P":
-            unsure = "check the table: it either contains all rows or is unchanged"
-            return OutputError("the connection to the server was lost", self.place, unsure if self._committing else NOTHING_WRITTEN)
+            hint_after_commit = "check the table: it either contains all rows or is unchanged"
+            return OutputError(
+                "the connection to the server was lost", self.place, hint_after_commit if self._committing else NOTHING_WRITTEN
+            )
         what, hint = _POSTGRESQL_MESSAGES.get(error.sqlstate, ("", ""))
         message = what or first_line(Exception(error.diag.message_primary or type(error).__name__))
         return OutputError(f"cannot be written: {message}", self.place, hint or NOTHING_WRITTEN)

@@ -200,10 +200,10 @@ def explain_errors(place: Place, what: str = "cannot be written") -> Iterator[No
 
 def reason(error: BaseException) -> str:
     """Return why something could not be written, in a few words."""
-    number = getattr(error, "errno", None)
+    error_number = getattr(error, "errno", None)
     message = getattr(error, "strerror", None) or first_line(error)
-    for code, words in _REASONS.items():
-        if number == code or os.strerror(code) in str(error):
-            return words
-    is_system_message = isinstance(error, OSError) and number is not None and message == os.strerror(number)
+    for code, reason_text in _REASONS.items():
+        if error_number == code or os.strerror(code) in str(error):
+            return reason_text
+    is_system_message = isinstance(error, OSError) and error_number is not None and message == os.strerror(error_number)
     return str(message).lower() if is_system_message else str(message)

@@ -33,30 +33,30 @@ class Output:
 
     def __init__(self, writer: Writer, schema: pyarrow.Schema) -> None:
         self._writer, self._schema = writer, schema
-        self._waiting: list[pyarrow.Table] = []
-        self._waiting_rows = 0
+        self._pending_tables: list[pyarrow.Table] = []
+        self._pending_rows = 0
 
     def write(self, table: pyarrow.Table) -> None:
         """Write rows; their columns must be those of the schema."""
-        self._waiting.append(table if table.schema.equals(self._schema) else table.cast(self._schema))
-        self._waiting_rows += table.num_rows
-        if self._waiting_rows < GROUP_ROWS:
+        self._pending_tables.append(table if table.schema.equals(self._schema) else table.cast(self._schema))
+        self._pending_rows += table.num_rows
+        if self._pending_rows < GROUP_ROWS:
             return
         rows = self._take_waiting()
         in_full_groups = rows.num_rows - rows.num_rows % GROUP_ROWS
         for start in range(0, in_full_groups, GROUP_ROWS):
             self._writer.write(rows.slice(start, GROUP_ROWS).combine_chunks())
-        self._waiting, self._waiting_rows = [rows.slice(in_full_groups)], rows.num_rows - in_full_groups
+        self._pending_tables, self._pending_rows = [rows.slice(in_full_groups)], rows.num_rows - in_full_groups
 
     def finish(self) -> None:
         """Write the remaining rows; called once, by `open_output`."""
-        if self._waiting_rows:
+        if self._pending_rows:
             self._writer.write(self._take_waiting().combine_chunks())
 
     def _take_waiting(self) -> Any:
         import pyarrow
 
-        rows, self._waiting = pyarrow.concat_tables(self._waiting), []
+        rows, self._pending_tables = pyarrow.concat_tables(self._pending_tables), []
         return rows
 
 
@@ -90,12 +90,12 @@ def open_output(where: str, schema: pyarrow.Schema, *, optional: str = "") -> It
     if is_database:
         from supportable.fleet.output.databases import open_table
 
-        opened = open_table(where, schema, optional)
+        writer_context = open_table(where, schema, optional)
     else:
         from supportable.fleet.output.files import open_file
 
-        opened = open_file(Path(where.removeprefix(SPREADSHEET)), schema, spreadsheet=spreadsheet)
-    with opened as writer:
+        writer_context = open_file(Path(where.removeprefix(SPREADSHEET)), schema, spreadsheet=spreadsheet)
+    with writer_context as writer:
         output = Output(writer, schema)
         yield output
         output.finish()

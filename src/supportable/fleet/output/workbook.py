@@ -248,13 +248,13 @@ def _add_sheet(book: Any, title: str, columns: Mapping[str, int], rows: Iterable
     sheet = book.create_sheet(title)
     _lay_out(sheet, count, list(columns.values()))
     sheet.append([_make_text(sheet, [header], _HEADER) for header in columns])
-    for place, contents in enumerate(rows, 2):
+    for row_number, contents in enumerate(rows, 2):
         cells = [_make_cell(sheet, content) for content in contents]
         # LibreOffice does not fit these rows to their text by itself.
         lines = max(_count_lines(str(cell.value), width) for cell, width in zip(cells, columns.values(), strict=False))
-        sheet.row_dimensions[place].height = min(_LINE_POINTS * lines + 3, _ROW_POINTS_MAX)
+        sheet.row_dimensions[row_number].height = min(_LINE_POINTS * lines + 3, _ROW_POINTS_MAX)
         sheet.append(cells)
-        del sheet.row_dimensions[place]  # It is written, and would only take memory.
+        del sheet.row_dimensions[row_number]  # It is written, and would only take memory.
     return sheet
 
 
@@ -266,8 +266,8 @@ def _count_lines(text: str, width: int) -> int:
 def _lay_out(sheet: Any, rows: int, widths: Sequence[int]) -> None:
     from openpyxl.utils import get_column_letter
 
-    for place, width in enumerate(widths, 1):
-        sheet.column_dimensions[get_column_letter(place)].width = width
+    for column_number, width in enumerate(widths, 1):
+        sheet.column_dimensions[get_column_letter(column_number)].width = width
     sheet.freeze_panes = "A2"
     sheet.auto_filter.ref = f"A1:{get_column_letter(len(widths))}{rows + 1}"
     # On paper, all columns share a page, and each page has the header.
@@ -329,5 +329,5 @@ def _save_without_times(book: Any, path: Path) -> None:
             ExcelWriter(book, archive).write_data()
         with ZipFile(draft) as source, ZipFile(path, "w", ZIP_DEFLATED) as target:
             for name in source.namelist():
-                with source.open(name) as read, target.open(name, "w") as written:
-                    shutil.copyfileobj(read, written)
+                with source.open(name) as source_file, target.open(name, "w") as target_file:
+                    shutil.copyfileobj(source_file, target_file)

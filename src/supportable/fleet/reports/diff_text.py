@@ -38,14 +38,14 @@ def render_diff(diff: FleetDiff, width: int = 80, full: bool = False, *, colour:
     each = full or len(diff.systems) <= ROWS_MAX
     rows = list_rows(diff.systems, each=each)
     if rows:
-        lines += ["", *_table(rows if each else shorten_rows(rows), width, each=each, colour=colour)]
+        lines += ["", *_render_table(rows if each else shorten_rows(rows), width, each=each, colour=colour)]
     closing = list(list_remarks(diff))
     if not has_details:
         closing.append("Levels by vendor: `--full`." if each else "Every system, and levels by vendor: `--full`.")
     if closing:
         lines += ["", *wrap_paragraphs(closing, width)]
     if has_details:
-        lines += _details(diff, width)
+        lines += _render_details(diff, width)
     if not diff.issuers:
         lines += ["", "No policy pack was selected."]
     if diff.fail_on:
@@ -62,37 +62,37 @@ def _describe_sides(diff: FleetDiff, has_details: bool) -> Iterator[str]:
         yield text
 
 
-def _table(rows: Sequence[ChangeRow], width: int, *, each: bool, colour: bool) -> Iterator[str]:
+def _render_table(rows: Sequence[ChangeRow], width: int, *, each: bool, colour: bool) -> Iterator[str]:
     """Yield the change, the system (or without `each`, their number), the groups and the cause of each row.
 
     The cause stands beside the other columns if there is room, and otherwise below them.
     """
     subjects = [printable(row.names) if each else number(len(row.keys)) for row in rows]
-    label_room = max(len(row.label) for row in rows)
-    subject_room = max(map(len, subjects))
-    groups_room = max(len(row.groups) for row in rows)
-    indent = label_room + subject_room + groups_room + 6
+    label_width = max(len(row.label) for row in rows)
+    subject_width = max(map(len, subjects))
+    groups_width = max(len(row.groups) for row in rows)
+    indent = label_width + subject_width + groups_width + 6
     # Names are never cut, because other commands take them.
     is_cause_beside = width - indent >= _CAUSE_WIDTH_MIN
     if not is_cause_beside:
-        indent = label_room + 4
+        indent = label_width + 4
     for row, subject in zip(rows, subjects, strict=True):
-        below = wrap_lines(printable(row.cause), width, indent, indent) + wrap_lines(printable(row.note), width, indent, indent)
+        lines_below = wrap_lines(printable(row.cause), width, indent, indent) + wrap_lines(printable(row.note), width, indent, indent)
         if not each and row.groups:
-            names_indent = indent + 2 if below else indent
-            below += wrap_lines(printable(row.names), width, names_indent, names_indent)
+            names_indent = indent + 2 if lines_below else indent
+            lines_below += wrap_lines(printable(row.names), width, names_indent, names_indent)
         groups = painter(colour)(row.groups, f"1;{COLOURS[row.group.tone]}")
         if is_cause_beside:
-            subject = subject.ljust(subject_room) if each else subject.rjust(subject_room)
-            if below:
+            subject = subject.ljust(subject_width) if each else subject.rjust(subject_width)
+            if lines_below:
                 # The first line moves up beside the groups. The gap is measured without their colour codes.
-                gap = " " * (groups_room - len(row.groups) + 2)
-                groups += gap + below.pop(0).lstrip()
-        yield f"{row.label:<{label_room}}  {subject}  {groups}".rstrip()
-        yield from below
+                gap = " " * (groups_width - len(row.groups) + 2)
+                groups += gap + lines_below.pop(0).lstrip()
+        yield f"{row.label:<{label_width}}  {subject}  {groups}".rstrip()
+        yield from lines_below
 
 
-def _details(diff: FleetDiff, width: int) -> Iterator[str]:
+def _render_details(diff: FleetDiff, width: int) -> Iterator[str]:
     if diff.issuers:
         yield from ("", "By vendor, without assumptions")
     for difference in diff.issuers:
@@ -102,21 +102,21 @@ def _details(diff: FleetDiff, width: int) -> Iterator[str]:
         yield from ("", *wrap_lines(f"Inventory data quality{place}", width, 0, 2), *data_quality_lines(report, width))
 
 
-def _describe_vendor(issuer_diff: IssuerDiff, says: Mapping[str, str], width: int) -> Iterator[str]:
+def _describe_vendor(issuer_diff: IssuerDiff, clause_texts: Mapping[str, str], width: int) -> Iterator[str]:
     yield printable(issuer_name(issuer_diff.issuer))
-    moved = sum(change.move.deployments for change in issuer_diff.changes)
-    yield f"  {many(moved)} changed" if moved else "  nothing changed"
+    changed_count = sum(change.move.deployments for change in issuer_diff.changes)
+    yield f"  {many(changed_count)} changed" if changed_count else "  nothing changed"
     yield from _compare_levels(issuer_diff)
     if issuer_diff.changes:
         yield from wrap_lines(f"caused by {_describe_causes(total_causes(issuer_diff.changes))}", width, 2, 4)
         yield "Level changes"
     for move, shares in issuer_diff.changes:
-        words = f"{change_in_words(move)}; caused by {_describe_causes(shares)}; for example `{printable(move.key)}`"
-        yield from counted_line(move.deployments, words, width)
+        text = f"{change_in_words(move)}; caused by {_describe_causes(shares)}; for example `{printable(move.key)}`"
+        yield from counted_line(move.deployments, text, width)
     for kind in (*KINDS, *(kind for kind in issuer_diff.because if kind not in KINDS)):
         if issuer_diff.because.get(kind):
             yield f"Rules responsible for systems that {kind_of(kind, 2)}"
-            yield from reason_lines(issuer_diff.because[kind], says, width)
+            yield from reason_lines(issuer_diff.because[kind], clause_texts, width)
 
 
 def _describe_causes(shares: Shares) -> str:

@@ -28,18 +28,18 @@ from supportable.report.system_rows import list_names, write_headline
 _CAUSES_SHOWN = 8
 
 
-class _Words(NamedTuple):
+class _KindWording(NamedTuple):
     label: str
     of_one: str
     of_several: str
 
 
-_WORDS = {
-    "worse": _Words("Worse", "got worse", "got worse"),
-    "new": _Words("New", "is new", "are new"),
-    "open": _Words("Undecided", "now needs more information", "now need more information"),
-    "better": _Words("Better", "improved", "improved"),
-    "gone": _Words("Removed", "was removed", "were removed"),
+_WORDING_BY_KIND = {
+    "worse": _KindWording("Worse", "got worse", "got worse"),
+    "new": _KindWording("New", "is new", "are new"),
+    "open": _KindWording("Undecided", "now needs more information", "now need more information"),
+    "better": _KindWording("Better", "improved", "improved"),
+    "gone": _KindWording("Removed", "was removed", "were removed"),
 }
 
 
@@ -85,24 +85,24 @@ def _make_row(change: SystemChange, cause: str, note: str) -> ChangeRow:
         groups = f"still {group.label}"
     else:
         groups = f"{change.before.label} to {group.label}"
-    return ChangeRow(_WORDS[change.kind].label, group, groups, cause, note)
+    return ChangeRow(_WORDING_BY_KIND[change.kind].label, group, groups, cause, note)
 
 
 def shorten_rows(rows: Sequence[ChangeRow]) -> list[ChangeRow]:
     """Keep the most urgent and common causes, and one of each kind of change. A row without groups sums up the others of a kind."""
     ranked = sorted(rows, key=lambda row: (list(Group).index(row.group), -len(row.keys)))
-    by_label: dict[str, list[ChangeRow]] = {words.label: [] for words in _WORDS.values()}
+    by_label: dict[str, list[ChangeRow]] = {wording.label: [] for wording in _WORDING_BY_KIND.values()}
     for row in ranked:
         by_label[row.label].append(row)
-    shown = [of_label[0] for of_label in by_label.values() if of_label]
+    shown = [label_rows[0] for label_rows in by_label.values() if label_rows]
     # Bad news gets the remaining room first.
-    good_news = (_WORDS["better"].label, _WORDS["gone"].label)
+    good_news = (_WORDING_BY_KIND["better"].label, _WORDING_BY_KIND["gone"].label)
     for row in sorted(ranked, key=lambda row: row.label in good_news):
         if len(shown) < _CAUSES_SHOWN and row not in shown:
             shown.append(row)
     shortened = [row for row in rows if row in shown]
-    for label, of_label in by_label.items():
-        others = [row for row in of_label if row not in shown]
+    for label, label_rows in by_label.items():
+        others = [row for row in label_rows if row not in shown]
         if others:
             keys = [key for row in others for key in row.keys]
             shortened.append(ChangeRow(label, others[0].group, groups="", cause=many(len(others), "other cause"), keys=keys))
@@ -120,16 +120,16 @@ def open_diff(diff: FleetDiff) -> Iterator[str]:
 def _summarise_changes(diff: FleetDiff) -> str:
     """Summarise a comparison in one sentence."""
     if diff.changed is None:
-        moved = max((sum(change.move.deployments for change in issuer.changes) for issuer in diff.issuers), default=0)
-        return f"At least {many(moved)} changed." if moved else "Nothing changed."
+        changed_count = max((sum(change.move.deployments for change in issuer.changes) for issuer in diff.issuers), default=0)
+        return f"At least {many(changed_count)} changed." if changed_count else "Nothing changed."
     if not diff.systems:
         return "No system changed its group, status or problems."
     counts = Counter(change.kind for change in diff.systems)
     phrases: list[str] = []
-    for kind, words in _WORDS.items():
+    for kind, wording in _WORDING_BY_KIND.items():
         if count := counts[kind]:
-            what = number(count) if phrases else many(count)
-            phrases.append(f"{what} {words.of_one if count == 1 else words.of_several}")
+            subject = number(count) if phrases else many(count)
+            phrases.append(f"{subject} {wording.of_one if count == 1 else wording.of_several}")
     return f"{', '.join(phrases)}."
 
 

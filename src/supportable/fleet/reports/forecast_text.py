@@ -4,7 +4,7 @@
             1 system  12 January 2027: Windows Server 2016 reaches end of support.
 
 A "loss" is such an end of support. The details add, for each vendor ("issuer"), the systems by level of support over time, and each
-"turn": a date on which those levels change.
+date on which those levels change.
 """
 
 from __future__ import annotations
@@ -41,8 +41,11 @@ def render_forecast(fleet: FleetForecast, width: int = 80, full: bool = False) -
     has_summary = bool(fleet.losses) or fleet.answers is not None
     if fleet.losses or (has_summary and drops_without_end_of_support(fleet)):
         lines += ["", "Upcoming deadlines", *loss_lines(fleet.losses, width)]
-        for issuer, turn in drops_without_end_of_support(fleet):
-            lines += [*wrap_lines(printable(fall_words(issuer, turn)), width, 0, 2), *reason_lines(turn.falls_because, fleet.says, width)]
+        for issuer, change_date in drops_without_end_of_support(fleet):
+            lines += [
+                *wrap_lines(printable(fall_words(issuer, change_date)), width, 0, 2),
+                *reason_lines(change_date.falls_because, fleet.says, width),
+            ]
     if full or not (has_summary or no_release(fleet.report)):
         lines += ["", "By vendor, without assumptions"]
         for forecast in fleet.issuers:
@@ -61,12 +64,12 @@ def _describe_vendor(issuer_forecast: IssuerForecast, fleet: FleetForecast, widt
     if drop is not None:
         yield from wrap_lines(f"next drop in support: {day_in_words(drop.day)}, {many(drop.falling)}", width, 2, 4)
     else:
-        judged = any(count for _, levels in issuer_forecast.steps for count in levels.values())
+        has_systems = any(count for _, levels in issuer_forecast.steps for count in levels.values())
         outlook = "no system drops to a lower level" if issuer_forecast.turns else "no changes"
-        yield f"  {outlook} up to {day_in_words(fleet.until)}" if judged else "  no system was checked"
+        yield f"  {outlook} up to {day_in_words(fleet.until)}" if has_systems else "  no system was checked"
     yield from _tabulate_levels(issuer_forecast)
-    for turn in issuer_forecast.turns:
-        yield from _describe_turn(turn, fleet.says, width)
+    for change_date in issuer_forecast.turns:
+        yield from _describe_turn(change_date, fleet.says, width)
 
 
 def _tabulate_levels(issuer_forecast: IssuerForecast) -> Iterator[str]:
@@ -78,20 +81,22 @@ def _tabulate_levels(issuer_forecast: IssuerForecast) -> Iterator[str]:
     for name in names:
         counts = [number(levels.get(name, 0)) for _, levels in issuer_forecast.steps]
         column_widths.append(max(len(level_words(name)), *map(len, counts)))
-    yield "  " + "  ".join([f"{'from':<17}", *(f"{level_words(name):>{room}}" for name, room in zip(names, column_widths, strict=True))])
+    yield "  " + "  ".join(
+        [f"{'from':<17}", *(f"{level_words(name):>{column_width}}" for name, column_width in zip(names, column_widths, strict=True))]
+    )
     for day, levels in issuer_forecast.steps:
-        cells = (f"{number(levels.get(name, 0)):>{room}}" for name, room in zip(names, column_widths, strict=True))
+        cells = (f"{number(levels.get(name, 0)):>{column_width}}" for name, column_width in zip(names, column_widths, strict=True))
         yield "  " + "  ".join([f"{day_in_words(day):<17}", *cells])
 
 
-def _describe_turn(turn: ChangeDate, says: Mapping[str, str], width: int) -> Iterator[str]:
-    yield from wrap_lines(f"{day_in_words(turn.day)}: {turn_words(turn)}", width, 0, 2)
-    for move in turn.moves:
-        words = f"{change_in_words(move)}; for example `{printable(move.key)}`"
-        yield from counted_line(move.deployments, words, width)
-    if turn.falls_because:
+def _describe_turn(change_date: ChangeDate, clause_texts: Mapping[str, str], width: int) -> Iterator[str]:
+    yield from wrap_lines(f"{day_in_words(change_date.day)}: {turn_words(change_date)}", width, 0, 2)
+    for move in change_date.moves:
+        text = f"{change_in_words(move)}; for example `{printable(move.key)}`"
+        yield from counted_line(move.deployments, text, width)
+    if change_date.falls_because:
         yield "  reasons for the drop"
-        yield from reason_lines(turn.falls_because, says, width)
-    if turn.others_because:
-        yield "  reasons for the other changes" if turn.falling else "  reasons for the changes"
-        yield from reason_lines(turn.others_because, says, width)
+        yield from reason_lines(change_date.falls_because, clause_texts, width)
+    if change_date.others_because:
+        yield "  reasons for the other changes" if change_date.falling else "  reasons for the changes"
+        yield from reason_lines(change_date.others_because, clause_texts, width)

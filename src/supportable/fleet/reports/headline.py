@@ -39,43 +39,43 @@ _GROUPS_SHOWN = 3
 _FIXES_SHOWN = 4
 
 
-def check_headline(found: FleetCheck) -> str:
+def check_headline(result: FleetCheck) -> str:
     """Summarise the status of a fleet in one sentence."""
-    if not found.report.deployments:
+    if not result.report.deployments:
         return "No system could be read."
-    no_release_note = no_release(found.report)
-    if no_release_note is not None and not _has_problems(found.answers):
+    no_release_note = no_release(result.report)
+    if no_release_note is not None and not _has_problems(result.answers):
         return no_release_note
-    if found.answers is None:
-        return f"{_strict_headline(found)} {PARTLY_CHECKED}" if found.report.left_out else _strict_headline(found)
-    return _headline_of_groups(found.answers, found.report)
+    if result.answers is None:
+        return f"{_write_strict_headline(result)} {PARTLY_CHECKED}" if result.report.left_out else _write_strict_headline(result)
+    return _write_urgency_headline(result.answers, result.report)
 
 
-def _headline_of_groups(answers: FleetAnswers, report: Any) -> str:
+def _write_urgency_headline(answers: FleetAnswers, report: Any) -> str:
     accepted = sum(system.is_accepted for system in answers.listed)
     return write_headline(answers.urgency, accepted=accepted, is_partial=bool(report.left_out), undated=answers.unknown_only_for_software)
 
 
-def _strict_headline(found: FleetCheck) -> str:
+def _write_strict_headline(result: FleetCheck) -> str:
     """Count for each vendor. There is no total, because one system can fail the rules of several."""
-    whole = many(found.report.deployments)
-    counts = {issuer_name(issuer.issuer): issuer.levels.get("unsupported", 0) for issuer in found.issuers}
+    all_systems = many(result.report.deployments)
+    counts = {issuer_name(issuer.issuer): issuer.levels.get("unsupported", 0) for issuer in result.issuers}
     failing = [vendor for vendor in counts if counts[vendor]]
     failing.sort(key=lambda vendor: -counts[vendor])
     if not failing:
-        return f"No vendor's policies list any of the {whole} as unsupported."
+        return f"No vendor's policies list any of the {all_systems} as unsupported."
     first, *others = failing
     verb = "is" if counts[first] == 1 else "are"
-    parts = [f"{number(counts[first])} of {whole} {verb} not supported by {first}"]
+    parts = [f"{number(counts[first])} of {all_systems} {verb} not supported by {first}"]
     parts += [f"{number(counts[vendor])} by {vendor}" for vendor in others]
-    return ", ".join(parts) + (", if extended support is ignored." if found.unanswered else ".")
+    return ", ".join(parts) + (", if extended support is ignored." if result.unanswered else ".")
 
 
 def answers_in_words(answers: FleetAnswers | None, report: Any) -> list[str]:
     """Return the fleet's headline and the count of its systems by group, unless nothing is known about them."""
     if answers is None or (no_release(report) is not None and not _has_problems(answers)):
         return []
-    return [_headline_of_groups(answers, report), describe_urgency(answers.urgency, undated=answers.unknown_only_for_software)]
+    return [_write_urgency_headline(answers, report), describe_urgency(answers.urgency, undated=answers.unknown_only_for_software)]
 
 
 def count_ends(answers: FleetAnswers | None) -> list[str]:
@@ -103,44 +103,44 @@ def _has_problems(answers: FleetAnswers | None) -> bool:
     return answers is not None and bool(answers.problems)
 
 
-def open_forecast(found: FleetForecast) -> list[str]:
+def open_forecast(result: FleetForecast) -> list[str]:
     """Return the first sentences of a forecast, beginning with its headline."""
-    today = [*answers_in_words(found.answers, found.report), *count_ends(found.answers)]
-    return [*today, _describe_next_loss(found), *_list_forecast_caveats(found)]
+    today = [*answers_in_words(result.answers, result.report), *count_ends(result.answers)]
+    return [*today, _describe_next_loss(result), *_list_forecast_caveats(result)]
 
 
-def _describe_next_loss(found: FleetForecast) -> str:
+def _describe_next_loss(result: FleetForecast) -> str:
     """Describe the next loss of support in one sentence."""
-    for issuer, turn in drops_without_end_of_support(found)[:1]:
-        if not found.losses or turn.day <= found.losses[0].day:
-            return f"{fall_words(issuer, turn)}, affecting {many(turn.falling)}."
-    if not found.losses:
-        return no_release(found.report) or f"No known component of these systems reaches end of support by {day_in_words(found.until)}."
-    return f"{loss_words(found.losses[0], found.answers)}."
+    for issuer, change_date in drops_without_end_of_support(result)[:1]:
+        if not result.losses or change_date.day <= result.losses[0].day:
+            return f"{fall_words(issuer, change_date)}, affecting {many(change_date.falling)}."
+    if not result.losses:
+        return no_release(result.report) or f"No known component of these systems reaches end of support by {day_in_words(result.until)}."
+    return f"{loss_words(result.losses[0], result.answers)}."
 
 
-def _list_forecast_caveats(found: FleetForecast) -> Iterator[str]:
-    yield from found.report.omissions
-    if found.answers is None and found.report.deployments:
+def _list_forecast_caveats(result: FleetForecast) -> Iterator[str]:
+    yield from result.report.omissions
+    if result.answers is None and result.report.deployments:
         yield STRICT_VERDICTS
-    yield from life_cycle_warnings(found.answers, found.first)
+    yield from life_cycle_warnings(result.answers, result.first)
 
 
-def drops_without_end_of_support(found: FleetForecast) -> list[tuple[str, ChangeDate]]:
+def drops_without_end_of_support(result: FleetForecast) -> list[tuple[str, ChangeDate]]:
     """Return the issuers and dates on which support drops although no release ends, for example because a new rule applies."""
-    last_days = {loss.day for loss in found.losses}
+    last_days = {loss.day for loss in result.losses}
     drops = []
-    for issuer in found.issuers:
-        for turn in issuer.turns:
+    for issuer in result.issuers:
+        for change_date in issuer.turns:
             # An end of support lowers the level on the day after its last day.
-            if turn.falling and add_days(turn.day, -1) not in last_days:
-                drops.append((issuer.issuer, turn))
+            if change_date.falling and add_days(change_date.day, -1) not in last_days:
+                drops.append((issuer.issuer, change_date))
     return sorted(drops, key=lambda drop: (drop[1].day, drop[0]))
 
 
-def fall_words(issuer: str, turn: ChangeDate) -> str:
+def fall_words(issuer: str, change_date: ChangeDate) -> str:
     """Describe the date from which an issuer's requirement is no longer met."""
-    return f"From {day_in_words(turn.day)}: a requirement of {issuer_name(issuer)} is no longer met"
+    return f"From {day_in_words(change_date.day)}: a requirement of {issuer_name(issuer)} is no longer met"
 
 
 def describe_problem(problem: ProblemCount) -> str:
@@ -152,21 +152,21 @@ def describe_fixes(problem: ProblemCount, shown: int = _FIXES_SHOWN) -> list[str
     """Return the fix of a problem. Where that depends on the system, return the most common ones with their systems."""
     if len(problem.fixes) < 2:
         return [fix.text for fix in problem.fixes] or list(filter(None, [problem.fix]))
-    described = [f"For {list_names(fix.keys, fix.deployments)}: {fix.text}" for fix in problem.fixes[:shown]]
+    sentences = [f"For {list_names(fix.keys, fix.deployments)}: {fix.text}" for fix in problem.fixes[:shown]]
     if others := sum(fix.deployments for fix in problem.fixes[shown:]):
-        described.append(f"For {many(others, 'other system')}, `--answers FILE.xlsx` has the fix.")
-    return described
+        sentences.append(f"For {many(others, 'other system')}, `--answers FILE.xlsx` has the fix.")
+    return sentences
 
 
 def open_points(answers: FleetAnswers) -> list[tuple[str, Groups]]:
     """Return the non-empty lists of questions, uncovered parts and assumptions, each with its heading."""
-    titled = (
+    sections = (
         ("Open questions", answers.questions),
         ("Possible ends of support, not counted as known", answers.possible_ends),
         ("Not covered by any rule here", answers.not_covered),
         ("Assumptions behind the supported results", answers.assumed),
     )
-    return [section for section in titled if section[1]]
+    return [section for section in sections if section[1]]
 
 
 def loss_words(loss: EndOfSupport, answers: FleetAnswers | None = None) -> str:
@@ -211,11 +211,11 @@ def name_owners(owners: Groups, systems: int) -> str:
     return groups_words(owners)
 
 
-def describe_affected(counted: EndOfSupport | ProblemCount, owners_shown: int = _GROUPS_SHOWN) -> str:
+def describe_affected(affected: EndOfSupport | ProblemCount, owners_shown: int = _GROUPS_SHOWN) -> str:
     """Name the systems, and then their owners."""
-    names = list_names(counted.keys, counted.deployments)
-    noun = "owner" if len(counted.groups) == 1 else "owners"
-    return f"{names}; {noun}: {groups_words(counted.groups, owners_shown)}" if counted.groups else names
+    names = list_names(affected.keys, affected.deployments)
+    noun = "owner" if len(affected.groups) == 1 else "owners"
+    return f"{names}; {noun}: {groups_words(affected.groups, owners_shown)}" if affected.groups else names
 
 
 def describe_hosts(share: HostsShare) -> list[str]:
@@ -240,8 +240,8 @@ def name_hosts_and_guests(share: HostsShare, owners: Groups) -> str:
     guests = f"Guests: {list_names(share.guest_keys, share.guests)}"
     if not share.hosts:
         return guests
-    whose = f" ({joined([owner for owner, _ in owners[:_GROUPS_SHOWN]])})" if owners else ""
-    return f"Hosts: {list_names(share.host_keys[:KEYS_MAX], share.hosts)}{whose}. {guests}"
+    owner_names = f" ({joined([owner for owner, _ in owners[:_GROUPS_SHOWN]])})" if owners else ""
+    return f"Hosts: {list_names(share.host_keys[:KEYS_MAX], share.hosts)}{owner_names}. {guests}"
 
 
 def skipped_rows(report: Any) -> str | None:
@@ -270,17 +270,17 @@ def data_caveats(report: Any) -> Iterator[str]:
     yield from report.proposal
 
 
-def after_headline(found: FleetCheck) -> Iterator[str]:
+def after_headline(result: FleetCheck) -> Iterator[str]:
     """Yield the sentences that follow the headline: what its counts leave out."""
-    yield from found.report.omissions
-    yield from life_cycle_warnings(found.answers, found.as_of)
-    no_release_note = no_release(found.report)
-    if no_release_note is not None and _has_problems(found.answers):
+    yield from result.report.omissions
+    yield from life_cycle_warnings(result.answers, result.as_of)
+    no_release_note = no_release(result.report)
+    if no_release_note is not None and _has_problems(result.answers):
         yield no_release_note
-    if found.unanswered is not None:
-        yield found.unanswered
+    if result.unanswered is not None:
+        yield result.unanswered
 
 
-def describe_next_end(found: FleetCheck) -> list[str]:
+def describe_next_end(result: FleetCheck) -> list[str]:
     """Return a sentence on the next end of support, if there is one."""
-    return [f"Next: {loss_words(loss, found.answers)}." for loss in found.losses[:1]]
+    return [f"Next: {loss_words(loss, result.answers)}." for loss in result.losses[:1]]

@@ -81,13 +81,13 @@ LISTED_AT_MOST = 200
 _TONES = {"full": "full", "limited": "limited", "unsupported": "unsupported", "undecided": "open"}
 
 
-def _causes(shares: Shares) -> list[tuple[str, str]]:
+def _format_causes(shares: Shares) -> list[tuple[str, str]]:
     """Return the shares of a change by cause, with a typographic minus sign."""
     return [(name, text.replace("-", "−")) for name, text in causes_of(shares)]
 
 
 def _describe_causes(shares: Shares) -> str:
-    return "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _causes(shares))
+    return "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _format_causes(shares))
 
 
 _FILTERS: Mapping[str, Callable[..., Any]] = {
@@ -96,7 +96,7 @@ _FILTERS: Mapping[str, Callable[..., Any]] = {
     "change_in_words": change_in_words,
     "cause_label": CAUSE_LABELS.get,
     "how_to_get": how_to_get,
-    "causes": _causes,
+    "causes": _format_causes,
     "total_causes": total_causes,
     "causes_alt_text": _describe_causes,
     "turn_words": turn_words,
@@ -105,36 +105,36 @@ _FILTERS: Mapping[str, Callable[..., Any]] = {
     "unbroken": summary.unbroken,
     "name_site": lambda address: urlsplit(address).hostname or address,
 }
-_OF_STATEMENT: Mapping[str, Any] = {
+_STATEMENT_VALUES: Mapping[str, Any] = {
     "describe_first_ends": describe_first_ends,
-    "by_section": lambda rows: [(section, list(alike)) for section, alike in groupby(rows, lambda row: row.entry.section)],
+    "by_section": lambda rows: [(section, list(section_rows)) for section, section_rows in groupby(rows, lambda row: row.entry.section)],
     "counting": COUNTING,
     "listed_max": LISTED_MAX,
     "open_rows_max": 1_000,  # A browser lays out a closed section only when it is opened.
 }
 
 
-def render_check(found: FleetCheck) -> str:
+def render_check(result: FleetCheck) -> str:
     """Render `fleet check`: a first page with one chart and three actions, then the systems, problems, owners and data quality."""
-    answers, no_release_note = found.answers, no_release(found.report)
-    caveats = list(data_caveats(found.report))
+    answers, no_release_note = result.answers, no_release(result.report)
+    caveats = list(data_caveats(result.report))
     # Notes on the data go below the chart, unless they explain why there is no result.
     above, below = (caveats, []) if no_release_note or answers is None else ([], caveats)
-    opening, advised = split_advice(after_headline(found))
-    missing = list(summary.missing(found.report)) if below else []
+    opening, notes_with_advice = split_advice(after_headline(result))
+    missing = list(summary.missing(result.report)) if below else []
     has_problems = bool(answers and answers.problems)
     unfolded_groups = URGENT if answers and names_all_urgent(answers.urgency) else ()
     whole_fleet = summary.whole_row(answers) if answers is not None else None
     owners = summary.owner_rows(answers) if answers is not None else []
-    return _page(
+    return _render_page(
         "fleet/reports/check.html.jinja",
-        found,
+        result,
         styles=["fleet/reports/summary.css.jinja"],
-        tone=_tone,
+        tone=_choose_tone,
         dates_as_of=answers.dates_as_of if answers else "",
-        reports=(("", found.report),),
+        reports=(("", result.report),),
         summary=summary,
-        by_cause=found.report.deployments > ROWS_MAX,
+        by_cause=result.report.deployments > ROWS_MAX,
         unfolded=unfolded_groups,
         all=whole_fleet,
         owners=owners,
@@ -142,13 +142,13 @@ def render_check(found: FleetCheck) -> str:
         describe_problem=describe_problem,
         describe_fixes=describe_fixes,
         open_points=open_points,
-        headline=check_headline(found),
-        beside=[*opening, *above, *describe_next_end(found)],
+        headline=check_headline(result),
+        beside=[*opening, *above, *describe_next_end(result)],
         missing=missing,
-        below=[*advised, *below],
-        days=days_in_words(found.as_of, found.known),
+        below=[*notes_with_advice, *below],
+        days=days_in_words(result.as_of, result.known),
         statement_rows=list_statement(answers.listed if answers else ()),
-        **_OF_STATEMENT,
+        **_STATEMENT_VALUES,
     )
 
 
@@ -156,7 +156,7 @@ def render_statement(systems: Sequence[ListedSystem], as_of: str, notes: Sequenc
     """Render a page that can be sent to the owner of some systems: those that need attention, and the statement of all."""
     groups = Counter(system.answer.group for system in systems)
     to_attend = [system for system in list_sheet_rows(systems) if system.row.group is not Group.FINE]
-    return _page(
+    return _render_page(
         "fleet/reports/statement_page.html.jinja",
         None,
         styles=["fleet/reports/summary.css.jinja"],
@@ -171,40 +171,40 @@ def render_statement(systems: Sequence[ListedSystem], as_of: str, notes: Sequenc
         counts=count_listed(systems),
         dates_as_of=min(filter(None, (system.answer.policy_data.dates_as_of for system in systems)), default=""),
         reports=(),
-        **_OF_STATEMENT,
+        **_STATEMENT_VALUES,
     )
 
 
-def render_forecast(found: FleetForecast) -> str:
+def render_forecast(result: FleetForecast) -> str:
     """Render `fleet forecast`: the levels over time, and the dates on which they change."""
-    (headline, *beside), advised = split_advice(open_forecast(found))
-    drops = [(fall_words(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(found)]
-    return _page(
+    (headline, *beside), notes_with_advice = split_advice(open_forecast(result))
+    drops = [(fall_words(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(result)]
+    return _render_page(
         "fleet/reports/forecast.html.jinja",
-        found,
+        result,
         curve=curve,
         levels_shown=_levels_shown,
-        reports=(("", found.report),),
+        reports=(("", result.report),),
         headline=headline,
-        dates_as_of=found.answers.dates_as_of if found.answers else "",
-        beside=[*beside, *summary.missing(found.report)],
-        below=[*advised, *data_caveats(found.report)],
+        dates_as_of=result.answers.dates_as_of if result.answers else "",
+        beside=[*beside, *summary.missing(result.report)],
+        below=[*notes_with_advice, *data_caveats(result.report)],
         falls=drops,
-        lasting=lambda loss: _support_period_bar(found, loss.day),
+        lasting=lambda loss: _support_period_bar(result, loss.day),
     )
 
 
-def render_diff(found: FleetDiff) -> str:
+def render_diff(result: FleetDiff) -> str:
     """Render `fleet diff`: the systems that changed, and then each vendor's levels with the responsible causes and clauses."""
-    places = [""] if len(found.reports) == 1 else [found.before.where, found.after.where]
-    headline, *beside = diff_words.open_diff(found)
-    reports = tuple(zip(places, found.reports, strict=False))
-    return _page(
+    places = [""] if len(result.reports) == 1 else [result.before.where, result.after.where]
+    headline, *beside = diff_words.open_diff(result)
+    reports = tuple(zip(places, result.reports, strict=False))
+    return _render_page(
         "fleet/reports/diff.html.jinja",
-        found,
+        result,
         headline=headline,
-        beside=[*beside, *diff_words.list_remarks(found), *diff_words.describe_gate(found)],
-        rows=diff_words.list_rows(found.systems, each=len(found.systems) <= LISTED_AT_MOST),
+        beside=[*beside, *diff_words.list_remarks(result), *diff_words.describe_gate(result)],
+        rows=diff_words.list_rows(result.systems, each=len(result.systems) <= LISTED_AT_MOST),
         reports=reports,
         because=_clauses_by_kind,
         shares=_bar_of_causes,
@@ -215,29 +215,29 @@ def render_diff(found: FleetDiff) -> str:
     )
 
 
-def _page(template: str, found: Any, **values: Any) -> str:
-    words = {**_FILTERS, "many": many}
+def _render_page(template: str, result: Any, **values: Any) -> str:
+    filters = {**_FILTERS, "many": many}
     values |= {"time_left": time_left, "list_names": list_names}
-    return page(template, words, found=found, bar=_bar_of_levels, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
+    return page(template, filters, found=result, bar=_bar_of_levels, folded_after=FOLDED_AFTER, listed=LISTED_AT_MOST, **values)
 
 
 def _bar_of_levels(levels: Mapping[str, int], whole: int | None = None) -> tuple[Part, ...]:
-    counted = by_level(levels)
-    return bar(counted, sum(count for _, count in counted) if whole is None else whole)
+    level_counts = by_level(levels)
+    return bar(level_counts, sum(count for _, count in level_counts) if whole is None else whole)
 
 
-def _support_period_bar(found: FleetForecast, day: str) -> tuple[Part, ...]:
+def _support_period_bar(result: FleetForecast, day: str) -> tuple[Part, ...]:
     """Return the forecast period as a bar that is in support up to `day` and out of support afterwards."""
-    first, last, until = (date.fromisoformat(text).toordinal() for text in (found.first, day, found.until))
+    first, last, until = (date.fromisoformat(text).toordinal() for text in (result.first, day, result.until))
     return bar((("full", last - first + 1), ("unsupported", until - last)), until - first + 1)
 
 
-def _tone(issuer_summary: IssuerSummary) -> str:
+def _choose_tone(issuer_summary: IssuerSummary) -> str:
     """Return the colour class of the most common level."""
-    counted = by_level(issuer_summary.levels)
-    if not counted:
+    level_counts = by_level(issuer_summary.levels)
+    if not level_counts:
         return "silent"
-    most_common, _ = max(counted, key=lambda entry: entry[1])
+    most_common, _ = max(level_counts, key=lambda entry: entry[1])
     return _TONES.get(most_common, "silent")
 
 

@@ -1,7 +1,6 @@
 """Renders `fleet forecast` as an iCalendar file with one event per date, identified by the inventory and that date.
 
-An event shows the ends of support ("losses") of its day, or a "turn": a date on which systems change their level of support with
-a vendor ("issuer").
+An event shows the ends of support ("losses") of its day, or the systems that change their level of support with a vendor ("issuer").
 """
 
 from __future__ import annotations
@@ -28,9 +27,9 @@ def render_forecast(forecast: FleetForecast) -> str:
     # An end of support is shown on its last day, so the level drop on the next day gets no second event.
     turn_days = {turn.day for issuer in forecast.issuers for turn in issuer.turns}
     change_days = {day for day in turn_days if add_days(day, -1) not in ends}
-    events = [_event(forecast, day, with_turns=day in change_days) for day in sorted(ends | change_days)]
+    events = [_make_event(forecast, day, with_turns=day in change_days) for day in sorted(ends | change_days)]
     note = Entry(
-        identity=_identity(forecast, forecast.first),
+        identity=_make_event_id(forecast, forecast.first),
         day=forecast.first,
         summary=f"No support changes up to {day_in_words(forecast.until)}",
         description=f"No system in {inventory} changes its support level.",
@@ -39,11 +38,11 @@ def render_forecast(forecast: FleetForecast) -> str:
     return write_calendar(calendar, events, if_empty=note)
 
 
-def _identity(forecast: FleetForecast, day: str) -> str:
+def _make_event_id(forecast: FleetForecast, day: str) -> str:
     return f"{forecast.where}\0{day}"
 
 
-def _event(forecast: FleetForecast, day: str, *, with_turns: bool) -> Entry:
+def _make_event(forecast: FleetForecast, day: str, *, with_turns: bool) -> Entry:
     titles, lines = [], []
     for loss in forecast.losses:
         if loss.day == day:
@@ -55,12 +54,12 @@ def _event(forecast: FleetForecast, day: str, *, with_turns: bool) -> Entry:
         turns: list[tuple[str, ChangeDate]] = []
         for issuer in forecast.issuers:
             turns += [(issuer.issuer, turn) for turn in issuer.turns if turn.day == day]
-        titles = titles or [_summary(turns)]
-        lines.append(_description(turns, forecast.says))
-    return Entry(_identity(forecast, day), day, printable("; ".join(titles)), "\n".join(lines))
+        titles = titles or [_write_title(turns)]
+        lines.append(_write_description(turns, forecast.says))
+    return Entry(_make_event_id(forecast, day), day, printable("; ".join(titles)), "\n".join(lines))
 
 
-def _summary(turns: Sequence[tuple[str, ChangeDate]]) -> str:
+def _write_title(turns: Sequence[tuple[str, ChangeDate]]) -> str:
     """Describe the largest drop on a date. Drops are not summed over issuers, because they may concern the same deployments."""
     issuer, worst = max(turns, key=lambda entry: entry[1].falling)
     if worst.falling:
@@ -71,22 +70,24 @@ def _summary(turns: Sequence[tuple[str, ChangeDate]]) -> str:
     return f"{turn_words(first)} ({printable(issuer_name(issuer))})"
 
 
-def _description(turns: Sequence[tuple[str, ChangeDate]], says: Mapping[str, str]) -> str:
+def _write_description(turns: Sequence[tuple[str, ChangeDate]], clause_texts: Mapping[str, str]) -> str:
     lines: list[str] = []
     for issuer, turn in turns:
         lines.append(f"{printable(issuer_name(issuer))}, from {day_in_words(turn.day)}: {turn_words(turn)}")
         for move in turn.moves:
             lines.append(f"  {number(move.deployments)} {change_in_words(move)}, for example {printable(move.key)}")
-        lines += _list_reasons("Reasons for the drop", turn.falls_because, says)
-        lines += _list_reasons("Reasons for the other changes" if turn.falling else "Reasons for the changes", turn.others_because, says)
+        lines += _list_reasons("Reasons for the drop", turn.falls_because, clause_texts)
+        lines += _list_reasons(
+            "Reasons for the other changes" if turn.falling else "Reasons for the changes", turn.others_because, clause_texts
+        )
     return "\n".join(lines)
 
 
-def _list_reasons(title: str, reasons: Sequence[Reason], says: Mapping[str, str]) -> Iterator[str]:
+def _list_reasons(title: str, reasons: Sequence[Reason], clause_texts: Mapping[str, str]) -> Iterator[str]:
     if reasons:
         yield f"  {title}"
     for reason in reasons[:CLAUSES_SHOWN]:
-        text = printable(reason.finding).rstrip(".") if reason.finding else clause_words(reason.clause, says)
+        text = printable(reason.finding).rstrip(".") if reason.finding else clause_words(reason.clause, clause_texts)
         yield f"  {number(reason.deployments)} {text}, for example {printable(reason.key)}"
     if len(reasons) > CLAUSES_SHOWN:
         yield f"  and {many(len(reasons) - CLAUSES_SHOWN, 'more rule')}"

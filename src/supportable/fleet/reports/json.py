@@ -57,7 +57,7 @@ def render_check(fleet: FleetCheck) -> str:
     )
 
 
-def _issuer_summary(issuer: IssuerSummary, says: Mapping[str, str]) -> dict[str, Any]:
+def _issuer_summary(issuer: IssuerSummary, clause_texts: Mapping[str, str]) -> dict[str, Any]:
     groupings = []
     for name, groups in issuer.groups.items():
         values = [{"value": group.value, "deployments": group.deployments, "levels": dict(group.levels)} for group in groups]
@@ -65,8 +65,8 @@ def _issuer_summary(issuer: IssuerSummary, says: Mapping[str, str]) -> dict[str,
     return {
         "issuer": issuer.issuer,
         "levels": dict(issuer.levels),
-        "failed": _clauses(issuer.failed, says),
-        "unknown": _clauses(issuer.unknown, says),
+        "failed": _clauses(issuer.failed, clause_texts),
+        "unknown": _clauses(issuer.unknown, clause_texts),
         "decides_alone": [{"field": field, "deployments": count} for field, count in issuer.deciding],
         "undecided_searched": issuer.searched,
         "groups": groupings,
@@ -80,7 +80,7 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
         for name, counts in answers.groups
     ]
     problems = [_problem(problem) for problem in answers.problems]
-    each = [_system_answer(system) for system in answers.each]
+    systems = [_system_answer(system) for system in answers.each]
     return {
         **statuses(answers),
         "by_group": by_urgency,
@@ -93,7 +93,7 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
         "groups": groups,
         "not_covered": counted_texts(answers.not_covered),
         "assumed": counted_texts(answers.assumed),
-        "each": each or None,
+        "each": systems or None,
     }
 
 
@@ -151,21 +151,21 @@ def render_forecast(forecast: FleetForecast) -> str:
     )
 
 
-def _issuer_forecast(issuer: IssuerForecast, says: Mapping[str, str]) -> dict[str, Any]:
+def _issuer_forecast(issuer: IssuerForecast, clause_texts: Mapping[str, str]) -> dict[str, Any]:
     return {
         "issuer": issuer.issuer,
         "steps": [{"from": day, "levels": dict(levels)} for day, levels in issuer.steps],
-        "turns": [_change_date(turn, says) for turn in issuer.turns],
+        "turns": [_change_date(change_date, clause_texts) for change_date in issuer.turns],
     }
 
 
-def _change_date(turn: ChangeDate, says: Mapping[str, str]) -> dict[str, Any]:
+def _change_date(change_date: ChangeDate, clause_texts: Mapping[str, str]) -> dict[str, Any]:
     return {
-        "day": turn.day,
-        "falling": turn.falling,
-        "moves": [_move(move) for move in turn.moves],
-        "falls_because": _reasons(turn.falls_because, says),
-        "others_because": _reasons(turn.others_because, says),
+        "day": change_date.day,
+        "falling": change_date.falling,
+        "moves": [_move(move) for move in change_date.moves],
+        "falls_because": _reasons(change_date.falls_because, clause_texts),
+        "others_because": _reasons(change_date.others_because, clause_texts),
     }
 
 
@@ -195,14 +195,14 @@ def render_diff(diff: FleetDiff) -> str:
     )
 
 
-def _issuer_diff(issuer: IssuerDiff, says: Mapping[str, str]) -> dict[str, Any]:
+def _issuer_diff(issuer: IssuerDiff, clause_texts: Mapping[str, str]) -> dict[str, Any]:
     return {
         "issuer": issuer.issuer,
         "before": dict(issuer.before),
         "after": dict(issuer.after),
         "changes": [{**_move(move), "owed_to": _shares(shares)} for move, shares in issuer.changes],
         "owed_to": _shares(total_causes(issuer.changes)),
-        "because": [{"kind": kind, "clauses": _reasons(reasons, says)} for kind, reasons in issuer.because.items()],
+        "because": [{"kind": kind, "clauses": _reasons(reasons, clause_texts)} for kind, reasons in issuer.because.items()],
     }
 
 
@@ -224,25 +224,25 @@ def _system_change(change: SystemChange) -> dict[str, Any]:
 
 def document(tree: Mapping[str, Any]) -> str:
     """Serialise a tree as JSON, escaping control characters."""
-    written = json.dumps(tree, indent=2, ensure_ascii=False)
-    if written.replace("\n", "").isprintable():
-        return written + "\n"
+    text = json.dumps(tree, indent=2, ensure_ascii=False)
+    if text.replace("\n", "").isprintable():
+        return text + "\n"
     characters = []
-    for character in written:
+    for character in text:
         is_safe = character == "\n" or character.isprintable()
         characters.append(character if is_safe else json.dumps(character)[1:-1])
     return "".join(characters) + "\n"
 
 
-def _clauses(ranked: Ranked, says: Mapping[str, str]) -> list[dict[str, Any]]:
-    return [{"clause": clause, "says": says.get(clause, ""), "deployments": count} for clause, count in ranked]
+def _clauses(ranked: Ranked, clause_texts: Mapping[str, str]) -> list[dict[str, Any]]:
+    return [{"clause": clause, "says": clause_texts.get(clause, ""), "deployments": count} for clause, count in ranked]
 
 
-def _reasons(reasons: Iterable[Reason], says: Mapping[str, str]) -> list[dict[str, Any]]:
+def _reasons(reasons: Iterable[Reason], clause_texts: Mapping[str, str]) -> list[dict[str, Any]]:
     return [
         {
             "clause": reason.clause,
-            "says": says.get(reason.clause, ""),
+            "says": clause_texts.get(reason.clause, ""),
             "deployments": reason.deployments,
             "key": reason.key,
             "finding": reason.finding,

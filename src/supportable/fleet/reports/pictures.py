@@ -70,65 +70,67 @@ def curve(issuer_forecast: IssuerForecast, first: str, until: str) -> Curve:
     start, end = date.fromisoformat(first), date.fromisoformat(until)
     span = max(1, (end - start).days)
 
-    def across(day: str) -> int:
+    def x_position(day: str) -> int:
         return percent((date.fromisoformat(day) - start).days, span)
 
-    steps = [(across(day), levels) for day, levels in issuer_forecast.steps]
-    whole = max((sum(levels.values()) for _, levels in steps), default=0)
+    steps = [(x_position(day), levels) for day, levels in issuer_forecast.steps]
+    total = max((sum(levels.values()) for _, levels in steps), default=0)
     edges = [*(at for at, _ in steps[1:]), WHOLE]
-    blocks = tuple(block for (at, levels), until_at in zip(steps, edges, strict=False) for block in _column(levels, whole, at, until_at))
-    marks = _marks([(across(turn.day), turn.falling > 0) for turn in issuer_forecast.turns])
+    blocks = tuple(
+        block for (at, levels), until_at in zip(steps, edges, strict=False) for block in _list_blocks(levels, total, at, until_at)
+    )
+    marks = _make_marks([(x_position(turn.day), turn.falling > 0) for turn in issuer_forecast.turns])
     final_levels = steps[-1][1] if steps else {}
     return Curve(
         blocks=blocks,
         marks=marks,
         days=axis(first, until),
-        counts=_count_axis(whole),
-        beside=_labels_beside(final_levels, whole),
-        within=tuple(_labels_within(steps, edges, whole, final_levels)),
+        counts=_count_axis(total),
+        beside=_labels_beside(final_levels, total),
+        within=tuple(_labels_within(steps, edges, total, final_levels)),
     )
 
 
-def _heights(levels: Mapping[str, int], whole: int) -> Iterable[tuple[str, int, int]]:
+def _list_bands(levels: Mapping[str, int], total: int) -> Iterable[tuple[str, int, int]]:
     """Yield each level with the edges of its band, measured from the bottom."""
-    before, edge = 0, 0
+    count_so_far, edge = 0, 0
     for level, count in by_level(levels):
-        before += count
-        top = percent(before, whole)
+        count_so_far += count
+        top = percent(count_so_far, total)
         yield level, edge, top
         edge = top
 
 
-def _column(levels: Mapping[str, int], whole: int, at: int, until: int) -> Iterable[Block]:
+def _list_blocks(levels: Mapping[str, int], total: int, at: int, until: int) -> Iterable[Block]:
     if until > at:
-        for level, foot, top in _heights(levels, whole):
-            if top > foot:
-                yield Block(level=level, x=written(at), y=written(WHOLE - top), width=written(until - at), height=written(top - foot))
+        for level, bottom, top in _list_bands(levels, total):
+            if top > bottom:
+                yield Block(level=level, x=written(at), y=written(WHOLE - top), width=written(until - at), height=written(top - bottom))
 
 
-def _marks(turns: Sequence[tuple[int, bool]]) -> tuple[Mark, ...]:
+def _make_marks(turns: Sequence[tuple[int, bool]]) -> tuple[Mark, ...]:
     """Return the marks for the dates of change, each given by its position and whether a level drops."""
     rarities = thin_out([at for at, _ in turns], narrow_gap=13_000, wide_gap=3_000)
     return tuple(Mark(number=index + 1, at=written(at), falls=falls, rare=rarities[index]) for index, (at, falls) in enumerate(turns))
 
 
-def _labels_beside(levels: Mapping[str, int], whole: int) -> tuple[Label, ...]:
+def _labels_beside(levels: Mapping[str, int], total: int) -> tuple[Label, ...]:
     """Return a label for each band at the end of a curve, moved apart where bands are thin."""
-    bands = [(level, WHOLE - (foot + top) // 2) for level, foot, top in _heights(levels, whole)][::-1]
+    bands = [(level, WHOLE - (bottom + top) // 2) for level, bottom, top in _list_bands(levels, total)][::-1]
     # From the top, push each label below the previous one. Then, from the bottom, push back what has left the chart.
-    places: list[int] = []
+    positions: list[int] = []
     for _, wanted in bands:
-        places.append(max(wanted, places[-1] + 1000 * APART if places else 3_000))
+        positions.append(max(wanted, positions[-1] + 1000 * APART if positions else 3_000))
     floor = 97_000
-    for at in range(len(places) - 1, -1, -1):
-        places[at] = min(places[at], floor)
-        floor = places[at] - 1000 * APART
-    return tuple(Label(level, written(place)) for (level, _), place in zip(bands, places, strict=True))
+    for at in range(len(positions) - 1, -1, -1):
+        positions[at] = min(positions[at], floor)
+        floor = positions[at] - 1000 * APART
+    return tuple(Label(level, written(place)) for (level, _), place in zip(bands, positions, strict=True))
 
 
-def _labels_within(steps: Sequence[_Step], edges: Sequence[int], whole: int, final_levels: Mapping[str, int]) -> Iterable[Label]:
+def _labels_within(steps: Sequence[_Step], edges: Sequence[int], total: int, final_levels: Mapping[str, int]) -> Iterable[Label]:
     """Yield a label for each level that no longer occurs at the end, if there is room."""
-    bands = [{level: (foot, top) for level, foot, top in _heights(levels, whole)} for _, levels in steps]
+    bands = [{level: (bottom, top) for level, bottom, top in _list_bands(levels, total)} for _, levels in steps]
     for level in LEVELS:
         if final_levels.get(level):
             continue
@@ -141,27 +143,27 @@ def _label_in_band(level: str, band: Sequence[tuple[int, int]], steps: Sequence[
     """Centre a label in the largest rectangle inside a band. For each step, `band` has its foot and top, and `edges` its right edge."""
     largest_area, label = 0, None
     for first, (left, _) in enumerate(steps):
-        foot, top = 0, WHOLE
-        for (step_foot, step_top), right in zip(band[first:], edges[first:], strict=False):
-            foot, top = max(foot, step_foot), min(top, step_top)
-            width, height = right - left, top - foot
+        bottom, top = 0, WHOLE
+        for (step_bottom, step_top), right in zip(band[first:], edges[first:], strict=False):
+            bottom, top = max(bottom, step_bottom), min(top, step_top)
+            width, height = right - left, top - bottom
             if height < _LABEL_HEIGHT:
                 break
             if width >= _LABEL_WIDTH and width * height > largest_area:
                 largest_area = width * height
                 label = Label(
                     text=level,
-                    at=written(WHOLE - (foot + top) // 2),
+                    at=written(WHOLE - (bottom + top) // 2),
                     across=written((left + right) // 2),
                     rare=int(width < _LABEL_WIDTH_ON_NARROW_SCREENS),
                 )
     return label
 
 
-def _count_axis(whole: int) -> tuple[Label, ...]:
-    """Return round numbers up to `whole`, at most six of them."""
-    if not whole:
+def _count_axis(total: int) -> tuple[Label, ...]:
+    """Return round numbers up to `total`, at most six of them."""
+    if not total:
         return (Label("0", "100%"),)
     round_steps = (base * 10**power for power in range(40) for base in (1, 2, 5))
-    step = next(step for step in round_steps if step * 5 >= whole)
-    return tuple(Label(number(count), written(WHOLE - percent(count, whole))) for count in range(0, whole + 1, step))
+    step = next(step for step in round_steps if step * 5 >= total)
+    return tuple(Label(number(count), written(WHOLE - percent(count, total))) for count in range(0, total + 1, step))

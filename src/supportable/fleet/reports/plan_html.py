@@ -28,30 +28,30 @@ from supportable.plan.model.estimates import how_long
 SHOWN = 30
 
 
-def render(planned: FleetPlan) -> str:
-    headline, *answers = open_plan(planned)
-    notes, advised = split_advice(beside(planned))
+def render(plan_result: FleetPlan) -> str:
+    headline, *answers = open_plan(plan_result)
+    notes, notes_with_advice = split_advice(beside(plan_result))
     # Unlike the text, the page names every system of a job.
-    jobs = [job._replace(keys=job.all_keys or job.keys) for job in planned.work]
-    steps = [step for plan in planned.plans for task in plan.tasks for step in task.steps]
+    jobs = [job._replace(keys=job.all_keys or job.keys) for job in plan_result.work]
+    steps = [step for plan in plan_result.plans for task in plan.tasks for step in task.steps]
     procedures = {source for step in steps for source in step.cited}
     return page(
         "fleet/reports/plan.html.jinja",
         {**FILTERS, "why": why, "relate_to_hosts": relate_to_hosts, "takes": takes, "which": which, "how_long": how_long},
-        found=planned,
-        subtitle=head(planned),
+        found=plan_result,
+        subtitle=head(plan_result),
         headline=headline,
         answers=answers,
-        beside=[*life_cycle_warnings(planned.answers, planned.as_of), *map(printable, notes), *describe_missing_data(planned)],
-        below=[*map(printable, advised), *planned.report.proposal],
+        beside=[*life_cycle_warnings(plan_result.answers, plan_result.as_of), *map(printable, notes), *describe_missing_data(plan_result)],
+        below=[*map(printable, notes_with_advice), *plan_result.report.proposal],
         days=by_day(jobs),
-        dates_as_of=planned.answers.dates_as_of if planned.answers else "",
+        dates_as_of=plan_result.answers.dates_as_of if plan_result.answers else "",
         procedures=sorted(procedures),
-        lists=lists(planned),
+        lists=lists(plan_result),
         closing=f"{CAUTION} {EVERY_SYSTEM}",
         shown=SHOWN,
         bar=lambda levels, whole=None: bar(list(levels.items()), whole or sum(levels.values())),
-        reports=(("", planned.report),),
+        reports=(("", plan_result.report),),
         listed=200,
         folded_after=20,
         styles=("pages/checklist.css.jinja",),

@@ -19,45 +19,46 @@ from supportable.plan.output.step_summary import StepSummary
 SCHEMA = "supportable/fleet-plan/1"
 
 
-def render(planned: FleetPlan) -> str:
+def render(result: FleetPlan) -> str:
     """Return the plan as one JSON document."""
     outcomes = [
-        {"outcome": outcome, "configurations": planned.outcomes[outcome], "deployments": planned.deployments[outcome]}
-        for outcome in OUTCOMES
+        {"outcome": outcome, "configurations": result.outcomes[outcome], "deployments": result.deployments[outcome]} for outcome in OUTCOMES
     ]
-    alone = [{"changes": list(map(_change, way_set.changes)), "deployments": way_set.deployments} for way_set in planned.alone]
+    complete_sets = [
+        {"changes": list(map(_change, change_set.changes)), "deployments": change_set.deployments} for change_set in result.alone
+    ]
     not_lifted = []
-    for blocker in planned.blocked:
-        clauses = [{"clause": clause, "says": planned.says.get(clause, "")} for clause in blocker.clauses]
+    for blocker in result.blocked:
+        clauses = [{"clause": clause, "says": result.says.get(clause, "")} for clause in blocker.clauses]
         not_lifted.append({"clauses": clauses, "deployments": blocker.deployments, "key": blocker.key})
     return document(
         {
             "schema": SCHEMA,
-            "inventory": planned.where,
-            "level": planned.level,
-            "issuers": list(planned.issuers),
-            "as_of": planned.as_of,
-            "known": planned.known,
-            "model": planned.model,
-            "deployments": planned.report.deployments,
-            "answers": statuses(planned.answers) if planned.answers is not None else None,
-            "standings": dict(planned.standings),
+            "inventory": result.where,
+            "level": result.level,
+            "issuers": list(result.issuers),
+            "as_of": result.as_of,
+            "known": result.known,
+            "model": result.model,
+            "deployments": result.report.deployments,
+            "answers": statuses(result.answers) if result.answers is not None else None,
+            "standings": dict(result.standings),
             "planned": {
-                "deployments": planned.planned,
-                "configurations": sum(planned.outcomes.values()),
+                "deployments": result.planned,
+                "configurations": sum(result.outcomes.values()),
                 "outcomes": outcomes,
             },
-            "until": planned.until,
-            "nothing_to_change": planned.lasting,
-            "schedule": [_job(job) for job in planned.jobs],
-            "ends_early": counted_texts(planned.short),
-            "offers": counted_texts(planned.offers),
-            "questions": counted_texts(planned.asks),
-            "find_out_first": [{"field": field, "deployments": count} for field, count in planned.first],
-            "order": {"by": "greedy", "rounds": [_lift(lift) for lift in planned.lifts]},
-            "alone": alone,
+            "until": result.until,
+            "nothing_to_change": result.lasting,
+            "schedule": [_job(job) for job in result.jobs],
+            "ends_early": counted_texts(result.short),
+            "offers": counted_texts(result.offers),
+            "questions": counted_texts(result.asks),
+            "find_out_first": [{"field": field, "deployments": count} for field, count in result.first],
+            "order": {"by": "greedy", "rounds": [_lift(lift) for lift in result.lifts]},
+            "alone": complete_sets,
             "not_lifted": not_lifted,
-            **data_quality(planned.report),
+            **data_quality(result.report),
         }
     )
 
@@ -83,16 +84,16 @@ def _checklist(step: StepSummary) -> dict[str, Any]:
 
 
 def _lift(lift: Lift) -> dict[str, Any]:
-    step = lift.round
+    this_round = lift.round
     best = None
-    if step.most is not None:
-        best = {"lifts": step.most, "changes": [_change(change) for change in step.best]}
+    if this_round.most is not None:
+        best = {"lifts": this_round.most, "changes": [_change(change) for change in this_round.best]}
     return {
         "changes": [_change_report(report) for report in lift.changes],
-        "lifts": step.lifts,
-        "lifted_so_far": step.in_all,
-        "points": step.points,
-        "changes_so_far": step.steps,
+        "lifts": this_round.lifts,
+        "lifted_so_far": this_round.in_all,
+        "points": this_round.points,
+        "changes_so_far": this_round.steps,
         "best_of_so_many": best,
     }
 

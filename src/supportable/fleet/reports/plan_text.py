@@ -28,28 +28,28 @@ _COUNT_WIDTH = 14
 """The width of the column of counts."""
 
 
-def render(planned: FleetPlan, width: int = 80) -> str:
+def render(result: FleetPlan, width: int = 80) -> str:
     opening = (
-        head(planned),
-        *open_plan(planned),
-        *life_cycle_warnings(planned.answers, planned.as_of),
-        *map(printable, beside(planned)),
+        head(result),
+        *open_plan(result),
+        *life_cycle_warnings(result.answers, result.as_of),
+        *map(printable, beside(result)),
     )
     lines = [line for text in opening for line in wrap_lines(text, width, 0, 2)]
-    for title, jobs in by_day(planned.work):
+    for title, jobs in by_day(result.work):
         lines += ["", title]
         for job in jobs[:SHOWN]:
             lines += _wrap_with_count(job.deployments, " ".join(f"{step}." for step in job.steps), width)
-            effort = takes(job) if planned.has_own_prices else ""
+            effort = takes(job) if result.has_own_prices else ""
             for text in filter(None, (why(job), relate_to_hosts(job), effort, which(job))):
                 lines += wrap_lines(printable(text), width, _COUNT_WIDTH + 4, _COUNT_WIDTH + 6)
         lines += _mention_the_rest(len(jobs))
-    for title, texts in lists(planned):
+    for title, texts in lists(result):
         lines += ["", title]
         for text, count in texts[:SHOWN]:
             lines += _wrap_with_count(count, text, width)
         lines += _mention_the_rest(len(texts))
-    lines += ["", *wrap_lines(CAUTION, width, 0, 2), *closing_lines(planned.report, planned.answers, EVERY_SYSTEM, width)]
+    lines += ["", *wrap_lines(CAUTION, width, 0, 2), *closing_lines(result.report, result.answers, EVERY_SYSTEM, width)]
     return "\n".join(lines) + "\n"
 
 

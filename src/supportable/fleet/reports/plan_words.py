@@ -1,7 +1,7 @@
 """Words the result of `fleet plan` for all formats. The strings are not escaped for any format.
 
-A `Job` (a "task" to the reader) is work that several systems need by one date. In this one, the second line is from `why` and the
-third from `which`:
+A `Job` (a "task" to the reader) is work that several systems need by one date. In this one, the second line is from
+`describe_reasons` and the third from `describe_systems`:
 
     2 systems  Build a new cluster on Windows Server 2025, and migrate.
                  Support for Windows Server 2008 R2 ended on 14 January 2020 (1). ...
@@ -61,23 +61,25 @@ EVERY_SYSTEM = "Every system: `-o FILE.xlsx`."
 _WHY_MAX = 3
 
 
-def row_words(way: PlannedChanges, called: Mapping[str, Sequence[str]]) -> list[str]:
-    """Describe the changes for one system. `called` has that system's own names for its nodes and other list items, by list."""
-    return [_row_change(change, slots, way, called) for change, slots in way.changes.items()]
+def row_words(solution: PlannedChanges, item_names: Mapping[str, Sequence[str]]) -> list[str]:
+    """Describe the changes for one system. `item_names` has that system's own names for its nodes and other list items, by list."""
+    return [_describe_row_change(change, fact_refs, solution, item_names) for change, fact_refs in solution.changes.items()]
 
 
-def _row_change(change: Change, slots: Sequence[FactRef], way: PlannedChanges, called: Mapping[str, Sequence[str]]) -> str:
+def _describe_row_change(
+    change: Change, fact_refs: Sequence[FactRef], solution: PlannedChanges, item_names: Mapping[str, Sequence[str]]
+) -> str:
     if change.field in LISTINGS:
         return f"check that the list of {change.field} is complete"
     items = []
-    for _, owner in slots:
+    for _, owner in fact_refs:
         if owner is not None and owner not in PLACEHOLDER_NODES:
-            items.append(own_name(owner, called.get(FIELDS[change.field].listing or "", ())))
-    of = f" of {', '.join(items)}" if items else ""
+            items.append(own_name(owner, item_names.get(FIELDS[change.field].listing or "", ())))
+    of_items = f" of {', '.join(items)}" if items else ""
     if change.kind == "change" and change.value is not None:
-        return f"{change.field}={value_words(change.value)}{of}"
-    values = dict.fromkeys(value_words(way.choice[slot]) for slot in slots)
-    return f"check {change.field}{of}: {' or '.join(values)}"
+        return f"{change.field}={value_words(change.value)}{of_items}"
+    values = dict.fromkeys(value_words(solution.choice[fact_ref]) for fact_ref in fact_refs)
+    return f"check {change.field}{of_items}: {' or '.join(values)}"
 
 
 def own_name(owner: str, names: Sequence[str]) -> str:
@@ -101,15 +103,15 @@ def change_words(report: ChangeReport) -> str:
     return inside(done_words(report.does, change.field, change.value))
 
 
-def head(planned: FleetPlan) -> str:
+def head(result: FleetPlan) -> str:
     """Describe the inventory, date and target of the plan."""
-    whom = f" by {joined([issuer_name(issuer) for issuer in planned.named])}" if planned.named else ""
-    aim = f"{target_words(planned.level)}{whom} until {day_in_words(planned.until)}"
-    return f"{printable(planned.where)}, {days_in_words(planned.as_of, planned.known)}. Target: {aim}."
+    by_vendors = f" by {joined([issuer_name(issuer) for issuer in result.named])}" if result.named else ""
+    aim = f"{target_words(result.level)}{by_vendors} until {day_in_words(result.until)}"
+    return f"{printable(result.where)}, {days_in_words(result.as_of, result.known)}. Target: {aim}."
 
 
 class Work(NamedTuple):
-    """What a plan for many systems comes to: their number in all and by outcome, the jobs, and how many wait for an answer."""
+    """The totals of a plan: the systems in all and by outcome, the jobs, and how many systems wait for a question to be answered."""
 
     systems: int
     outcomes: Mapping[str, int]
@@ -119,26 +121,26 @@ class Work(NamedTuple):
     scheduled: int
 
 
-def _sum_up_work(planned: FleetPlan) -> Work:
-    outcomes = {**planned.deployments, NOTHING_TO_DO: planned.lasting, **planned.without_search}
+def _sum_up_work(result: FleetPlan) -> Work:
+    outcomes = {**result.deployments, NOTHING_TO_DO: result.lasting, **result.without_search}
     return Work(
-        systems=planned.report.deployments,
+        systems=result.report.deployments,
         outcomes=outcomes,
-        jobs=planned.jobs,
-        waiting=sum(count for _, count, _ in planned.waiting),
-        until=planned.until,
-        scheduled=planned.scheduled,
+        jobs=result.jobs,
+        waiting=sum(count for _, count, _ in result.waiting),
+        until=result.until,
+        scheduled=result.scheduled,
     )
 
 
-def open_plan(planned: FleetPlan) -> list[str]:
+def open_plan(result: FleetPlan) -> list[str]:
     """Return the first sentences of a plan, beginning with the fleet's headline."""
-    has_findings = planned.jobs or planned.waiting or planned.deployments["no way"]
-    if not has_findings and (no_release_note := no_release(planned.report)):
+    has_findings = result.jobs or result.waiting or result.deployments["no way"]
+    if not has_findings and (no_release_note := no_release(result.report)):
         return [printable(no_release_note)]
-    if opening := answers_in_words(planned.answers, planned.report):
-        return [*opening, *count_tasks(planned.work)]
-    return [_write_work_headline(_sum_up_work(planned))]
+    if opening := answers_in_words(result.answers, result.report):
+        return [*opening, *count_tasks(result.work)]
+    return [_write_work_headline(_sum_up_work(result))]
 
 
 def count_tasks(work: Sequence[Job]) -> list[str]:
@@ -154,22 +156,22 @@ def count_tasks(work: Sequence[Job]) -> list[str]:
 
 def _write_work_headline(work: Work) -> str:
     """Say how many systems need a change, and when. It is the headline only where their groups are not known."""
-    whole, outcomes = many(work.systems), Counter(work.outcomes)
+    all_systems, outcomes = many(work.systems), Counter(work.outcomes)
     scheduled_now = sum(job.deployments for job in work.jobs if job.by is None)
     later = work.scheduled - scheduled_now
     # A system whose plan waits for an answer has no job, but it has a problem today.
     now = scheduled_now + work.waiting
     if not work.jobs and not now:
         if outcomes["no way"]:
-            return f"No available change can fix {number(outcomes['no way'])} of {whole}."
+            return f"No available change can fix {number(outcomes['no way'])} of {all_systems}."
         if outcomes[ENDS_EARLY]:
-            return f"Support ends before {day_in_words(work.until)} for {number(outcomes[ENDS_EARLY])} of {whole}."
+            return f"Support ends before {day_in_words(work.until)} for {number(outcomes[ENDS_EARLY])} of {all_systems}."
         if _count_uncovered(work) < work.systems:
-            return f"No change is known to be needed for {whole}."
+            return f"No change is known to be needed for {all_systems}."
         return "No policy covers these systems." if work.systems else "No system could be read."
     count = now or later
     verb = "needs" if count == 1 else "need"
-    needs = f"{number(count)} of {whole} {verb} a change"
+    needs = f"{number(count)} of {all_systems} {verb} a change"
     if now:
         return f"{needs} now" + (f", {number(later)} more later." if later else ".")
     return f"{needs}, the first by {day_in_words(work.jobs[0].by or work.until)}."
@@ -182,35 +184,35 @@ def _count_uncovered(work: Work) -> int:
 
 def other_systems(work: Work) -> Iterator[str]:
     """Yield sentences about the systems that the headline does not count."""
-    for outcome, words in {NOTHING_TO_DO: "No change is needed for {}.", **_OUTCOME_SENTENCES}.items():
+    for outcome, template in {NOTHING_TO_DO: "No change is needed for {}.", **_OUTCOME_SENTENCES}.items():
         if count := work.outcomes.get(outcome):
-            yield words.format(many(count))
+            yield template.format(many(count))
     if uncovered := _count_uncovered(work):
         yield f"The selected policies do not cover {many(uncovered)}."
 
 
-def beside(planned: FleetPlan) -> Iterator[str]:
+def beside(result: FleetPlan) -> Iterator[str]:
     """Yield sentences about what the headline leaves out."""
-    yield from planned.report.omissions
-    if planned.answers is None and planned.report.deployments:
+    yield from result.report.omissions
+    if result.answers is None and result.report.deployments:
         yield "Today's statuses were not counted. The plans take extended support into account."
-    yield from other_systems(_sum_up_work(planned))
+    yield from other_systems(_sum_up_work(result))
 
 
-def describe_missing_data(planned: FleetPlan) -> Iterator[str]:
+def describe_missing_data(result: FleetPlan) -> Iterator[str]:
     """Yield sentences about missing releases and skipped rows."""
-    yield from without_release(planned.report)
-    lost = skipped_rows(planned.report)
-    if lost is not None:
-        yield printable(f"{lost}.")
+    yield from without_release(result.report)
+    skipped_note = skipped_rows(result.report)
+    if skipped_note is not None:
+        yield printable(f"{skipped_note}.")
 
 
 def by_day(jobs: Sequence[Job]) -> list[tuple[str, list[Job]]]:
     """Group jobs under headings with their due dates."""
     sections = []
-    for day, due in groupby(jobs, key=lambda job: job.by):
+    for day, due_jobs in groupby(jobs, key=lambda job: job.by):
         heading = f"By {day_in_words(day)}" if day else "Now"
-        sections.append((heading, list(due)))
+        sections.append((heading, list(due_jobs)))
     return sections
 
 
@@ -245,19 +247,18 @@ def which(job: Job) -> str:
     return joined([*job.keys, *more]) + (f" ({owners})" if owners else "")
 
 
-def lists(planned: FleetPlan) -> list[tuple[str, Groups]]:
+def lists(result: FleetPlan) -> list[tuple[str, Groups]]:
     """Return the sections that follow the tasks: a heading, and texts with cluster counts."""
     obstacles = tuple(
-        (f"{' '.join(blocker.obstacles)} For example: {printable(blocker.key)}.".strip(), blocker.deployments)
-        for blocker in planned.blocked
+        (f"{' '.join(blocker.obstacles)} For example: {printable(blocker.key)}.".strip(), blocker.deployments) for blocker in result.blocked
     )
-    waiting = tuple((f"{text} For example: {printable(key)}.", count) for text, count, key in planned.waiting)
+    waiting = tuple((f"{text} For example: {printable(key)}.", count) for text, count, key in result.waiting)
     sections = (
-        ("Before these changes", planned.checks),
+        ("Before these changes", result.checks),
         ("Change needed now, but more information is needed to plan it", waiting),
         ("Blockers that no plan can fix", obstacles),
-        ("Support still ends early", planned.short),
-        ("Extended support", planned.offers),
-        ("More information needed", planned.asks),
+        ("Support still ends early", result.short),
+        ("Extended support", result.offers),
+        ("More information needed", result.asks),
     )
     return [section for section in sections if section[1]]

@@ -29,7 +29,7 @@ def as_text(rollout: Rollout, width: int) -> str:
     def wrapped(text: str, indent: int) -> list[str]:
         return list(wrap_lines(printable(text), width, indent, indent + 2))
 
-    numbers = [f"{rollout.number_with(effect)} {words}" for effect, words in _EFFECTS.items() if rollout.number_with(effect)]
+    numbers = [f"{rollout.number_with(effect)} {label}" for effect, label in _EFFECTS.items() if rollout.number_with(effect)]
     lines = wrapped(f"Systems: {', '.join(numbers) or 'none'}", 0)
     lines += wrapped(f"with {', then '.join(rollout.changes)}, on {day_in_words(rollout.as_of)}", 2)
     lines += [line for warning in (*rollout.notes, *age_warnings(rollout.as_of)) for line in wrapped(warning, 0)]
@@ -54,5 +54,5 @@ def as_json(rollout: Rollout) -> str:
         effect_name = str(outcome.effect or NOT_CONCERNED)
         systems += [{"key": key, "effect": effect_name, "headline": outcome.headline, "reasons": list(outcome.reasons)} for key in keys]
     counts = {str(effect or NOT_CONCERNED): rollout.number_with(effect) for effect in _EFFECTS}
-    about = {"changes": list(rollout.changes), "as_of": rollout.as_of, "rows_skipped": rollout.rows_skipped}
-    return json.dumps({**about, "notes": list(rollout.notes), "effects": counts, "systems": systems}, indent=2, ensure_ascii=False) + "\n"
+    header = {"changes": list(rollout.changes), "as_of": rollout.as_of, "rows_skipped": rollout.rows_skipped}
+    return json.dumps({**header, "notes": list(rollout.notes), "effects": counts, "systems": systems}, indent=2, ensure_ascii=False) + "\n"

@@ -55,18 +55,18 @@ class Row(NamedTuple):
         return bar(((group.tone, count) for group, count in self.counts.items()), self.whole)
 
 
-def _row(name: str | None, counts: Mapping[Group, int]) -> Row:
+def _make_row(name: str | None, counts: Mapping[Group, int]) -> Row:
     return Row(name, {group: counts[group] for group in Group if counts.get(group)})
 
 
 def whole_row(answers: FleetAnswers) -> Row:
     """Return all deployments by group."""
-    return _row(None, answers.urgency)
+    return _make_row(None, answers.urgency)
 
 
 def owner_rows(answers: FleetAnswers) -> list[Row]:
     """Return one row per owner, most problems first; empty if there are fewer than two."""
-    rows = [_row(name, counts) for name, counts in answers.urgency_by_owner.items()]
+    rows = [_make_row(name, counts) for name, counts in answers.urgency_by_owner.items()]
     if len(rows) < 2:
         return []
     return sorted(rows, key=lambda row: (-row.failing, -row.whole, row.name or ""))
@@ -78,7 +78,7 @@ def cut(rows: list[Row], shown: int) -> list[Row]:
         return rows
     others = rows[shown - 1 :]
     counts = {group: sum(row.counts.get(group, 0) for row in others) for group in Group}
-    return [*rows[: shown - 1], _row(many(len(others), "other"), counts)]
+    return [*rows[: shown - 1], _make_row(many(len(others), "other"), counts)]
 
 
 def unbroken(prose: str) -> str:
@@ -105,11 +105,11 @@ def _list_reasons(action: Action) -> str:
     if len(action.why) == 1:
         reason, _ = action.why[0]
         return reason
-    listed = [f"{text.rstrip('.')} ({number(count)})." for text, count in action.why[:_REASONS_SHOWN]]
+    reason_texts = [f"{text.rstrip('.')} ({number(count)})." for text, count in action.why[:_REASONS_SHOWN]]
     others = sum(count for _, count in action.why[_REASONS_SHOWN:])
     if others:
-        listed.append(f"Other reasons ({number(others)}).")
-    return " ".join(listed)
+        reason_texts.append(f"Other reasons ({number(others)}).")
+    return " ".join(reason_texts)
 
 
 def terms(action: Action) -> Iterator[str]:
@@ -151,8 +151,9 @@ def left_out(actions: Actions) -> Iterator[str]:
     others = Counter(action.group for action in actions.ranked) - Counter(action.group for action in choose_top(actions))
     urgent = [f"{number(others[group])} for {group.label}" for group in URGENT if others[group]]
     if others:
-        among = f" ({joined(urgent)})" if urgent else ""
-        yield f"{many(others.total(), 'more action')} {'is' if others.total() == 1 else 'are'} due by {day_in_words(actions.until)}{among}."
+        urgent_part = f" ({joined(urgent)})" if urgent else ""
+        verb = "is" if others.total() == 1 else "are"
+        yield f"{many(others.total(), 'more action')} {verb} due by {day_in_words(actions.until)}{urgent_part}."
     if actions.without_action:
         yield f"No action is suggested for {many(actions.without_action)} with a problem or an end by {day_in_words(actions.until)}."
     if actions.unplanned:

@@ -52,9 +52,9 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
     if answers is not None:
         lines += ["", *render_table(answers.rows, width, colour=colour, full=full)]
     if answers is None or full:
-        lines += ["", *_details(fleet, width)]
+        lines += ["", *_render_details(fleet, width)]
     else:
-        lines += ["", *_closing(fleet, answers, plan, width)]
+        lines += ["", *_render_closing(fleet, answers, plan, width)]
     if answers is None and not fleet.issuers:
         lines += ["", "No policy pack was selected."]
     return "\n".join(lines) + "\n"
@@ -64,7 +64,7 @@ def wrap_paragraphs(sentences: Iterable[str], width: int) -> list[str]:
     return [line for sentence in sentences for line in wrap_lines(printable(sentence), width, 0, 2)]
 
 
-def _closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: int) -> Iterator[str]:
+def _render_closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: int) -> Iterator[str]:
     """Yield what to do next, and how the inventory was read."""
     is_large = fleet.report.deployments > ROWS_MAX
     for loss in fleet.losses[:1]:
@@ -102,7 +102,7 @@ def _describe_reading(report: InventoryReport) -> Iterator[str]:
         yield from report.proposal[1:]
 
 
-def _details(fleet: FleetCheck, width: int) -> Iterator[str]:
+def _render_details(fleet: FleetCheck, width: int) -> Iterator[str]:
     """Yield every problem, open point and date, the results by vendor, and the quality of the data."""
     yield from wrap_paragraphs([*describe_next_end(fleet), *data_caveats(fleet.report)], width)
     problems = fleet.answers.problems if fleet.answers else fleet.ended
@@ -139,37 +139,37 @@ def counted_line(count: int, text: str, width: int, noun: str = "system") -> Ite
     yield from wrap_lines(f"{many(count, noun):>{COUNT_WIDTH}}  {text}", width, 2, COUNT_WIDTH + 4)
 
 
-def clause_words(clause: str, says: Mapping[str, str]) -> str:
+def clause_words(clause: str, clause_texts: Mapping[str, str]) -> str:
     """Return a clause's id and text."""
-    rule_text = printable(says.get(clause, ""))
+    rule_text = printable(clause_texts.get(clause, ""))
     return f"{printable(clause)}: {rule_text}" if rule_text else printable(clause)
 
 
-def reason_lines(reasons: Sequence[Reason], says: Mapping[str, str], width: int) -> Iterator[str]:
+def reason_lines(reasons: Sequence[Reason], clause_texts: Mapping[str, str], width: int) -> Iterator[str]:
     """Yield the clauses responsible for a change, each with an example deployment."""
     for reason in reasons[:SHOWN]:
-        words = printable(reason.finding) if reason.finding else clause_words(reason.clause, says)
-        yield from counted_line(reason.deployments, f"{words.rstrip('.')}; for example `{printable(reason.key)}`", width)
+        text = printable(reason.finding) if reason.finding else clause_words(reason.clause, clause_texts)
+        yield from counted_line(reason.deployments, f"{text.rstrip('.')}; for example `{printable(reason.key)}`", width)
     yield from _mention_more_rules(reasons)
 
 
-def level_lines(levels: Iterable[tuple[str, int]], whole: int) -> Iterator[str]:
+def level_lines(levels: Iterable[tuple[str, int]], total: int) -> Iterator[str]:
     """Yield a line for each level that any deployment has."""
     for level, count in levels:
         if count:
-            yield f"  {many(count):>{COUNT_WIDTH}}  {share(count, whole):>7}  {level_words(level)}"
+            yield f"  {many(count):>{COUNT_WIDTH}}  {share(count, total):>7}  {level_words(level)}"
 
 
-def _describe_vendor(issuer_summary: IssuerSummary, says: Mapping[str, str], width: int) -> Iterator[str]:
-    whole = sum(issuer_summary.levels.values())
+def _describe_vendor(issuer_summary: IssuerSummary, clause_texts: Mapping[str, str], width: int) -> Iterator[str]:
+    total = sum(issuer_summary.levels.values())
     yield printable(issuer_name(issuer_summary.issuer))
-    if not whole:
+    if not total:
         yield "  no system was checked"
-    yield from level_lines(issuer_summary.levels.items(), whole)
+    yield from level_lines(issuer_summary.levels.items(), total)
     if issuer_summary.failed:
         yield "Failed requirements"
         for clause, count in issuer_summary.failed[:SHOWN]:
-            rule_text = printable(says.get(clause, ""))
+            rule_text = printable(clause_texts.get(clause, ""))
             yield from counted_line(count, f"{printable(clause)} not met{': ' if rule_text else ''}{rule_text}", width)
         yield from _mention_more_rules(issuer_summary.failed)
     undecided = issuer_summary.levels.get("undecided", 0)
@@ -202,14 +202,14 @@ def _list_groups(name: str, groups: Sequence[Group], width: int) -> Iterator[str
     """Yield the largest groups. A single group without a value is omitted, because it only repeats the totals."""
     if not groups or [group.value for group in groups] == [None]:
         return
-    cut = largest(groups, GROUPS_SHOWN)
+    split = largest(groups, GROUPS_SHOWN)
     yield from wrap_lines(f"By {printable(name)}", width, 0, 2)
-    for group in cut.shown:
+    for group in split.shown:
         value = "unknown" if group.value is None else printable(group.value)
         yield from counted_line(group.deployments, f"{value}: {levels_in_words(group.levels)}", width)
-    if cut.others:
-        text = f"in {many(cut.others, 'other group')}: {levels_in_words(cut.rest)}"
-        yield from counted_line(cut.rest_deployments, text, width)
+    if split.others:
+        text = f"in {many(split.others, 'other group')}: {levels_in_words(split.rest)}"
+        yield from counted_line(split.rest_deployments, text, width)
 
 
 def _mention_more_rules(ranked: Sequence[object]) -> Iterator[str]:

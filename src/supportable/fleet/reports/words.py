@@ -1,6 +1,6 @@
 """Words the changes in a vendor's level of support, for forecasts and comparisons of a fleet in every format.
 
-A "move" is the systems that go from one level to another, and a "turn" is a date with its moves. A comparison splits each move into
+A "move" is the systems that go from one level to another. A comparison splits each move into
 `Shares` by its three possible causes: the inventory, the vendors' policies or the date changed.
 """
 
@@ -69,14 +69,14 @@ def total_causes(changes: Iterable[AttributedChange]) -> Shares:
     return Shares(*sums) if sums else Shares(Fraction(0), Fraction(0), Fraction(0))
 
 
-def turn_words(turn: ChangeDate) -> str:
+def turn_words(change_date: ChangeDate) -> str:
     """Summarise the level changes on one date in one line."""
     counts = Counter[str]()
-    for move in turn.moves:
+    for move in change_date.moves:
         counts[move.kind] += move.deployments
     return ", ".join(f"{number(count)} {kind_of(kind, count)}" for kind, count in counts.items()) or "no changes"
 
 
 def next_drop(issuer_forecast: IssuerForecast) -> ChangeDate | None:
     """Return the first date on which any deployment drops to a lower level."""
-    return next((turn for turn in issuer_forecast.turns if turn.falling), None)
+    return next((change_date for change_date in issuer_forecast.turns if change_date.falling), None)

@@ -68,7 +68,7 @@ _TRANSLATED_FIELDS = (
 
 ENOUGH = 0.2
 """The share of filled rows that must have known values. Free text reaches it only by accident."""
-_MOST = 0.5
+_MAJORITY_SHARE = 0.5
 _WORD = re.compile(r"[^\W\d]{2}|(?i:w2k)")
 _IDENTIFIER = re.compile(r"(?i)[\da-f:-]{17,}")
 """A MAC address or a UUID, whose letters are no words."""
@@ -153,7 +153,7 @@ def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> Proposal | No
     if header_field is None and (is_about_other_thing(profile.name) or not has_words):
         return None
 
-    if indicates_virtual(profile) and try_field(profile, VIRTUAL, _is_only_platform).share > _MOST:
+    if indicates_virtual(profile) and try_field(profile, VIRTUAL, _is_only_platform).share > _MAJORITY_SHARE:
         return try_field(profile, VIRTUAL)
 
     candidates = [*_list_table_candidates(profile, is_numbered=is_numbered), *_list_field_candidates(profile, header_field)]
@@ -163,7 +163,7 @@ def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> Proposal | No
 
 def indicates_virtual(profile: ColumnProfile) -> bool:
     """Whether most values mean virtual or physical, as opposed to yes, no or a hypervisor."""
-    return try_field(profile, VIRTUAL, _says_virtual_or_physical).share > _MOST
+    return try_field(profile, VIRTUAL, _says_virtual_or_physical).share > _MAJORITY_SHARE
 
 
 def _says_virtual_or_physical(text: str) -> bool:
@@ -190,8 +190,8 @@ def _split_words(name: str) -> set[str]:
     """Return the lower-case words of a name: "NodeSP" has `node`, `service` and `pack`."""
     spaced = re.sub(r"(?<=[a-z0-9])(?=[A-Z])", " ", name)
     words: set[str] = set()
-    for written in re.findall(r"[A-Za-z]+", spaced):
-        word = written.lower()
+    for token in re.findall(r"[A-Za-z]+", spaced):
+        word = token.lower()
         words |= _ABBREVIATIONS.get(word, {word})
     return words
 
@@ -207,11 +207,11 @@ def find_header_field(header: str) -> str | None:
 
 def _find_field_by_words(words: set[str]) -> str | None:
     """Return the field whose name consists of these words, with or without its leading parts."""
-    for dropped in (0, 1, 2):
+    for parts_dropped in (0, 1, 2):
         for name in FIELDS:
-            parts = name.split(".")[dropped:]
+            parts = name.split(".")[parts_dropped:]
             if parts and words == set("_".join(parts).split("_")):
-                is_vague = dropped > 0 and len(parts) == 1 and parts[0] in _VAGUE_ENDINGS
+                is_vague = parts_dropped > 0 and len(parts) == 1 and parts[0] in _VAGUE_ENDINGS
                 return None if is_vague else name
     return None
 

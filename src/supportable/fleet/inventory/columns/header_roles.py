@@ -104,15 +104,15 @@ def is_second_column(name: str, role: str, headers: Sequence[str]) -> bool:
 @partial(per_catalogue, maxsize=_HEADERS_CACHED)
 def _has_words(name: str, words: str) -> bool:
     """Whether a header has these words, or their plural. `vCenter` counts as two words."""
-    wanted = _fold_header(words)
-    in_header = [word.lower() for word in header_words(name)]
+    folded_words = _fold_header(words)
+    header_parts = [word.lower() for word in header_words(name)]
     # Up to three neighbouring words, joined: `Old DB` gives `old`, `db` and `olddb`.
-    phrases = {"".join(in_header[first : first + length]) for first in range(len(in_header)) for length in (1, 2, 3)}
-    if wanted in phrases or f"{wanted}s" in phrases:
+    phrases = {"".join(header_parts[first : first + length]) for first in range(len(header_parts)) for length in (1, 2, 3)}
+    if folded_words in phrases or f"{folded_words}s" in phrases:
         return True
     # In `targetos`, only the known header shows where the word ends.
     folded = _fold_header(name)
-    return folded.startswith(wanted) and any(folded.removeprefix(wanted) in listed for listed in _header_ranks().values())
+    return folded.startswith(folded_words) and any(folded.removeprefix(folded_words) in listed for listed in _header_ranks().values())
 
 
 def name_subject(name: str) -> str:

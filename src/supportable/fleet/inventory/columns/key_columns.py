@@ -86,17 +86,19 @@ def _propose_cluster_key(cluster: str, machine: str | None, customer: str | None
     if blocks:
         why = f"{clusters_in_words(blocks, 0)}, each with its name in the first row only"
         return KeyProposal("node", (cluster,), machine, why, without="above")
-    alone = [row for row in rows if not names_cluster(row[cluster])]
-    members = [row for row in rows if row[cluster] and names_cluster(row[cluster])]
+    lone_rows = [row for row in rows if not names_cluster(row[cluster])]
+    member_rows = [row for row in rows if row[cluster] and names_cluster(row[cluster])]
     key: tuple[str, ...] = (cluster,)
-    if customer and (_customers_share_clusters(customer, cluster, members) or _customers_share_machine_names(customer, machine, alone)):
+    if customer and (
+        _customers_share_clusters(customer, cluster, member_rows) or _customers_share_machine_names(customer, machine, lone_rows)
+    ):
         key = (customer, cluster)
-    sizes: Counter[str | None] = Counter("/".join(str(row[name]) for name in key) for row in members)
+    sizes: Counter[str | None] = Counter("/".join(str(row[name]) for name in key) for row in member_rows)
     are_clusters_repeated = bool(sizes) and sizes.total() >= _ROWS_PER_CLUSTER_AT_LEAST * len(sizes)
     has_row_per_node = machine or (has_os and are_clusters_repeated)
     row_kind = "node" if has_row_per_node else "deployment"
-    without = "alone" if machine and alone else None
-    return KeyProposal(row_kind, key, machine, why=clusters_in_words(sizes, len(alone)), without=without)
+    without = "alone" if machine and lone_rows else None
+    return KeyProposal(row_kind, key, machine, why=clusters_in_words(sizes, len(lone_rows)), without=without)
 
 
 def _is_data_row(row: Row, cluster: str, machine: str | None) -> bool:

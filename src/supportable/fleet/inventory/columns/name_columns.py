@@ -1,14 +1,14 @@
 """Chooses the columns of an inventory that best identify the operating system, application, cluster software and hypervisor.
 
 These four are the roles `system`, `product`, `service` and `platform`. Each has a table of names, which gives the meaning of a text:
-the facts that it states, such as a release. A `Reading` is one way to get that text from a row, and each is tried on sample rows:
+the facts that it states, such as a release. A `NameStrategy` is one way to get that text from a row, and each is tried on sample rows:
 
 - a column alone: "RHEL 8.6" under `OS`;
 - a column with a column of versions: "RHEL" under `OS`, and "8.6" under `OS Version`;
 - bare versions with a subject, which is the product that a header names: "2019" under `Exchange`.
 
 Bare versions never identify a product by themselves, because `7.9` is a release of several systems.
-`best_readings` picks the main reading for each role. `extra_readings` then finds releases in the remaining columns.
+`choose_strategies` picks the main one for each role. `find_extra_strategies` then finds releases in the remaining columns.
 """
 
 from __future__ import annotations
@@ -102,39 +102,39 @@ class Reading(NamedTuple):
 
 
 def best_readings(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> dict[str, Reading]:
-    """Return the best reading for each role that has one. No column is used for two roles."""
-    readings: dict[str, Reading] = {}
+    """Return the best strategy for each role that has one. No column is used for two roles."""
+    strategies: dict[str, Reading] = {}
     for role in TABLES:
-        reading = _best_reading(role, roles, rows, headers)
-        if reading is None:
+        strategy = _best_strategy(role, roles, rows, headers)
+        if strategy is None:
             continue
         if role == "system":
             if roles.get("exact system"):
-                reading = reading._replace(more={**reading.more, "exact": roles["exact system"][0]})
-            reading = _add_further_fields(reading, rows)
-        readings[role] = reading
+                strategy = strategy._replace(more={**strategy.more, "exact": roles["exact system"][0]})
+            strategy = _add_further_fields(strategy, rows)
+        strategies[role] = strategy
         # The next roles choose among the remaining columns.
-        roles = without_columns(roles, reading.columns)
-        headers = [header for header in headers if header not in reading.columns]
-    return readings
+        roles = without_columns(roles, strategy.columns)
+        headers = [header for header in headers if header not in strategy.columns]
+    return strategies
 
 
-def _add_further_fields(reading: Reading, rows: Sequence[Row]) -> Reading:
-    """Extend the reading of operating systems to the kernels and applications among them."""
-    texts = reading.count_texts(rows).most_common(_TEXTS_TRIED)
+def _add_further_fields(strategy: Reading, rows: Sequence[Row]) -> Reading:
+    """Extend the strategy of operating systems to the kernels and applications among them."""
+    texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
     with_dash = (read_cell(text, SYSTEM, (SYSTEM, KERNEL)) for text, _ in texts if "-" in text)
     if any(KERNEL in (cell.facts or {}) for cell in with_dash):
-        reading = reading._replace(also=(KERNEL,))
-    unrecognised = tuple((text, count) for text, count in reading.unrecognised if not names_only_application(text))
-    if unrecognised != reading.unrecognised:
-        reading = reading._replace(also=(*reading.also, PRODUCT), unrecognised=unrecognised)
-    return reading
+        strategy = strategy._replace(also=(KERNEL,))
+    unrecognised = tuple((text, count) for text, count in strategy.unrecognised if not names_only_application(text))
+    if unrecognised != strategy.unrecognised:
+        strategy = strategy._replace(also=(*strategy.also, PRODUCT), unrecognised=unrecognised)
+    return strategy
 
 
 def extra_readings(
     profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], rows: Sequence[Row]
 ) -> Iterator[tuple[str, Reading]]:
-    """Yield a role and a reading for each of these unused columns in which a cell names a release."""
+    """Yield a role and a strategy for each of these unused columns in which a cell names a release."""
     unused = [profile.name for profile in profiles]
     headers = [*unused, *(name for names in roles.values() for name in names)]
     # The cells of these are not taken for software: a machine may be named after its database.
@@ -148,17 +148,17 @@ def extra_readings(
             if is_second_column(profile.name, role, headers):
                 continue  # Such as `Client OS` beside `OS`.
             # The header names the product: `2019` under `Exchange`.
-            reading = _read_by_header(role, profile)
-            if reading is None and profile.name not in with_other_role:
+            strategy = _read_by_header(role, profile)
+            if strategy is None and profile.name not in with_other_role:
                 if profile.name in roles.get(role, ()):
                     # The column has this role, but another was chosen for it: `Database` beside `Application`.
                     versions = [name for name in roles.get(f"{role} version", ()) if name in unused]
-                    reading = _read_with_versions(role, profile, versions, rows)
+                    strategy = _read_with_versions(role, profile, versions, rows)
                 elif any(is_numbered_name(text) and names_release(role, text) for text, _ in profile.values):
                     # Only the cells show it: one `MySQL 5.7` among other texts.
-                    reading = Reading(profile.name)
-            if reading is not None:
-                yield role, reading
+                    strategy = Reading(profile.name)
+            if strategy is not None:
+                yield role, strategy
                 break
 
 
@@ -168,7 +168,7 @@ def names_release(role: str, text: str, *, whole: bool = True) -> bool:
 
 
 def _read_by_header(role: str, profile: ColumnProfile) -> Reading | None:
-    """Return the reading of bare versions below the name of their product, such as `2019` under `Exchange`."""
+    """Return the strategy of bare versions below the name of their product, such as `2019` under `Exchange`."""
     subject = name_subject(profile.name)
     versions = [text for text, _ in profile.values if text[:1].isdigit()][:_VERSIONS_TRIED]
     if not subject or not versions or is_flag(profile):
@@ -190,10 +190,10 @@ def _read_by_header(role: str, profile: ColumnProfile) -> Reading | None:
 
 
 def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[str], rows: Sequence[Row]) -> Reading | None:
-    """Return the reading that gives the most releases: of the column alone, or with a column of versions."""
+    """Return the strategy that gives the most releases: of the column alone, or with a column of versions."""
 
-    def count_releases(reading: Reading) -> int:
-        return sum(count for _, count, meaning in _read_texts(role, reading, rows) if RELEASES[role] in meaning)
+    def count_releases(strategy: Reading) -> int:
+        return sum(count for _, count, meaning in _read_texts(role, strategy, rows) if RELEASES[role] in meaning)
 
     alone = Reading(profile.name)
     with_versions = [Reading(profile.name, {"with": name}) for name in versions]
@@ -205,8 +205,8 @@ def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[st
     return best._replace(unrecognised=_count_unrecognised(role, _read_texts(role, best, rows), {PRODUCT}))
 
 
-def _best_reading(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> Reading | None:
-    """Return the reading that yields the most releases, then names, then facts. A matching header doubles the first two."""
+def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> Reading | None:
+    """Return the strategy that yields the most releases, then names, then facts. A matching header doubles the first two."""
     matching_headers = roles_of(headers).get(role, ())
     # A text counts as recognised if it gives one of these fields.
     targets = table_of(role).targets
@@ -230,7 +230,7 @@ def _best_reading(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[
     has_release_rows = best is not None and best.releases > 0
     if role in WITH_RELEASES and not has_release_rows:
         # No column has names with releases, but one may have bare versions: `15.0` under `SQL Server Version`.
-        return max(_version_only_readings(role, roles, rows, headers), key=lambda reading: reading.releases, default=best)
+        return max(_list_version_strategies(role, roles, rows, headers), key=lambda strategy: strategy.releases, default=best)
     return best
 
 
@@ -247,7 +247,7 @@ def _count_unrecognised(role: str, texts: Sequence[tuple[str, int, Meaning]], ma
 
 
 def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str], rows: Sequence[Row]) -> Iterator[Reading]:
-    """Yield the readings to try for a role. Of two with the same score, the earlier one wins."""
+    """Yield the strategies to try for a role. Of two with the same score, the earlier one wins."""
     columns = list(roles.get(role, ()))
     if role == "platform":
         columns += roles.get("hardware", ())
@@ -279,7 +279,7 @@ def _list_candidates(role: str, roles: Mapping[str, Sequence[str]], headers: Seq
 def _list_major_and_minor_candidates(
     role: str, columns: Sequence[str], roles: Mapping[str, Sequence[str]], headers: Sequence[str]
 ) -> Iterator[Reading]:
-    """Yield the readings of a name whose version stands in two columns: `RHEL`, `8` and `6` under `OS`, `OS Major` and `OS Minor`."""
+    """Yield the strategies of a name whose version stands in two columns: `RHEL`, `8` and `6` under `OS`, `OS Major` and `OS Minor`."""
     for major, minor in major_and_minor_columns(headers):
         subject = subject_of(major, "major") or ""
         is_version_of_role = owner_of(major, subject, roles, headers) == role
@@ -289,9 +289,9 @@ def _list_major_and_minor_candidates(
                 yield Reading(column, {"with": major}, minor=minor)
 
 
-def _read_texts(role: str, reading: Reading, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
-    """Return the most frequent texts of a reading, each with its number of rows and its meaning."""
-    texts = reading.count_texts(rows).most_common(_TEXTS_TRIED)
+def _read_texts(role: str, strategy: Reading, rows: Sequence[Row]) -> list[tuple[str, int, Meaning]]:
+    """Return the most frequent texts of a strategy, each with its number of rows and its meaning."""
+    texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
     return [(text, count, facts_in(role, text)) for text, count in texts]
 
 
@@ -312,8 +312,10 @@ def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
     return [(name, minors[subject]) for name, subject in majors.items() if subject in minors]
 
 
-def _version_only_readings(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> Iterator[Reading]:
-    """Yield readings of version columns whose product is identified by their header, another header or the exporting tool."""
+def _list_version_strategies(
+    role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]
+) -> Iterator[Reading]:
+    """Yield strategies of version columns whose product is identified by their header, another header or the exporting tool."""
     if not rows:
         return
     tool = tool_of(headers)
@@ -328,8 +330,8 @@ def _version_only_readings(role: str, roles: Mapping[str, Sequence[str]], rows: 
         if is_plain_version or column in roles.get(f"{role} version", ()):
             subjects += general_subjects
         for subject in filter(None, dict.fromkeys(subjects)):
-            if reading := _keep_if_most_are_releases(role, Reading(column, {"of": subject}), rows):
-                yield reading
+            if strategy := _keep_if_most_are_releases(role, Reading(column, {"of": subject}), rows):
+                yield strategy
 
 
 def _products_of_instances(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> list[str | None]:
@@ -341,16 +343,16 @@ def _products_of_instances(roles: Mapping[str, Sequence[str]], rows: Sequence[Ro
     return [_find_product_name(text) for text in dict.fromkeys(texts) if text]
 
 
-def _keep_if_most_are_releases(role: str, reading: Reading, rows: Sequence[Row]) -> Reading | None:
-    """Return a reading of bare versions with its release count, if most are fully recognised as releases of its product."""
+def _keep_if_most_are_releases(role: str, strategy: Reading, rows: Sequence[Row]) -> Reading | None:
+    """Return a strategy of bare versions with its release count, if most are fully recognised as releases of its product."""
     total = releases = 0
-    for text, count, meaning in _read_texts(role, reading, rows):
+    for text, count, meaning in _read_texts(role, strategy, rows):
         total += count
         if RELEASES[role] in meaning and facts_in(role, text, whole=True):
             releases += count
     if not total or releases < _MAJORITY_SHARE * total:
         return None
-    return reading._replace(releases=releases)
+    return strategy._replace(releases=releases)
 
 
 def _find_product_name(header: str) -> str | None:

@@ -14,9 +14,9 @@ from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.name_columns import Reading, names_release, version_columns
 
-_REPEATED = 1.1
+_ROWS_PER_NAME_MIN = 1.1
 """With fewer rows for each name, a repeated one is an accident, such as a guest that has a replica."""
-_FEW = 0.2
+_DIFFERING_SHARE_MAX = 0.2
 _HOST_NAME = re.compile(r"(?=.*[A-Za-z])[\w.-]+")
 _NAMES_TRIED = 500
 
@@ -35,32 +35,32 @@ def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Row])
     # Of `Name` and `DisplayName`, the one with more different cells has the programs.
     for name in sorted(dict.fromkeys(candidates), key=lambda name: -len({row[name] for row in rows})):
         host = next((column for column in roles.get("machine", ()) if column != name), None)
-        found = _guess_host_column(name, roles, rows) if host is None else _judge_column(name, host, roles, rows)
-        if found:
-            return found
+        program_column = _guess_host_column(name, roles, rows) if host is None else _test_program_column(name, host, roles, rows)
+        if program_column:
+            return program_column
     return None
 
 
 def _guess_host_column(name: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
     """Return the column `name` if its cells repeat, and may be the programs of a column of single words under an unknown header."""
-    if len(rows) <= _REPEATED * len({row[name] for row in rows}):
+    if len(rows) <= _ROWS_PER_NAME_MIN * len({row[name] for row in rows}):
         return None
     # Hosts such as `db2` can make their column look like one of products.
     with_role = {column for role, columns in roles.items() if role != "product" for column in columns}
     for host in rows[0]:
         if host not in with_role and all(_HOST_NAME.fullmatch(row[host] or "") for row in rows):
-            found = _judge_column(name, host, roles, rows)
-            return found and found._replace(is_certain=False)
+            program_column = _test_program_column(name, host, roles, rows)
+            return program_column and program_column._replace(is_certain=False)
     return None
 
 
-def _judge_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
+def _test_program_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> ProgramColumn | None:
     """Return the column `name` if it may have the programs of the machines in `host`. The first sign that fits decides."""
     pairs = {(row[host], row[name]) for row in rows if row[host] and row[name]}
     machines = {machine for machine, _ in pairs}
     programs = {str(program) for _, program in pairs}
-    is_shared = len(pairs) > _REPEATED * len(programs)
-    has_several = len(pairs) > _REPEATED * len(machines)
+    is_shared = len(pairs) > _ROWS_PER_NAME_MIN * len(programs)
+    has_several = len(pairs) > _ROWS_PER_NAME_MIN * len(machines)
     if not (is_shared or has_several) or _has_several_systems(name, host, roles, rows):
         return None
 
@@ -112,7 +112,7 @@ def _differs_on_machines(column: str, host: str, rows: Sequence[Row]) -> bool:
             cells.setdefault(row[host], []).append(row[column])
     repeated = [set(of_machine) for of_machine in cells.values() if len(of_machine) > 1]
     differing = sum(len(different) > 1 for different in repeated)
-    return differing > _FEW * len(repeated)
+    return differing > _DIFFERING_SHARE_MAX * len(repeated)
 
 
 def _names_release(name: str, versions: Sequence[str], rows: Sequence[Row]) -> bool:

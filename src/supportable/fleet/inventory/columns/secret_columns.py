@@ -112,10 +112,10 @@ class SecretCells:
 
     def hide(self, batch: Any) -> Any:
         """Return a record batch without secrets."""
-        for place, name in enumerate(batch.schema.names):
+        for index, name in enumerate(batch.schema.names):
             has_secrets = name in self._hidden_names or is_hidden(name, self._mapping)
-            if has_secrets and not pyarrow.types.is_nested(batch.column(place).type):
-                batch = batch.set_column(place, name, map_texts(text_column(batch.column(place)), partial(self._hide_cell, name)))
+            if has_secrets and not pyarrow.types.is_nested(batch.column(index).type):
+                batch = batch.set_column(index, name, map_texts(text_column(batch.column(index)), partial(self._hide_cell, name)))
         return batch
 
     def _hide_cell(self, header: str, text: str) -> str:
@@ -141,8 +141,8 @@ def describe_secrets(headers: Sequence[str], mapping: InventoryMapping) -> Itera
     """Yield a sentence on the columns of secrets that were left out, and a warning for each that gives names."""
     if headers:
         yield describe_left_out(headers)
-    naming = (*mapping.key, *mapping.instance, mapping.machine or "", *dict(mapping.labels).values())
-    for name in dict.fromkeys(name for name in naming if is_hidden(name, mapping)):
+    name_columns = (*mapping.key, *mapping.instance, mapping.machine or "", *dict(mapping.labels).values())
+    for name in dict.fromkeys(name for name in name_columns if is_hidden(name, mapping)):
         yield (
             f"The mapping takes names from `{name}`, which holds secrets, so pseudonyms are shown. "
             "Map another column, and change these secrets, because earlier reports showed them."
@@ -150,6 +150,5 @@ def describe_secrets(headers: Sequence[str], mapping: InventoryMapping) -> Itera
 
 
 def describe_left_out(headers: Sequence[str]) -> str:
-    """Return the sentence that names the columns of secrets."""
     names = joined([f"`{redact(' '.join(name.split()))}`" for name in headers])
     return f"Left out because {'it holds' if len(headers) == 1 else 'they hold'} secrets: {names}."

@@ -31,7 +31,7 @@ WITH_RELEASES = ("system", "product")
 
 NAMING_ROLES = ("machine", "cluster", "customer", "owner", "environment", "instance")
 """Roles whose values are often named after the software that runs there, which is not evidence of that software."""
-_OF_MACHINES = ("machine", "system", "system version", "platform", "hardware", "maker", "service", "status", "virtual")
+_MACHINE_ROLES = ("machine", "system", "system version", "platform", "hardware", "maker", "service", "status", "virtual")
 _LETTERS_AT_MOST = 120
 _FLAG_SHARE = 0.5
 _SHARES_WITHOUT_HEADER = {"system": 0.3, "product": 0.2}
@@ -40,18 +40,18 @@ _SHARES_WITHOUT_HEADER = {"system": 0.3, "product": 0.2}
 
 def roles_from_profiles(profiles: Sequence[ColumnProfile]) -> dict[str, list[str]]:
     """Return the columns for each role, most likely first. Each step changes `roles` in place, and builds on those before it."""
-    filled = {profile.name: profile for profile in profiles if profile.values}
+    profiles_by_name = {profile.name: profile for profile in profiles if profile.values}
     by_header = roles_of([profile.name for profile in profiles])
     roles = without_columns(by_header, [profile.name for profile in profiles if not profile.values])
-    hosts = [name for name, profile in filled.items() if profile.has_programs]
+    hosts = [name for name, profile in profiles_by_name.items() if profile.has_programs]
     roles["machine"] = list(dict.fromkeys((*roles.get("machine", ()), *hosts)))
-    _split_cluster_columns(roles, filled)
-    _drop_misleading_headers(roles, filled)
+    _split_cluster_columns(roles, profiles_by_name)
+    _drop_misleading_headers(roles, profiles_by_name)
     if not roles["machine"] and not roles["cluster"]:
         roles["machine"] = roles.get("instance", [])[-1:]
-    _add_software_columns(roles, filled)
-    _give_columns_to_programs(roles, filled)
-    _add_versions(roles, filled)
+    _add_software_columns(roles, profiles_by_name)
+    _give_columns_to_programs(roles, profiles_by_name)
+    _add_versions(roles, profiles_by_name)
     return {role: names for role, names in roles.items() if names}
 
 
@@ -73,47 +73,47 @@ def without_columns(roles: Mapping[str, Sequence[str]], columns: Collection[str]
     return remaining
 
 
-def _split_cluster_columns(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
+def _split_cluster_columns(roles: dict[str, list[str]], profiles_by_name: Mapping[str, ColumnProfile]) -> None:
     """Tell apart the columns headed "cluster" that hold its software, yes or no, and its name."""
     columns = roles.get("cluster", [])
-    software = [name for name in columns if _share_of_names(filled[name], "service") > 0.8]
-    flags = [name for name in columns if is_flag(filled[name])]
+    software = [name for name in columns if _share_of_names(profiles_by_name[name], "service") > 0.8]
+    flags = [name for name in columns if is_flag(profiles_by_name[name])]
     roles.setdefault("service", []).extend(software)
     roles.setdefault("clustered", []).extend(flags)
     roles["cluster"] = [name for name in columns if name not in (*software, *flags)]
 
 
-def _drop_misleading_headers(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
+def _drop_misleading_headers(roles: dict[str, list[str]], profiles_by_name: Mapping[str, ColumnProfile]) -> None:
     """Take a role from each column whose values do not fit it: `Client` above yes and no names no customer."""
     for role in ("customer", "owner", "machine"):
-        roles[role] = [name for name in roles.get(role, ()) if not is_flag(filled[name])]
-    roles["hardware"] = [name for name in roles.get("hardware", ()) if not indicates_virtual(filled[name])]
-    roles["system"] = [name for name in roles.get("system", ()) if not _lists_platforms(filled[name])]
+        roles[role] = [name for name in roles.get(role, ()) if not is_flag(profiles_by_name[name])]
+    roles["hardware"] = [name for name in roles.get("hardware", ()) if not indicates_virtual(profiles_by_name[name])]
+    roles["system"] = [name for name in roles.get("system", ()) if not _lists_platforms(profiles_by_name[name])]
 
 
-def _add_software_columns(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
+def _add_software_columns(roles: dict[str, list[str]], profiles_by_name: Mapping[str, ColumnProfile]) -> None:
     """Add the columns whose values name operating systems or applications, although their headers do not say so."""
-    taken = {name for role in (*NAMING_ROLES, *TABLES) for name in roles.get(role, ())}
+    used_columns = {name for role in (*NAMING_ROLES, *TABLES) for name in roles.get(role, ())}
     # If another column names the machine, a display name may be the name of software.
-    taken -= {name for name in roles["machine"][1:] if not is_listed(name, "machine")}
-    taken |= set(filter(is_about_other_thing, filled))  # Such as `Old database`.
-    free = [name for name in filled if name not in taken]
+    used_columns -= {name for name in roles["machine"][1:] if not is_listed(name, "machine")}
+    used_columns |= set(filter(is_about_other_thing, profiles_by_name))  # Such as `Old database`.
+    unused_columns = [name for name in profiles_by_name if name not in used_columns]
     # A hypervisor can also be a clustered application, but a column of hypervisors describes the platform.
-    free = [name for name in free if _share_of_names(filled[name], "platform") <= 0.5]
+    unused_columns = [name for name in unused_columns if _share_of_names(profiles_by_name[name], "platform") <= 0.5]
     for role, share in _SHARES_WITHOUT_HEADER.items():
         columns = roles.setdefault(role, [])
-        for name in free:
+        for name in unused_columns:
             # Free text counts only if all of it is recognised: "moved from X" does not mean that X is running.
-            least = 0.99 if name in roles.get("notes", ()) else share
-            if _share_of_names(filled[name], role) > least and not is_second_column(name, role, list(filled)):
+            share_min = 0.99 if name in roles.get("notes", ()) else share
+            if _share_of_names(profiles_by_name[name], role) > share_min and not is_second_column(name, role, list(profiles_by_name)):
                 columns.append(name)
 
 
-def _give_columns_to_programs(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
+def _give_columns_to_programs(roles: dict[str, list[str]], profiles_by_name: Mapping[str, ColumnProfile]) -> None:
     """In a scanner's list, make the programs the applications, and take the roles of a machine from the columns about them."""
-    for name, profile in filled.items():
+    for name, profile in profiles_by_name.items():
         if profile.lists_installed or profile.describes_programs:
-            for role in (*_OF_MACHINES, "product"):
+            for role in (*_MACHINE_ROLES, "product"):
                 roles[role] = [column for column in roles.get(role, ()) if column != name]
         if profile.lists_installed:
             roles["product"].insert(0, name)
@@ -121,26 +121,26 @@ def _give_columns_to_programs(roles: dict[str, list[str]], filled: Mapping[str, 
 
 def _share_of_names(profile: ColumnProfile, role: str) -> float:
     """Return the share of a column's distinct texts that are names in the table of a role."""
-    return _share(profile, lambda text: _is_name_in_table(role, text))
+    return _share_passing(profile, lambda text: _is_name_in_table(role, text))
 
 
 def _lists_platforms(profile: ColumnProfile) -> bool:
     """Whether a column such as `Platform` says where machines run, and not which operating system they have."""
     if is_listed(profile.name, "system"):
         return False
-    return _share(profile, lambda text: bool(facts_in("platform", text, whole=True))) > 0.5
+    return _share_passing(profile, lambda text: bool(facts_in("platform", text, whole=True))) > 0.5
 
 
-def _add_versions(roles: dict[str, list[str]], filled: Mapping[str, ColumnProfile]) -> None:
+def _add_versions(roles: dict[str, list[str]], profiles_by_name: Mapping[str, ColumnProfile]) -> None:
     """Give each column of versions to the operating system or to the product; one of an agent or a firmware belongs to neither."""
-    headers = list(filled)
+    headers = list(profiles_by_name)
     assigned = {*roles.get("system version", ()), *roles.get("product version", ())}
     for name in headers:
         # The subject of "OS Version" is "os", and that of a plain "Version" is empty.
         subject = "" if name in roles.get("version", ()) else subject_of(name, "version")
         if subject is None or name in assigned:
             continue
-        role = "product" if filled[name].describes_programs else owner_of(name, subject, roles, headers)
+        role = "product" if profiles_by_name[name].describes_programs else owner_of(name, subject, roles, headers)
         if role is not None:
             roles.setdefault(f"{role} version", []).append(name)
     for name in roles["system"]:
@@ -157,11 +157,11 @@ def owner_of(name: str, subject: str, roles: Mapping[str, Sequence[str]], order:
 
     `subject` is what its header has before "version", and `order` has all headers from left to right.
     """
-    fitting = [role for role in WITH_RELEASES if re.fullmatch(f"{expression('parts', role)}*", subject)]
-    if not fitting:
-        fitting = [role for role in WITH_RELEASES if _repeats_header_words(subject, role, roles.get(role, ()))]
-    if len(fitting) < 2:
-        return next(iter(fitting), None)
+    fitting_roles = [role for role in WITH_RELEASES if re.fullmatch(f"{expression('parts', role)}*", subject)]
+    if not fitting_roles:
+        fitting_roles = [role for role in WITH_RELEASES if _repeats_header_words(subject, role, roles.get(role, ()))]
+    if len(fitting_roles) < 2:
+        return next(iter(fitting_roles), None)
 
     # A plain "Version" fits both. It belongs to the nearest column on its left, or else to the first on its right.
     positions: list[tuple[int, str]] = []
@@ -217,7 +217,7 @@ def is_flag(profile: ColumnProfile) -> bool:
     return has_word_for_yes and yes_or_no_rows > _FLAG_SHARE * profile.filled
 
 
-def _share(profile: ColumnProfile, test: Callable[[str], bool]) -> float:
+def _share_passing(profile: ColumnProfile, test: Callable[[str], bool]) -> float:
     """Return the share of a column's distinct texts that pass the test."""
-    stated = [text for text, _ in profile.values if not is_placeholder(text)]
-    return sum(map(test, stated)) / len(stated) if stated else 0.0
+    texts = [text for text, _ in profile.values if not is_placeholder(text)]
+    return sum(map(test, texts)) / len(texts) if texts else 0.0

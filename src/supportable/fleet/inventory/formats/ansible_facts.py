@@ -69,7 +69,6 @@ class AnsibleFacts(Source):
         self._files = files
 
     def columns(self) -> dict[str, str]:
-        """Return the columns that any host has."""
         return dict.fromkeys([_HOST, _SYSTEM, *(name for row in self._rows.values() for name in row)], "text")
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002

@@ -111,21 +111,21 @@ class CsvFile(Source):
         self._deciding = {column_called(name, names) for name in deciding}
 
     def describe_missing_header(self) -> str | None:
-        form = self._format
-        if form.begins_unreadably:
-            return f"the inventory has no header that can be read (line {form.header.above + 1} has an open quote or is cut off)"
-        return "the inventory has no header" if form.header.is_missing else None
+        layout = self._format
+        if layout.begins_unreadably:
+            return f"the inventory has no header that can be read (line {layout.header.above + 1} has an open quote or is cut off)"
+        return "the inventory has no header" if layout.header.is_missing else None
 
     def columns(self) -> dict[str, str]:
         """Return the columns of the header, without those that have neither a name nor any value in the first rows."""
-        form = self._format
-        named = ((place, name) for place, name in enumerate(form.names) if place not in form.header.empty)
+        layout = self._format
+        named = ((place, name) for place, name in enumerate(layout.names) if place not in layout.header.empty)
         rounded = self._saved_sheet.rounded if self._saved_sheet else frozenset()
         return {name: ROUNDED if place in rounded else "text" for place, name in named}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         """Yield the rows of these columns, skipping malformed lines."""
-        form, read = self._format, self._readable_file
+        layout, readable = self._format, self._readable_file
         if sheet := self._saved_sheet:
             tally.sheets_read[self.path] = (sheet.name, self.joined_sheet or "")
             ignored = [f"`{other}`" for other in sheet.others if other != self.joined_sheet]
@@ -134,31 +134,32 @@ class CsvFile(Source):
         for note in self._notes:
             tally.note(f"{self.path.name}: {note}")
         # Name the columns by position, because DuckDB column names are case-insensitive.
-        columns = ", ".join(f"'c{number}': 'VARCHAR'" for number in range(len(form.header.names)))
+        columns = ", ".join(f"'c{number}': 'VARCHAR'" for number in range(len(layout.header.names)))
         options = (
-            f"auto_detect = false, header = false, skip = {read.skip}, columns = {{{columns}}}, delim = {literal(form.header.delimiter)}, "
+            f"auto_detect = false, header = false, skip = {readable.skip}, columns = {{{columns}}}, "
+            f"delim = {literal(layout.header.delimiter)}, "
             f"quote = '\"', escape = '\"', strict_mode = true, null_padding = false, buffer_size = 8388608, "
             f"store_rejects = true, rejects_limit = 0, rejects_table = 'rejected', rejects_scan = 'rejected_scans'"
         )
-        select_list = ", ".join(f"replace(c{form.names.index(name)}, chr({ord(LINE_BREAK)}), chr(10))" for name in names)
+        select_list = ", ".join(f"replace(c{layout.names.index(name)}, chr({ord(LINE_BREAK)}), chr(10))" for name in names)
         with explain_errors(self.place, "the file cannot be read as CSV"), self._workspace.connect() as connection:
             # DuckDB treats every file name as a glob, and browsers save files as `export[1].csv`.
-            text = f"SELECT {select_list} FROM read_csv({literal(glob.escape(str(read.path.absolute())))}, {options})"  # noqa: S608 - names are numbers
+            text = f"SELECT {select_list} FROM read_csv({literal(glob.escape(str(readable.path.absolute())))}, {options})"  # noqa: S608 - names are numbers
             for batch in connection.sql(text).to_arrow_reader(BATCH_ROWS):
                 tally.rows += batch.num_rows
                 yield batch.rename_columns(list(names))
             # The malformed lines are those that DuckDB rejected, and those that the cleaned copy lacks.
-            rejected = _fetch_rejected(connection, form.header.delimiter, read.offset)
-            rows = self._recover_rows(heapq.merge(rejected, read.wrong, key=lambda row: row.line), form, tally)
+            rejected = _fetch_rejected(connection, layout.header.delimiter, readable.offset)
+            rows = self._recover_rows(heapq.merge(rejected, readable.wrong, key=lambda row: row.line), layout, tally)
             while recovered := list(islice(rows, BATCH_ROWS)):
-                places = list(map(form.names.index, names))
+                places = list(map(layout.names.index, names))
                 yield make_text_batch([[row[place].replace(LINE_BREAK, "\n") or None for place in places] for row in recovered], names)
 
     def number_rows(self, tally: Tally) -> Iterator[int]:
-        read, rejected = self._readable_file, tally.rejected_lines[self.place]
+        readable, rejected = self._readable_file, tally.rejected_lines[self.place]
         has_empty_rows = len(self._format.names) == 1
-        with explain_errors(self.place, "the file cannot be read"), opened(read.path) as file:
-            for number, line in islice(enumerate(file, read.offset + 1), read.skip, None):
+        with explain_errors(self.place, "the file cannot be read"), opened(readable.path) as file:
+            for number, line in islice(enumerate(file, readable.offset + 1), readable.skip, None):
                 if number not in rejected and (has_empty_rows or line.strip(b"\r\n")):
                     yield number
         yield from (number for number, is_recovered in rejected.items() if is_recovered)
@@ -178,9 +179,9 @@ class CsvFile(Source):
                     return visible
         return self
 
-    def _recover_rows(self, rejected: Iterable[_Rejected], form: _Format, tally: Tally) -> Iterator[list[str]]:
+    def _recover_rows(self, rejected: Iterable[_Rejected], layout: _Format, tally: Tally) -> Iterator[list[str]]:
         """Yield the uneven rows that are unambiguous, and report the other lines."""
-        uneven = UnevenRows(form.names, self._deciding)
+        uneven = UnevenRows(layout.names, self._deciding)
         is_recovered = tally.rejected_lines.setdefault(self.place, {})
         for line, reason, cells in rejected:
             tally.rows += 1
@@ -214,8 +215,8 @@ class CsvFile(Source):
             if head.count("\0") > _STRAY_NULS * len(head):
                 hint = "save it as CSV or as an Excel workbook, or write `csv: {encoding: utf-16}` in the mapping"
                 raise InventoryError("the file is not text: it contains NUL bytes", self.place, hint)
-            first = list(islice(records(path, encoding, None, None), RECORDS_SAMPLED))
-        header = header_of(first, self._stated_delimiter)
+            first_records = list(islice(records(path, encoding, None, None), RECORDS_SAMPLED))
+        header = header_of(first_records, self._stated_delimiter)
         if header is None:
             raise InventoryError("the file has no header", self.place, "export it again with its header")
         if header.is_missing:
@@ -223,40 +224,40 @@ class CsvFile(Source):
             self._notes.append(f"there is no header, so the rows begin on line {header.above + 1}{ignored}")
         elif header.above:
             self._notes.append(f"the header is on line {header.above + 1}; the lines above it were ignored")
-        is_unreadable = any(record.wrong and record.line == header.above + 1 for record in first)
+        is_unreadable = any(record.wrong and record.line == header.above + 1 for record in first_records)
         return _Format(path, encoding, header, unique_names(header.names), is_unreadable)
 
     @cached_property
     def _readable_file(self) -> _ReadableFile:
         """The file for DuckDB to read: the original, or a cleaned copy."""
-        path, form = self._format.path, self._format
-        through, folder = form.header.through, self._workspace.folder
+        path, layout = self._format.path, self._format
+        through, folder = layout.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
-            if form.encoding.codec == UTF_8.codec and is_plain(path) and not has_later_secrets(path, form.encoding, form.header):
+            if layout.encoding.codec == UTF_8.codec and is_plain(path) and not has_later_secrets(path, layout.encoding, layout.header):
                 return _ReadableFile(path, through, 0)
-            wrong = []
+            bad_lines = []
             replaced_lines = 0
             last_line = through
-            later = LaterTables(form.header)
+            later_tables = LaterTables(layout.header)
             clean_copy = folder / f"{len(list(folder.iterdir()))}.whole.csv"
             with clean_copy.open("w", encoding="utf-8", errors="replace", newline="") as file:
-                for record in records(path, form.encoding, form.header.delimiter, len(form.header.names)):
+                for record in records(path, layout.encoding, layout.header.delimiter, len(layout.header.names)):
                     if record.line <= through:
                         continue
                     if record.wrong is not None:
-                        wrong.append(_Rejected(record.line, record.wrong))
+                        bad_lines.append(_Rejected(record.line, record.wrong))
                         continue
                     if REPLACEMENT in record.text:
                         if self._stated_encoding:
-                            wrong.append(_Rejected(record.line, _REASONS["INVALID ENCODING"]))
+                            bad_lines.append(_Rejected(record.line, _REASONS["INVALID ENCODING"]))
                             continue
                         replaced_lines += 1
                     gap = "\n" * (record.line - last_line - 1)  # Empty lines keep the line numbers in step with the original.
-                    file.write(gap + later.clean_line(record.text, form.header.delimiter) + "\n")
+                    file.write(gap + later_tables.clean_line(record.text, layout.header.delimiter) + "\n")
                     last_line = record.line
-        if not self._stated_encoding and (note := describe_reading(form.encoding, replaced_lines)):
+        if not self._stated_encoding and (note := describe_reading(layout.encoding, replaced_lines)):
             self._notes.append(f"{note}; to override, set `csv: {{encoding: ...}}` in the mapping")
-        return _ReadableFile(clean_copy, 0, through, tuple(wrong))
+        return _ReadableFile(clean_copy, 0, through, tuple(bad_lines))
 
 
 def _fetch_rejected(connection: Any, delimiter: str, offset: int) -> Iterator[_Rejected]:

@@ -21,12 +21,12 @@ from supportable.fleet.inventory.report import Tally
 
 def table_source(where: str, workspace: Workspace) -> Source:
     """Return the source for a database URL; raise `UsageError` if it specifies no table."""
-    kind, head, table = table_named(where)
+    kind, address, table = table_named(where)
     if kind.startswith("postgres"):
-        return PostgresqlTable(head, table)
-    path = Path(head.partition(":")[2])
+        return PostgresqlTable(address, table)
+    path = Path(address.partition(":")[2])
     if not path.is_file():
-        raise UsageError(f"file `{path}` not found", None, f"write `{kind}:FILE#TABLE`")
+        raise UsageError(f"file `{path}` not found", hint=f"write `{kind}:FILE#TABLE`")
     return DuckdbTable(path, table, workspace) if kind == "duckdb" else SqliteTable(path, table)
 
 
@@ -36,12 +36,12 @@ def table_named(where: str) -> tuple[str, str, str]:
     >>> table_named("sqlite:cmdb.db#servers")
     ('sqlite', 'sqlite:cmdb.db', 'servers')
     """
-    head, mark, table = where.rpartition("#")
+    address, mark, table = where.rpartition("#")
     kind = where.partition(":")[0]
-    if not mark or not table or not head.partition(":")[2]:
+    if not mark or not table or not address.partition(":")[2]:
         example = "postgresql://USER@HOST/DATABASE#TABLE" if kind.startswith("postgres") else f"{kind}:FILE#TABLE"
-        raise UsageError(f"no table is specified for the {kind} database", None, f"write `{example}`")
-    return kind, head, table
+        raise UsageError(f"no table is specified for the {kind} database", hint=f"write `{example}`")
+    return kind, address, table
 
 
 class _Table(Source):
@@ -57,7 +57,7 @@ class _Table(Source):
     def close(self) -> None:
         self._connection.close()
 
-    def _not_found(self, tables: Sequence[str]) -> InventoryError:
+    def _make_not_found_error(self, tables: Sequence[str]) -> InventoryError:
         """Close the connection, and return the error for a table that is not among these."""
         self.close()
         hint = near(self._table, tables, f"available tables: {', '.join(tables[:20]) or 'none'}")
@@ -67,7 +67,7 @@ class _Table(Source):
         """Raise if the table is not among those that this query lists."""
         tables = [name for (name,) in self._connection.execute(query).fetchall()]
         if self._table.rpartition(".")[2] not in tables:
-            raise self._not_found(tables)
+            raise self._make_not_found_error(tables)
 
 
 class DuckdbTable(_Table):
@@ -108,7 +108,6 @@ class SqliteTable(_Table):
             raise InventoryError(f"the file cannot be read as an SQLite database: {first_line(error)}", self.place) from None
 
     def columns(self) -> dict[str, str]:
-        """Return the columns with their declared types."""
         rows = self._connection.execute("SELECT name, type FROM pragma_table_info(?)", (self._table.rpartition(".")[2],))
         return {name: kind.lower() or "any" for name, kind in rows}
 
@@ -135,7 +134,7 @@ class PostgresqlTable(_Table):
             if not self.columns():
                 others = "SELECT table_name FROM information_schema.tables WHERE table_schema NOT IN ('pg_catalog', 'information_schema')"
                 rows = self._connection.execute(f"{others} ORDER BY 1".encode())
-                raise self._not_found([name for (name,) in rows.fetchall()])
+                raise self._make_not_found_error([name for (name,) in rows.fetchall()])
         except psycopg.Error as error:
             self._connection.close()
             raise self._error_of(error) from None
@@ -167,15 +166,15 @@ class PostgresqlTable(_Table):
         return InventoryError(f"the table cannot be read: {first_line(Exception(message))}", self.place)
 
 
-def connected(url: str, table: str, what: str, failed: type[SupportableError]) -> tuple[Any, Place]:
+def connected(url: str, table: str, what: str, error_type: type[SupportableError]) -> tuple[Any, Place]:
     """Connect to PostgreSQL in autocommit mode, and return the connection and the table's location for messages.
 
-    `what` names the data in messages, such as "the inventory", and `failed` is the type of error to raise.
+    `what` names the data in messages, such as "the inventory", and `error_type` is the type of error to raise.
     """
     try:
         import psycopg
     except ImportError:
-        raise failed(f"{what} in PostgreSQL needs the package `psycopg`", None, f"run `{install_command('server')}`") from None
+        raise error_type(f"{what} in PostgreSQL needs the package `psycopg`", hint=f"run `{install_command('server')}`") from None
     from supportable.files.postgresql import parameters_of_url, safe_reason, server_shown
 
     parameters = parameters_of_url(url, what)
@@ -185,7 +184,7 @@ def connected(url: str, table: str, what: str, failed: type[SupportableError]) -
         return psycopg.connect(autocommit=True, **settings), place
     except psycopg.Error as error:
         hint = "check the URL and that the server is running; you can set the password in PGPASSWORD"
-        raise failed(f"cannot be reached{safe_reason(str(error), parameters)}", place, hint) from None
+        raise error_type(f"cannot be reached{safe_reason(str(error), parameters)}", place, hint) from None
 
 
 def _fetch_batches(cursor: Any, names: Sequence[str], tally: Tally) -> Iterator[Any]:

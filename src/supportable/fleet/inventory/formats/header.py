@@ -62,20 +62,22 @@ class Header(NamedTuple):
         if self.has_numbered_titles:
             # The second is `column 2` if a mapping calls it so and no column has that very title.
             positions = set(mapped) - set(names)
-            return [column_at(place) if column_at(place) in positions else name for place, name in enumerate(names, 1)]
+            return [column_at(index) if column_at(index) in positions else name for index, name in enumerate(names, 1)]
         # With `OS` above `Name` and `Version`, a mapping that reads `OS` gets the column that would be called `OS Name`.
         upper_names = unique_names(self.upper or self.note)[: len(names)]
         mapped_by_upper_name = {column_called(name, upper_names) for name in mapped if column_called(name, names) not in names}
-        for place, name in enumerate(upper_names):
-            if name in mapped_by_upper_name and is_secret_column(name) == is_secret_column(names[place]):
-                names[place] = name
+        for index, name in enumerate(upper_names):
+            if name in mapped_by_upper_name and is_secret_column(name) == is_secret_column(names[index]):
+                names[index] = name
         return names
 
 
-def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
+def header_of(first_records: Sequence[Record], delimiter: str | None) -> Header | None:
     """Detect the header, choosing the delimiter that yields the best one."""
     # A title may be wrapped in its cell.
-    readable = [record._replace(text=record.text.replace(LINE_BREAK, " ").replace("\n", " ")) for record in first if record.wrong is None]
+    readable = [
+        record._replace(text=record.text.replace(LINE_BREAK, " ").replace("\n", " ")) for record in first_records if record.wrong is None
+    ]
     first_line = readable[0].text.lstrip("\ufeff").strip().strip('"') if readable else ""
     if first_line.lower().startswith("sep=") and len(first_line) == 5:
         readable, delimiter = readable[1:], delimiter or first_line[4]
@@ -84,7 +86,7 @@ def header_of(first: Sequence[Record], delimiter: str | None) -> Header | None:
     header = max(filter(None, headers), key=_rate_header, default=None)
     if header is None:
         return None
-    unreadable = [record for record in first if record.wrong is not None]
+    unreadable = [record for record in first_records if record.wrong is not None]
     first_cells, *rows_below = (_split(record, header.delimiter) for record in readable if record.line > header.above)
     first_row = FirstRow(first_cells, rows_below)
     if _is_data(header, first_row, unreadable):
@@ -108,7 +110,7 @@ def _make_missing_header(first_row: Header, readable: Sequence[Record], unreadab
 
 
 def _find_filled_places(rows: Sequence[Sequence[str]]) -> set[int]:
-    return {place for row in rows for place, cell in enumerate(row) if cell}
+    return {index for row in rows for index, cell in enumerate(row) if cell}
 
 
 def _rate_header(header: Header) -> tuple[bool, int, int]:
@@ -116,8 +118,8 @@ def _rate_header(header: Header) -> tuple[bool, int, int]:
 
     Known titles count first, because a cell that lists programs may have more semicolons than the header has commas.
     """
-    known = {name for names in roles_of(header.names).values() for name in names}
-    return len(known) > 1, sum(map(bool, header.names)), -header.above
+    known_titles = {name for names in roles_of(header.names).values() for name in names}
+    return len(known_titles) > 1, sum(map(bool, header.names)), -header.above
 
 
 def _is_data(header: Header, row: FirstRow, unreadable: Sequence[Record]) -> bool:
@@ -194,10 +196,10 @@ def unique_names(names: Sequence[str]) -> list[str]:
     ['Name (1)', 'column 2', 'OS', 'Name (2)']
     """
     counts, seen, unique = Counter(names), Counter[str](), []
-    for place, name in enumerate(names, 1):
+    for index, name in enumerate(names, 1):
         seen[name] += 1
         if not name:
-            unique.append(column_at(place))
+            unique.append(column_at(index))
         elif counts[name] > 1:
             unique.append(f"{name} ({seen[name]})")
         else:

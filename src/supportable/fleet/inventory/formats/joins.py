@@ -33,9 +33,9 @@ def other_sheet(source: Source, sheet: str, workspace: Workspace) -> CsvFile:
     if path.suffix.lower() in KINDS:
         return CsvFile(path, workspace, sheet=sheet)
     start, mark, _ = path.stem.rpartition(_SHEET_MARK)
-    wanted = f"{start}{mark}{sheet}{path.suffix}"
-    if mark and any(neighbour.name == wanted for neighbour in path.parent.iterdir()):
-        return CsvFile(path.parent / wanted, workspace)
+    file_name = f"{start}{mark}{sheet}{path.suffix}"
+    if mark and any(neighbour.name == file_name for neighbour in path.parent.iterdir()):
+        return CsvFile(path.parent / file_name, workspace)
     raise InventoryError(f"sheet `{sheet}` not found for `join`", source.place, "use the whole workbook, or remove `join`")
 
 
@@ -68,7 +68,6 @@ class Joined(Source):
                 raise InventoryError(f"`join` refers to the column `{name}`, which does not exist", join.place, hint)
 
     def columns(self) -> dict[str, str]:
-        """Return the columns of both sheets."""
         return self.source.columns() | {name: self.other.columns()[original] for name, original in self._original_names.items()}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:

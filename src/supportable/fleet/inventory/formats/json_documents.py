@@ -67,10 +67,10 @@ def as_lines(path: Path, encoding: Encoding, folder: Path, key: str | None, key_
         return (_write_lines(json.dumps(document) + "\n", folder, place) if rest else path), None
     if not lists:
         raise InventoryError("the JSON document contains no list of rows", place, 'export a list of objects: `[{"column": "value"}, ...]`')
-    chosen = key if key in lists else max(lists, key=lambda name: len(lists[name]))
-    lines = "".join(json.dumps(dict(_flatten_row(row)) if isinstance(row, dict) else row) + "\n" for row in lists[chosen])
-    others = tuple(name for name in lists if name != chosen)
-    page = Page(path, chosen, len(lists[chosen]), sha256(lines.encode()).hexdigest(), _read_paging(document), others)
+    chosen_key = key if key in lists else max(lists, key=lambda name: len(lists[name]))
+    lines = "".join(json.dumps(dict(_flatten_row(row)) if isinstance(row, dict) else row) + "\n" for row in lists[chosen_key])
+    others = tuple(name for name in lists if name != chosen_key)
+    page = Page(path, chosen_key, len(lists[chosen_key]), sha256(lines.encode()).hexdigest(), _read_paging(document), others)
     return _write_lines(lines, folder, place), page
 
 
@@ -179,7 +179,7 @@ def _is_single_row(document: Any, lists: Mapping[str, list[Any]], key_columns: C
     return "system" in own_roles or (names_its_application and "machine" in own_roles)
 
 
-def _flatten_row(row: dict[str, Any], above: str = "", depth: int = 1) -> Iterator[tuple[str, Any]]:
+def _flatten_row(row: dict[str, Any], prefix: str = "", depth: int = 1) -> Iterator[tuple[str, Any]]:
     """Yield the cells of a row; those of an object inside it are called `OUTER.INNER`.
 
     >>> dict(_flatten_row({"os": {"name": "A"}, "company": {"display_value": "B", "link": "..."}}))
@@ -187,10 +187,10 @@ def _flatten_row(row: dict[str, Any], above: str = "", depth: int = 1) -> Iterat
     """
     for key, value in row.items():
         if not isinstance(value, dict) or depth == _DEPTH:
-            yield above + key, value
+            yield prefix + key, value
             continue
         cell_key = next((name for name in _CELL_KEYS if name in value), None)
         if cell_key is not None:
-            yield above + key, value[cell_key]
+            yield prefix + key, value[cell_key]
         else:
-            yield from _flatten_row(value, f"{above}{key}.", depth + 1)
+            yield from _flatten_row(value, f"{prefix}{key}.", depth + 1)

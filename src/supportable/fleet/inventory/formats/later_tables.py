@@ -40,8 +40,8 @@ class LaterTables:
         texts = [str(cell).strip() for cell in row]
         # A further header starts a new table. The main header, if it is repeated, has no new titles and so ends the emptying.
         if texts == list(self._headers.values()) or _is_header_with_secret(texts):
-            places_of_new_titles = [place for place, text in enumerate(texts) if text != self._headers.get(place)]
-            self.secret = {place for place in places_of_new_titles if is_secret_column(texts[place])}
+            places_of_new_titles = [index for index, text in enumerate(texts) if text != self._headers.get(index)]
+            self.secret = {index for index in places_of_new_titles if is_secret_column(texts[index])}
             self._width = len(row)
             # The further header would be read as a system.
             return [""] * len(row) if self.secret else list(row)
@@ -49,8 +49,8 @@ class LaterTables:
         # Below `Login,Password`, the row `bob,s3,cr` becomes `bob,,`, and the row `s3` is emptied.
         surplus = len(row) - self._width
         shifts = range(min(surplus, 0), max(surplus, 0) + 1)
-        hidden = {place + shift for place in self.secret for shift in shifts}
-        return ["" if place in hidden else cell for place, cell in enumerate(row)]
+        hidden = {index + shift for index in self.secret for shift in shifts}
+        return ["" if index in hidden else cell for index, cell in enumerate(row)]
 
     def clean_line(self, text: str, delimiter: str) -> str:
         """Like `clean_row`, for a line of CSV."""
@@ -63,13 +63,13 @@ class LaterTables:
 
 def has_later_secrets(path: Path, encoding: Encoding, header: Header) -> bool:
     """Whether a file has a further header that names a secret."""
-    later = LaterTables(header)
+    later_tables = LaterTables(header)
     with opened_text(path, encoding) as file:
         for _ in range(header.through):
             file.readline()
         while block := file.read(_BLOCK_CHARACTERS) + file.readline():
             for line in block.splitlines() if has_secret_word(block) else ():
-                if later.clean_line(line, header.delimiter) != line:
+                if later_tables.clean_line(line, header.delimiter) != line:
                     return True
     return False
 

@@ -49,8 +49,8 @@ class FirstRow:
         # Exports that were joined together repeat their header.
         other_rows = [row for row in rows if not _repeats(row, cells)]
         self._columns = []
-        for place, cell in enumerate(cells):
-            below = [row[place] for row in other_rows if place < len(row)]
+        for index, cell in enumerate(cells):
+            below = [row[index] for row in other_rows if index < len(row)]
             self._columns.append(_Column(cell, list(filter(None, below))))
 
     def has_release_like_those_below(self) -> bool:
@@ -81,28 +81,28 @@ class FirstRow:
     def resembles_rows_below(self) -> bool:
         """Whether any cell looks like a value of its column."""
         numbered_titles = self.find_numbered_titles()
-        columns = [column for place, column in enumerate(self._columns) if place not in numbered_titles]
-        alike = [column for column in columns if _resembles_values(column)]
-        unlike = [column for column in self._columns if column not in alike]
-        if any(column.has_releases(whole=True) for column in unlike):
+        columns = [column for index, column in enumerate(self._columns) if index not in numbered_titles]
+        like_values = [column for column in columns if _resembles_values(column)]
+        unlike_values = [column for column in self._columns if column not in like_values]
+        if any(column.has_releases(whole=True) for column in unlike_values):
             # A plain word above releases suggests a header, in which `2025` or `Q1` is a title too.
-            return not all(_PERIOD.fullmatch(column.top) and column.top not in column.below for column in alike)
-        return bool(alike)
+            return not all(_PERIOD.fullmatch(column.top) and column.top not in column.below for column in like_values)
+        return bool(like_values)
 
     def find_numbered_titles(self) -> set[int]:
         """Return the places of titles such as `Column2`, which above releases would pass for a release that we do not know."""
-        places = set()
-        for place, column in enumerate(self._columns):
-            if is_default_title(column.top, place) and column.has_releases(whole=True):
-                places.add(place)
+        indices = set()
+        for index, column in enumerate(self._columns):
+            if is_default_title(column.top, index) and column.has_releases(whole=True):
+                indices.add(index)
         for series in find_series([column.top for column in self._columns]):
             if self._is_series_of_titles(series):
-                places.update(series)
-        return places
+                indices.update(series)
+        return indices
 
     def _is_series_of_titles(self, series: dict[int, int]) -> bool:
         """Whether cells that differ only in their number, such as `V1,V2`, are titles. `series` has each number by its place."""
-        columns = [self._columns[place] for place in series]
+        columns = [self._columns[index] for index in series]
         others = [column for column in columns if not column.has_releases(whole=True)]
         if len(others) == len(columns):
             return False  # `web1,web2` may be the nodes of a cluster.

@@ -72,10 +72,10 @@ class ShownCells:
         self._only_in_unknown_rows = {fold(text) for text in in_unknown_rows - in_understood_rows if text}
         self.hidden_names = number_names(noted, self._noted, mapping)
         """By column, the placeholder for each name that may be a secret."""
-        own_words = _list_own_words(mapping)
+        mapping_words = _list_own_words(mapping)
         # The server stores a noted secret as its placeholder.
         unexplained = names.list_placeholders(
-            lambda text: text.startswith(SECRET) or _is_harmless(text, own_words), partial(self.show_name, mapping.machine or "")
+            lambda text: text.startswith(SECRET) or _is_harmless(text, mapping_words), partial(self.show_name, mapping.machine or "")
         )
         for name, placeholders in unexplained.items():
             self.hidden_names[name] = placeholders | self.hidden_names.get(name, {})
@@ -110,53 +110,53 @@ def find_understood_rows(table: Any, mapping: InventoryMapping) -> Any:
     # The operating system settles most rows.
     for column in sorted(list_fact_columns(table, mapping), key=lambda column: column.main_field != SYSTEM):
         texts = text_column(list_texts(column, table)).fill_null("")
-        is_understood |= _select(texts, partial(_is_recognised, column), ~is_understood)
+        is_understood |= _select_rows(texts, partial(_is_recognised, column), ~is_understood)
     return is_understood
 
 
 def has_label(table: Any) -> bool:
     """Whether any cell may be the label of a secret, or the name of an account."""
     columns = [text_column(column).fill_null("") for column in table.columns]
-    return any(_find_labels(texts).any() or _match(texts, _ACCOUNT_NAME).any() for texts in columns)
+    return any(_find_labels(texts).any() or _match_rows(texts, _ACCOUNT_NAME).any() for texts in columns)
 
 
 def count_noted(table: Any, mapping: InventoryMapping, is_understood: Any) -> Counter[tuple[str, str]]:
     """Count, by column and text, the cells that follow a label, or are in a row that has a label for its name and is not understood."""
     columns = {name: text_column(table.column(name)).fill_null("") for name in table.schema.names}
-    filled = {name: ~_match(texts, "^$") for name, texts in columns.items()}
+    filled = {name: ~_match_rows(texts, "^$") for name, texts in columns.items()}
     labels = {name: _find_labels(texts) for name, texts in columns.items()}
     name_column = next(name for name in (mapping.machine, *reversed(mapping.key), *columns) if name in columns)
-    is_named_like_secret = labels[name_column] | _match(columns[name_column], _ACCOUNT_NAME)
+    is_named_like_secret = labels[name_column] | _match_rows(columns[name_column], _ACCOUNT_NAME)
     has_label_and_no_name = ~filled[name_column] & numpy.logical_or.reduce(list(labels.values()))
     is_note = ~is_understood & (is_named_like_secret | has_label_and_no_name)
     is_only_cell = sum(filled.values()) == 1
-    naming = list_naming_columns(mapping)
+    name_columns = list_naming_columns(mapping)
 
     noted: Counter[tuple[str, str]] = Counter()
     after_label = after_certain_label = nowhere = numpy.zeros(table.num_rows, bool)
     for place, (name, texts) in enumerate(columns.items()):
         if name == name_column:
             # `CentOS 7,needs a new key:,db1` is a machine.
-            releases = [_select(earlier, list_releases, after_certain_label) for earlier in list(columns.values())[:place]]
+            releases = [_select_rows(earlier, list_releases, after_certain_label) for earlier in list(columns.values())[:place]]
             is_noted = after_certain_label & ~numpy.logical_or.reduce([nowhere, *releases])
-            is_noted |= _select(texts, has_password_mark, after_label)
-        elif name in naming:
-            is_noted = after_certain_label | is_note | _select(texts, _has_mark_and_digit, after_label | ~is_understood)
+            is_noted |= _select_rows(texts, has_password_mark, after_label)
+        elif name in name_columns:
+            is_noted = after_certain_label | is_note | _select_rows(texts, _has_mark_and_digit, after_label | ~is_understood)
         else:
-            is_noted = after_certain_label | is_note | _select(texts, _is_secret_and_no_release, after_label)
+            is_noted = after_certain_label | is_note | _select_rows(texts, _is_secret_and_no_release, after_label)
         # Outside the table, a secret may also stand below its label.
         is_aside = is_only_cell | is_untitled(name)
-        is_open_label = _select(texts, is_likely_label, labels[name] & is_aside)
+        is_open_label = _select_rows(texts, is_likely_label, labels[name] & is_aside)
         below_label = numpy.append(False, is_open_label[:-1])[: table.num_rows]
-        is_noted |= _select(texts, looks_like_secret, below_label & is_aside)
+        is_noted |= _select_rows(texts, looks_like_secret, below_label & is_aside)
         noted.update((name, text) for text in texts.filter(is_noted & filled[name]).to_pylist())
 
         # `SSH key` in the middle of a row is mostly a way to log in. As the name of a row, or with a colon, it announces a secret.
-        is_certain = _select(texts, is_certain_label if name == name_column else lambda text: text.endswith(":"), labels[name])
+        is_certain = _select_rows(texts, is_certain_label if name == name_column else lambda text: text.endswith(":"), labels[name])
         after_label = numpy.where(filled[name], labels[name], after_label)
         after_certain_label = numpy.where(filled[name], is_certain, after_certain_label)
-    own_words = _list_own_words(mapping)
-    return Counter({cell: rows for cell, rows in noted.items() if not _is_harmless(cell[1], own_words)})
+    mapping_words = _list_own_words(mapping)
+    return Counter({cell: rows for cell, rows in noted.items() if not _is_harmless(cell[1], mapping_words)})
 
 
 def select_secrets(suspects: Counter[tuple[str, str]], tables: Iterable[Any]) -> set[str]:
@@ -175,11 +175,11 @@ def select_secrets(suspects: Counter[tuple[str, str]], tables: Iterable[Any]) ->
 
 def number_names(noted: Iterable[tuple[str, str]], secrets: set[str], mapping: InventoryMapping) -> dict[str, dict[str, str]]:
     """Return by column a placeholder for each secret among its names. Different names get different ones, or their systems would merge."""
-    naming = list_naming_columns(mapping)
+    name_columns = list_naming_columns(mapping)
     placeholders: dict[str, dict[str, str]] = {}
     numbers: dict[str, int] = {}
     for name, text in noted:
-        if name in naming and fold(text) in secrets:
+        if name in name_columns and fold(text) in secrets:
             number = numbers.setdefault(text, len(numbers) + 1)
             placeholders.setdefault(name, {})[text] = SECRET if number == 1 else f"{SECRET} {number}"
     return placeholders
@@ -252,8 +252,8 @@ def _has_mark_and_digit(text: str) -> bool:
     return has_password_mark(text) and any(map(str.isdigit, text))
 
 
-def _is_harmless(text: str, own_words: set[str]) -> bool:
-    return fold(text) in own_words or bool(re.match(NO_CLUSTER, text) or _ADDRESS_OR_BUILD.fullmatch(text))
+def _is_harmless(text: str, mapping_words: set[str]) -> bool:
+    return fold(text) in mapping_words or bool(re.match(NO_CLUSTER, text) or _ADDRESS_OR_BUILD.fullmatch(text))
 
 
 def _list_own_words(mapping: InventoryMapping) -> set[str]:
@@ -269,14 +269,14 @@ def _list_own_words(mapping: InventoryMapping) -> set[str]:
 
 
 def _find_labels(texts: Any) -> Any:
-    return _select(texts, may_be_label, _match(texts, SECRET_WORDS))
+    return _select_rows(texts, may_be_label, _match_rows(texts, SECRET_WORDS))
 
 
-def _match(texts: Any, pattern: str) -> Any:
+def _match_rows(texts: Any, pattern: str) -> Any:
     return pc.match_substring_regex(texts, pattern, ignore_case=True).to_numpy(zero_copy_only=False)
 
 
-def _select(texts: Any, test: Callable[[str], object], rows: Any) -> Any:
+def _select_rows(texts: Any, test: Callable[[str], object], rows: Any) -> Any:
     """Return a mask of those `rows` whose text passes a test. Each distinct text is tested once."""
     selected = numpy.zeros(len(texts), bool)
     selected[rows] = map_texts(texts.filter(rows), lambda text: bool(text and test(text)), "bool").to_numpy(zero_copy_only=False)

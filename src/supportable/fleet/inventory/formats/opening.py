@@ -78,7 +78,6 @@ class Inventory(AbstractContextManager["Inventory"]):
         return {name: kind for name, kind in self.all_columns().items() if not is_secret_column(name)}
 
     def secret_columns(self) -> list[str]:
-        """Return the headers that name a secret."""
         return [name for name in self.all_columns() if is_secret_column(name)]
 
     def all_columns(self) -> dict[str, str]:
@@ -117,15 +116,15 @@ class Inventory(AbstractContextManager["Inventory"]):
             if missing and source.whole:
                 raise missing_column(missing[0], columns, source.place, self.missing_headers.get(source.place))
             parts = {spelled_names[names.index(name)]: members for name, members in lists.items()}
-            chosen = _choose_columns(source, choose, parts) if choose else []
-            further = [name for name in chosen if name not in spelled_names]
-            for batch in source.batches([*spelled_names, *further], parts, tally):
+            chosen_names = _choose_columns(source, choose, parts) if choose else []
+            extra_names = [name for name in chosen_names if name not in spelled_names]
+            for batch in source.batches([*spelled_names, *extra_names], parts, tally):
                 # Of JSON Lines, only the first lines were sampled, so a missing column may still turn up.
                 missing = [name for name in missing if batch.column(name).null_count == batch.num_rows]
                 requested = batch.select(range(len(names))).rename_columns(list(names))
                 if self.secret_cells:
                     requested = self.secret_cells.hide(requested)
-                chosen_places = [batch.schema.names.index(name) for name in chosen]
+                chosen_places = [batch.schema.names.index(name) for name in chosen_names]
                 yield RawBatch(requested, source.place, batch.select(chosen_places))
             if missing:
                 raise missing_column(missing[0], columns, source.place)
@@ -184,10 +183,10 @@ def open_inventory(
             return Inventory(shown, [table_source(where, workspace)], (), workspace)
         from supportable.fleet.inventory.formats.ansible_facts import AnsibleFacts, are_ansible_facts
 
-        file, mark, named = where.rpartition("#")
+        file, mark, named_part = where.rpartition("#")
         names_sheet = bool(mark) and file.lower().endswith(_WITH_SHEETS_OR_LISTS) and not Path(where).exists()
         if names_sheet:
-            where, sheet = file, named
+            where, sheet = file, named_part
         files = _find_files(where)
         if are_ansible_facts(files):
             return Inventory(where, [AnsibleFacts(where, files)], (), workspace)
@@ -211,14 +210,16 @@ def open_inventory(
         raise
 
 
-def _record_pages(inventory: Inventory, named: str | None) -> None:
+def _record_pages(inventory: Inventory, named_part: str | None) -> None:
     """Record the JSON documents of an inventory. The last page of an export may be empty, and is then no source of rows."""
     json_files = [source for source in inventory.sources if isinstance(source, JsonLines)]
     pages = {source: source.page for source in json_files if source.page}
     inventory.pages = tuple(pages.values())
     for source, page in pages.items():
-        if named is not None and page.key != named:
-            raise InventoryError(f"list `{named}` not found", source.place, f"available lists: {', '.join((page.key, *page.other_keys))}")
+        if named_part is not None and page.key != named_part:
+            raise InventoryError(
+                f"list `{named_part}` not found", source.place, f"available lists: {', '.join((page.key, *page.other_keys))}"
+            )
     lists_with_rows = {page.key for page in inventory.pages if page.rows}
     empty = [source for source, page in pages.items() if not page.rows and page.key in lists_with_rows]
     inventory.sources = tuple(source for source in inventory.sources if source not in empty)
@@ -295,7 +296,7 @@ def _split_off_ignored(where: str, files: list[Path]) -> tuple[list[Path], list[
     if not table_files and path.is_dir():
         raise UsageError("this folder contains no inventory files", Place(where), f"supported formats: {_SUPPORTED_FORMATS}")
     if not table_files:
-        raise UsageError(f"inventory `{where}` not found", None, f"specify {FORMS}")
+        raise UsageError(f"inventory `{where}` not found", hint=f"specify {FORMS}")
     return table_files, list(map(str, sorted({*files} - {*table_files})))
 
 

@@ -40,7 +40,6 @@ class ParquetFile(Source):
         self.place = Place(str(path))
 
     def columns(self) -> dict[str, str]:
-        """Return the columns with their Arrow types."""
         if self.path.stat().st_size == 0:
             raise InventoryError("the file is empty", self.place, "remove it, or export it again")
         with explain_errors(self.place, "the file cannot be read as Parquet"):
@@ -52,23 +51,23 @@ class ParquetFile(Source):
         with explain_errors(self.place, "the file cannot be read as Parquet"):
             schema = parquet.read_schema(self.path)
             partitions = self._read_partitions(schema.names)
-            stored = [name for name in names if name not in partitions]
-            texts = [name for name in stored if pyarrow.types.is_string(schema.field(name).type)]
+            stored_names = [name for name in names if name not in partitions]
+            texts = [name for name in stored_names if pyarrow.types.is_string(schema.field(name).type)]
             with parquet.ParquetFile(self.path, read_dictionary=texts, pre_buffer=False) as file:
-                for batch in file.iter_batches(BATCH_ROWS, columns=stored, use_threads=False):
+                for batch in file.iter_batches(BATCH_ROWS, columns=stored_names, use_threads=False):
                     tally.rows += batch.num_rows
                     for name, value in partitions.items():
                         batch = batch.append_column(name, pyarrow.repeat(pyarrow.scalar(value, pyarrow.string()), batch.num_rows))
                     yield batch.select(list(names))
 
-    def _read_partitions(self, stored: Sequence[str]) -> dict[str, str | None]:
+    def _read_partitions(self, stored_names: Sequence[str]) -> dict[str, str | None]:
         """Return the values in folder names such as `Site=Ulm`, except for the columns that the file stores."""
         values: dict[str, str | None] = {}
         for folder in self.path.parents:
             name, equals, value = map(unquote, folder.name.partition("="))
             if not name or not equals:
                 break
-            if column_called(name, stored) not in stored:
+            if column_called(name, stored_names) not in stored_names:
                 values.setdefault(name, None if value == _NULL_PARTITION else value)
         return dict(reversed(values.items()))
 
@@ -97,7 +96,7 @@ class JsonLines(Source):
         column_types: dict[str, str] = {}
         sampled_lines = 0
         self._refuse_single_list()
-        for number, lines in self._blocks():
+        for number, lines in self._read_blocks():
             for line in lines[: _SAMPLE_LINES - sampled_lines]:
                 sampled_lines += bool(line.strip())
                 try:
@@ -133,7 +132,7 @@ class JsonLines(Source):
         keys = dict.fromkeys(self.columns())
         query = "SELECT DISTINCT unnest(CASE WHEN json_valid(line) THEN json_keys(line) END) FROM block ORDER BY 1"
         with explain_errors(self.place, "the file cannot be read as JSON lines"), self._workspace.connect() as connection:
-            for first, lines in () if self.whole else self._blocks():
+            for first, lines in () if self.whole else self._read_blocks():
                 connection.register("block", pyarrow.table({"line": _number_lines(first, lines)[0]}))
                 keys |= {key: None for (key,) in connection.execute(query).fetchall()}
         return list(keys)
@@ -146,16 +145,16 @@ class JsonLines(Source):
         broken_query = f"SELECT number FROM block WHERE NOT {is_usable} ORDER BY number"  # noqa: S608
         replaced_lines = 0
         with explain_errors(self.place, "the file cannot be read as JSON lines"), self._workspace.connect() as connection:
-            for first, lines in self._blocks():
+            for first, lines in self._read_blocks():
                 texts, numbers = _number_lines(first, lines)
                 replaced_lines += sum(REPLACEMENT in line for line in lines)
                 connection.register("block", pyarrow.table({"line": texts, "number": numbers}))
-                broken = [number for (number,) in connection.execute(broken_query).fetchall()]
+                broken_lines = [number for (number,) in connection.execute(broken_query).fetchall()]
                 tally.rows += len(numbers)
-                if broken:
-                    for number in broken:
+                if broken_lines:
+                    for number in broken_lines:
                         _report_broken_line(lines[number - first], Place(str(self.path), number), lists, tally)
-                    is_kept = ~numpy.isin(numbers.to_numpy(), broken)
+                    is_kept = ~numpy.isin(numbers.to_numpy(), broken_lines)
                     connection.register("block", pyarrow.table({"line": texts.filter(is_kept)}))
                 for batch in connection.sql(query).to_arrow_reader(BATCH_ROWS):
                     yield batch.rename_columns(list(names))
@@ -165,12 +164,12 @@ class JsonLines(Source):
 
     def number_rows(self, tally: Tally) -> Iterator[int]:
         skipped = {place.line for place in tally.malformed if place.file == self.place.file}
-        for first, lines in self._blocks():
+        for first, lines in self._read_blocks():
             for number, line in enumerate(lines, first):
                 if line.strip() and number not in skipped:
                     yield number
 
-    def _blocks(self) -> Iterator[tuple[int, list[str]]]:
+    def _read_blocks(self) -> Iterator[tuple[int, list[str]]]:
         """The lines of the file, some megabytes at a time, each block with the number of its first line."""
         number, rest = 1, ""
         with explain_errors(self.place, "the file cannot be read"), opened_text(self._lines, self._encoding_of_lines, "\n") as file:
@@ -193,7 +192,6 @@ def _number_lines(first: int, lines: list[str]) -> tuple[Any, Any]:
 
 
 def _report_broken_line(line: str, place: Place, lists: Collection[str], tally: Tally) -> None:
-    """Record why a line cannot be used."""
     try:
         row = json.loads(line)
     except (ValueError, RecursionError) as error:

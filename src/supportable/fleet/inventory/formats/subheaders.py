@@ -23,24 +23,24 @@ def join_header_rows(upper: Sequence[str], lower: Sequence[str]) -> list[str] | 
     if len(upper) != len(lower):
         return None
     groups = _find_groups(upper, lower)
-    titled = [place for place, name in enumerate(upper) if name]
-    ungrouped = [place for place in titled if place not in groups]
+    titled = [index for index, name in enumerate(upper) if name]
+    ungrouped = [index for index in titled if index not in groups]
     if not groups or not ungrouped:
         return None
     # A title outside the groups is one cell merged over both rows. Excel gives it in both, CSV and OpenDocument only in the first.
-    are_titles_repeated = all(lower[place] == upper[place] for place in ungrouped)
+    are_titles_repeated = all(lower[index] == upper[index] for index in ungrouped)
     if not are_titles_repeated and not _is_surely_lower_header(lower, ungrouped, groups):
         return None
     names = list(upper)
-    for place, group in groups.items():
-        is_unique = [*upper, *lower].count(lower[place]) == 1
-        names[place] = _name_column(group, lower[place], is_unique=is_unique)
+    for index, group in groups.items():
+        is_unique = [*upper, *lower].count(lower[index]) == 1
+        names[index] = _name_column(group, lower[index], is_unique=is_unique)
     return names
 
 
 def _is_surely_lower_header(lower: Sequence[str], ungrouped: Sequence[int], groups: dict[int, str]) -> bool:
     """Whether a row that does not repeat the titles above it is part of the header, and no row of data whose name is missing."""
-    if any(lower[place] for place in ungrouped):
+    if any(lower[index] for index in ungrouped):
         return False
     has_digits = any(map(str.isdigit, "".join(lower)))
     if has_digits or not roles_of(lower):
@@ -52,12 +52,12 @@ def _is_surely_lower_header(lower: Sequence[str], ungrouped: Sequence[int], grou
 def _find_groups(upper: Sequence[str], lower: Sequence[str]) -> dict[int, str]:
     """Return the group above each column that shares one with its neighbour."""
     groups: dict[int, str] = {}
-    for place in range(1, len(upper)):
-        left = place - 1
+    for index in range(1, len(upper)):
+        left = index - 1
         group = groups.get(left, upper[left])
-        continues_group = group and not upper[place]
-        if continues_group and lower[left] and lower[place]:
-            groups[left] = groups[place] = group
+        continues_group = group and not upper[index]
+        if continues_group and lower[left] and lower[index]:
+            groups[left] = groups[index] = group
     return groups
 
 
@@ -69,14 +69,14 @@ def _name_column(group: str, name: str, *, is_unique: bool) -> str:
     """
     if is_secret_column(group) or is_secret_column(name):
         return f"{group} ({name})"  # Either part then marks the column as secret.
-    both = f"{group} {name}"
+    full_name = f"{group} {name}"
     if not is_unique:
-        return both
+        return full_name
     # A role is what a well-known title stands for. `Name` and `Version` say too little without their group.
     roles = roles_of([name]).keys()
     if roles - {"machine", "program", "version"} and not is_about_other_thing(group):
         return name
     if "machine" not in roles:
-        return both
-    group_has_meaning = roles_of([group]) or roles_of([both])
-    return both if group_has_meaning else name
+        return full_name
+    group_has_meaning = roles_of([group]) or roles_of([full_name])
+    return full_name if group_has_meaning else name

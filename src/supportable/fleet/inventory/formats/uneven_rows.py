@@ -20,7 +20,7 @@ class UnevenRows:
 
     def __init__(self, headers: Sequence[str], deciding: Collection[str]) -> None:
         self._width = len(headers)
-        self._deciding = {place for place, name in enumerate(headers) if name in deciding}
+        self._deciding = {index for index, name in enumerate(headers) if name in deciding}
         self._has_secrets = any(map(is_secret_column, headers))
         self._names_release = lru_cache(maxsize=4096)(has_release)
 
@@ -37,7 +37,7 @@ class UnevenRows:
         # A short row lacks the columns from here on, and in a long one the last column takes the surplus. None of them may decide:
         # under `Server,Notes,OS`, the line `db1,RHEL 8` is ambiguous.
         first_differing = min(len(cells), self._width - 1)
-        if any(place >= first_differing for place in self._deciding) or self._has_moved_release(cells, surplus):
+        if any(index >= first_differing for index in self._deciding) or self._has_moved_release(cells, surplus):
             return None
         return fitted
 
@@ -47,12 +47,12 @@ class UnevenRows:
         Under `Server,OS,Notes`, the line `db1,db2,RHEL 8,old` has its extra delimiter in `Server`, and not in `Notes`.
         """
         shifts = range(min(surplus, 0), max(surplus, 0) + 1)
-        shifted_deciding = {place + shift for place in self._deciding for shift in shifts}
-        for place, cell in enumerate(cells):
-            if place in self._deciding:
+        shifted_deciding = {index + shift for index in self._deciding for shift in shifts}
+        for index, cell in enumerate(cells):
+            if index in self._deciding:
                 continue
             # Further from a deciding column, single words are mostly identifiers, and too many to look up.
-            is_worth_looking_up = place in shifted_deciding or " " in cell
+            is_worth_looking_up = index in shifted_deciding or " " in cell
             if is_worth_looking_up and self._names_release(cell.strip()):
                 return True
         return False

@@ -56,20 +56,20 @@ class UnexplainedNames:
         """Return by column what is shown instead of each unexplained name. Different names stay different, or their systems would merge."""
         spellings: dict[tuple[str, str], list[str]] = defaultdict(list)
         machines: dict[tuple[str, str], set[str]] = defaultdict(set)
-        for (column, text, shape), of_name in self._machines.items():
+        for (column, text, shape), machine_names in self._machines.items():
             if shape in self._understood_shapes[column] or is_harmless(text):
                 continue
             if column in self._free_texts and show_cell(text) == text:
                 continue  # It is no name, but a fact in ordinary words, such as the vendor of the hardware.
             name = column, text.lower() if column == self._mapping.key[-1] else text  # Letter case does not split a cluster.
             spellings[name].append(text)
-            machines[name].update(map(show_machine, filter(None, of_name)))
+            machines[name].update(map(show_machine, filter(None, machine_names)))
         placeholders: dict[str, dict[str, str]] = {}
         uses: Counter[tuple[str, str]] = Counter()
-        for (column, text), of_name in machines.items():
-            if any(text.lower() in machine.lower() for machine in of_name):
+        for (column, text), machine_names in machines.items():
+            if any(text.lower() in machine.lower() for machine in machine_names):
                 continue
-            shown = f"cluster of {min(of_name)}" if of_name and column == self._mapping.key[-1] else NOT_SHOWN
+            shown = f"cluster of {min(machine_names)}" if machine_names and column == self._mapping.key[-1] else NOT_SHOWN
             uses[column, shown.lower()] += 1
             number = uses[column, shown.lower()]
             numbered = shown if number == 1 else f"{shown} ({number})"

@@ -60,16 +60,16 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
     """Save one sheet as CSV in `folder`: the named sheet, or else the first of `sheets_to_choose_from`."""
     with _open_workbook(path) as book:
         titles = list(_list_worksheets(book))
-        wanted = titles if name is None else {name}.intersection(book.sheet_names)
-        sheets = {title: _load_sheet(book, title) for title in wanted}
+        titles_to_load = titles if name is None else {name}.intersection(book.sheet_names)
+        sheets = {title: _load_sheet(book, title) for title in titles_to_load}
     if name is not None and name not in sheets:
         raise InventoryError(f"sheet `{name}` not found", Place(str(path)), near(name, titles, f"available sheets: {', '.join(titles)}"))
-    filled = _widest_first(sheets)
-    if name is None and not filled:
+    filled_titles = _widest_first(sheets)
+    if name is None and not filled_titles:
         raise InventoryError("no sheet of the workbook has a header and rows", Place(str(path)), "export it again with its header")
-    chosen = name or filled[0]
+    chosen_title = name or filled_titles[0]
     csv_path = folder / f"{len(list(folder.iterdir()))}.sheet.csv"
-    rows = _read_rows(sheets[chosen])
+    rows = _read_rows(sheets[chosen_title])
     with csv_path.open("w", encoding="utf-8", newline="") as text:
         writer = csv.writer(text, lineterminator="\n")
         for row in rows:
@@ -77,8 +77,8 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> Sheet:
             writer.writerow(cell_text(cell).replace("\n", LINE_BREAK) for cell in padded)
     # If a sheet was named, the others were not loaded, and so are not known to be empty.
     empty_sheets = {title for title, sheet in sheets.items() if not sheet.has_rows}
-    others = [title for title in titles if title not in (chosen, *empty_sheets)]
-    return Sheet(csv_path, chosen, tuple(others), _find_rounded_columns(rows))
+    others = [title for title in titles if title not in (chosen_title, *empty_sheets)]
+    return Sheet(csv_path, chosen_title, tuple(others), _find_rounded_columns(rows))
 
 
 def _find_rounded_columns(rows: Sequence[list[Any]]) -> frozenset[int]:
@@ -98,16 +98,15 @@ def sheets_to_choose_from(path: Path) -> list[str]:
 
 
 def list_hidden_sheets(path: Path) -> list[str]:
-    """Return the sheets that the user does not see."""
     with _open_workbook(path) as book:
         return [title for title, is_visible in _list_worksheets(book).items() if not is_visible]
 
 
-def other_tables(path: Path, read: Sequence[str]) -> list[str]:
+def other_tables(path: Path, read_titles: Sequence[str]) -> list[str]:
     """Return the sheets besides those that were read, hidden ones included. The other sheets of RVTools only repeat its machines."""
     with _open_workbook(path) as book:
-        others = [title for title in _list_worksheets(book) if title not in read]
-    if read[0].endswith("vInfo"):
+        others = [title for title in _list_worksheets(book) if title not in read_titles]
+    if read_titles[0].endswith("vInfo"):
         return [title for title in others if not re.match("(tab)?d?v[A-Z]", title)]
     return others
 

@@ -89,7 +89,7 @@ def explain_errors(place: Place, what: str) -> Iterator[None]:
 @contextmanager
 def registered_batches(connection: Any, name: str, schema: Any, batches: Iterator[Any]) -> Iterator[None]:
     """Register batches with DuckDB under a name. An error raised while producing them propagates unchanged, not wrapped by DuckDB."""
-    failed: list[BaseException] = []
+    errors: list[BaseException] = []
 
     def guarded_batches() -> Iterator[Any]:
         try:
@@ -97,7 +97,7 @@ def registered_batches(connection: Any, name: str, schema: Any, batches: Iterato
         except GeneratorExit:
             raise
         except BaseException as error:
-            failed.append(error)
+            errors.append(error)
             raise
 
     connection.register(name, pyarrow.RecordBatchReader.from_batches(schema, guarded_batches()))
@@ -106,8 +106,8 @@ def registered_batches(connection: Any, name: str, schema: Any, batches: Iterato
     except GeneratorExit:
         raise
     except BaseException:
-        if failed:
-            raise failed[0] from None
+        if errors:
+            raise errors[0] from None
         raise
     finally:
         # An interrupted read finishes only after its inventory has been closed.

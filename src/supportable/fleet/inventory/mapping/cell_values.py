@@ -122,7 +122,7 @@ def _read_program(text: str, field: str, settable: tuple[str, ...]) -> CellValue
         return CellValue(NOTHING)
     cell = _read_everyday_name(text, field, settable)
     if is_one_name and cell.has_unread:
-        plain_releases = [found.releases[0] for found in list_running(text) if found.is_alone]
+        plain_releases = [release.releases[0] for release in list_running(text) if release.is_alone]
         if any(SYSTEM in release and RELEASE not in release for release in plain_releases):
             return CellValue(NOTHING)
     return cell
@@ -295,19 +295,19 @@ def own_value(field: Field, text: str, dates: str | None = None) -> Value | None
     >>> own_value(FIELDS["contracts.until"], "2026-01-31 00:00:00"), own_value(FIELDS["contracts.until"], "1/2/26", "dmy")
     ('2026-01-31', '2026-02-01')
     """
-    written = text.strip()
+    typed_text = text.strip()
     if field.kind == "name":
         return next((value for value in field.values if fold(value) == fold(text)), None)
     if field.kind == "boolean":
-        return {"true": True, "false": False}.get(written.lower())
+        return {"true": True, "false": False}.get(typed_text.lower())
     if field.kind == "text":
-        return written or None
-    if written == "none":
+        return typed_text or None
+    if typed_text == "none":
         return None
     try:
         if field.kind == "date":
-            return iso_date(written, dates)
-        value = field.parse(without_point(written) if field.kind == "integer" else written)
+            return iso_date(typed_text, dates)
+        value = field.parse(without_point(typed_text) if field.kind == "integer" else typed_text)
     except ValueError:
         return None
     return None if isinstance(value, Absence) else value

@@ -41,8 +41,8 @@ def is_client_package(program: Program) -> bool:
 
 def names_release(text: str, release: object) -> bool:
     """Whether a text has the name of this release, with its product and its number side by side."""
-    named = (facts for start, end in locate_releases(text) for facts in read_release_name(text[start:end]))
-    return any(facts.get(RELEASE) == release for facts in named)
+    named_releases = (facts for start, end in locate_releases(text) for facts in read_release_name(text[start:end]))
+    return any(facts.get(RELEASE) == release for facts in named_releases)
 
 
 def name_engine(text: str) -> str:
@@ -65,8 +65,8 @@ def names_only_parts(text: str) -> bool:
     [True, True, False]
     """
     # The parts of SQL Server often have no release: `SQL Server Management Studio 19.3`.
-    places = list(locate_releases(text)) or [name.span() for name in re.finditer(known_exports()["sql_server"]["name"], text)]
-    return bool(places) and all(is_only_part(text[:start], text[end:]) for start, end in places)
+    spans = list(locate_releases(text)) or [name.span() for name in re.finditer(known_exports()["sql_server"]["name"], text)]
+    return bool(spans) and all(is_only_part(text[:start], text[end:]) for start, end in spans)
 
 
 def may_be_other_program(text: str, value: WrittenValue) -> bool:
@@ -81,13 +81,13 @@ def may_be_other_program(text: str, value: WrittenValue) -> bool:
         return False
     if is_made_for_product(text):
         return True
-    places = list(locate_releases(text))
-    if places and RELEASE in value.facts and not names_release(text, value.facts[RELEASE]):
+    spans = list(locate_releases(text))
+    if spans and RELEASE in value.facts and not names_release(text, value.facts[RELEASE]):
         return True  # The version in `SharePoint Foundation 2013 SQL Express 15.0.4569.1506` is that of SharePoint.
-    if places and re.search(known_exports()["sql_server"]["name"], text):
+    if spans and re.search(known_exports()["sql_server"]["name"], text):
         # SQL Server has more parts than we list, and all have its name and year.
-        return all(begins_with_part(text[end:]) for _, end in places)
+        return all(begins_with_part(text[end:]) for _, end in spans)
     # Without the name of a release, a number after an unknown word is that word's version.
     unknown_words = [re.escape(part.words) for part in value.unread if part.words[:1].isalpha()]
     has_foreign_number = any(re.search(rf"{words} *\d", text) for words in unknown_words)
-    return not places and has_foreign_number
+    return not spans and has_foreign_number

@@ -12,35 +12,35 @@ from supportable.facts.field_names import PRODUCT
 from supportable.fleet.inventory.mapping.cell_values import CellValue, is_placeholder
 
 
-def list_programs(text: str, read: Callable[[str], CellValue]) -> list[str]:
-    """Return the programs in a cell, the main one first. `read` reads the name of one program."""
+def list_programs(text: str, read_name: Callable[[str], CellValue]) -> list[str]:
+    """Return the programs in a cell, the main one first. `read_name` reads the name of one program."""
     pieces = [piece for piece in dict.fromkeys(split_list(text)) if not is_placeholder(piece)]
     if len(pieces) < 2:
         return [text]
     # One name may contain a comma, so a text that is fully understood stays whole, unless it lists several releases.
-    if read(text).whole and not split_applications(text):
+    if read_name(text).whole and not split_applications(text):
         return [text]
 
     names = pieces[:1]
     for piece in pieces[1:]:
-        if _continues_name(names[-1], piece, read):
+        if _continues_name(names[-1], piece, read_name):
             names[-1] += f" {piece}"
         else:
             names.append(piece)
-    main = min(names, key=lambda name: rank_program(read(name)))
+    main = min(names, key=lambda name: rank_program(read_name(name)))
     names.remove(main)
     return [main, *names]
 
 
-def _continues_name(name: str, piece: str, read: Callable[[str], CellValue]) -> bool:
+def _continues_name(name: str, piece: str, read_name: Callable[[str], CellValue]) -> bool:
     """Whether a piece is no program of its own, but the edition or update of the one before it."""
-    alone = read(name).whole
-    if not alone or PRODUCT not in alone:
+    facts_alone = read_name(name).whole
+    if not facts_alone or PRODUCT not in facts_alone:
         return False
-    if PRODUCT in (read(piece).facts or {}):
+    if PRODUCT in (read_name(piece).facts or {}):
         return False
-    together = read(f"{name} {piece}").whole
-    return together is not None and alone.items() < together.items()
+    joined_facts = read_name(f"{name} {piece}").whole
+    return joined_facts is not None and facts_alone.items() < joined_facts.items()
 
 
 def rank_program(cell: CellValue) -> tuple[object, ...]:

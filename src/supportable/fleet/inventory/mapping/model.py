@@ -163,7 +163,6 @@ class Column(NamedTuple):
 
     @property
     def lists_programs(self) -> bool:
-        """Whether the cells name applications."""
         return self.main_field in (PRODUCT, RELEASE)
 
     @property
@@ -263,7 +262,7 @@ class Column(NamedTuple):
             return CellValue(NOTHING)  # The other `Column` of this name reads the cell.
         if self.reads:
             cell = self._read_everyday_name(text.strip())
-            return CellValue(NOTHING) if self._passes_over(text.strip(), cell) else cell
+            return CellValue(NOTHING) if self._is_left_to_search(text.strip(), cell) else cell
         if self.field is None:
             return CellValue({self.fields[0]: text.strip()}) if is_name_of_item(self.fields[0]) else CellValue(None, has_unread=True)
         if text.strip() == "none" and self.field.kind not in ("text", "boolean"):
@@ -273,7 +272,7 @@ class Column(NamedTuple):
             return CellValue(None)
         return read_cell(text, self.field.name, self.settable, self.dates)
 
-    def _passes_over(self, text: str, cell: CellValue) -> bool:
+    def _is_left_to_search(self, text: str, cell: CellValue) -> bool:
         """Whether an extra column of applications leaves a text to the search for releases, such as `moved from MySQL 5.7`."""
         if not (self.is_extra and self.lists_programs):
             return False
@@ -390,35 +389,34 @@ class InventoryMapping(NamedTuple):
         return [*self.columns, *(column for list_column in self.lists for column in list_column.columns)]
 
     def completeness_of(self, listing: str) -> Completeness:
-        """Return how a row shows that a listing is complete."""
         return next((rule for rule in self.complete if rule.listing == listing), Completeness(listing))
 
     def columns_read(self) -> dict[str, Place]:
         """Return the inventory columns that the mapping reads, in order, with the location of the first reference to each."""
-        read: dict[str, Place] = {}
+        places: dict[str, Place] = {}
         for name in (*self.key, *self.instance, *dict(self.labels).values()):
-            read.setdefault(name, self.place)
+            places.setdefault(name, self.place)
         for column in self.columns:
-            read.setdefault(column.name, column.place)
+            places.setdefault(column.name, column.place)
         for list_column in self.lists:
-            read.setdefault(list_column.name, list_column.place)
+            places.setdefault(list_column.name, list_column.place)
         for column in self.columns:
             for other in filter(None, (column.version_column, column.minor_column, column.fallback_column, column.exact_column)):
-                read.setdefault(other, column.place)
+                places.setdefault(other, column.place)
         for name, _ in self.leave_out:
-            read.setdefault(name, self.place)
+            places.setdefault(name, self.place)
         for complete in self.complete:
             for name in filter(None, (complete.column, complete.number_column)):
-                read.setdefault(name, complete.place)
-        return read
+                places.setdefault(name, complete.place)
+        return places
 
     def fields_of(self, listing: str | None) -> tuple[str, ...]:
         """Return the deployment's or a listing's fields that the mapping can set, in catalogue order."""
         settable = (field for column in self.all_columns for field in column.settable)
-        given = {field for field in settable if listing_of(field) == listing}
+        fields = {field for field in settable if listing_of(field) == listing}
         if listing is None and self.infer_cluster_software:
-            given.add(SERVICE)
-        return in_order(given | {field for field in self.everywhere if listing_of(field) == listing})
+            fields.add(SERVICE)
+        return in_order(fields | {field for field in self.everywhere if listing_of(field) == listing})
 
     def item_fields_of(self, listing: str) -> tuple[str, ...]:
         """Return the fields that a listing has in the normal form. Rows of nodes may each have their own version of the application."""
@@ -435,9 +433,9 @@ class InventoryMapping(NamedTuple):
     @property
     def listings(self) -> tuple[str, ...]:
         """The listings that the mapping may give."""
-        named = {list_column.listing for list_column in self.lists} | {complete.listing for complete in self.complete}
-        named |= {column.listing for column in self.columns if column.listing is not None}
-        return tuple(listing for listing in LISTINGS if listing in named)
+        listing_names = {list_column.listing for list_column in self.lists} | {complete.listing for complete in self.complete}
+        listing_names |= {column.listing for column in self.columns if column.listing is not None}
+        return tuple(listing for listing in LISTINGS if listing in listing_names)
 
 
 def label_column(label: str) -> str:

@@ -70,7 +70,7 @@ def parse_mapping(tree: Table, built_in: Mapping[str, NamesTable], problems: Pro
         join=parse_join(tree, problems),
         ignored=ignored,
     )
-    _check_together(mapping, problems)
+    _check_consistency(mapping, problems)
     return mapping
 
 
@@ -156,12 +156,12 @@ def _parse_completeness_column(listing: Scalar, node: Table, problems: Problems)
     return Completeness(listing.text, column=column, words=words, number_column=count, place=listing.place)
 
 
-def _check_together(mapping: InventoryMapping, problems: Problems) -> None:
+def _check_consistency(mapping: InventoryMapping, problems: Problems) -> None:
     """Check the constraints that involve several parts of the mapping."""
-    given: dict[tuple[str, int | None], Column] = {}
+    first_columns: dict[tuple[str, int | None], Column] = {}
     for column in mapping.columns:
         for field in column.fields:
-            first = given.setdefault((field, column.item), column)
+            first = first_columns.setdefault((field, column.item), column)
             # Columns may overlap in part (a name and a service pack), but two single-field columns for one field are a mistake.
             if first is not column and len(first.fields) == len(column.fields) == 1:
                 hint = f"the column `{first.name}` sets it on line {first.place.line}; keep one of them"

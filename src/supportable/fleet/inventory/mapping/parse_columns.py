@@ -101,7 +101,6 @@ def _describe_misfit(column: Column, rows: str, inside: str | None) -> tuple[str
 
 
 def is_ignored(node: Node) -> bool:
-    """Whether an entry is just the word `ignored`."""
     return isinstance(node, Scalar) and node.text == IGNORED
 
 
@@ -149,8 +148,8 @@ def _parse_column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], pro
 def _add_field(column: Column, node: Table, definition: Field, problems: Problems) -> Column:
     """Complete a column that sets one field, with the words that stand for its values."""
     values: dict[str, Meaning] = {}
-    for word, written in pairs_at(node, "values", problems):
-        value = parse_value(definition, written, problems)
+    for word, value_node in pairs_at(node, "values", problems):
+        value = parse_value(definition, value_node, problems)
         if fold(word.text) in values:
             problems.add(f"the word `{word.text}` appears twice", word.place, "case and white space are ignored; keep one of them")
         if value is not None:
@@ -202,16 +201,16 @@ def _ignores_others(node: Table, problems: Problems) -> bool:
 
 def _parse_item(node: Table, problems: Problems) -> int | None:
     """Return the number in `item: 2`, `EVERY_ITEM` for `item: all`, or `None` without a valid `item`."""
-    written = node.get("item")
-    if written is None:
+    value_node = node.get("item")
+    if value_node is None:
         return None
-    text = written.text if isinstance(written, Scalar) else ""
+    text = value_node.text if isinstance(value_node, Scalar) else ""
     if text == "all":
         return EVERY_ITEM
     if text.isascii() and text.isdigit() and 1 <= int(text[:9]) <= ITEMS_AT_MOST:
         return int(text)
     hint = "write `item: 1` for the first node, `item: all` for each"
-    problems.add(f"`item` is not a number from 1 to {ITEMS_AT_MOST}", written.place, hint)
+    problems.add(f"`item` is not a number from 1 to {ITEMS_AT_MOST}", value_node.place, hint)
     return None
 
 
@@ -251,14 +250,14 @@ def _list_further_fields(column: Column, *, rows_are_nodes: bool) -> tuple[str, 
     """Return the fields that a cell can set besides the column's own, such as the version in a column for `nodes.hypervisor`."""
     # A row of a node has facts of both the node and its cluster.
     listings = (None, "nodes") if rows_are_nodes and column.listing is None else (column.listing,)
-    further = set(column.also)
+    extra_fields = set(column.also)
     for field in column.reads or column.fields:
         if is_name_of_item(field):
             continue
         for other in fields_stated_with(field):
             if listing_of(other) in listings or (rows_are_nodes and other in TOPICS):
-                further.add(other)
+                extra_fields.add(other)
         for other in implied_fields(field):
             if listing_of(other) == column.listing and other not in TOPICS:
-                further.add(other)
-    return in_order(further.difference(column.fields))
+                extra_fields.add(other)
+    return in_order(extra_fields.difference(column.fields))

@@ -8,10 +8,10 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table, as_list
 
 def words_at(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the scalar, or list of scalars, under a key."""
-    written = as_list(table.get(key))
-    if not all(isinstance(item, Scalar) for item in written):
+    nodes = as_list(table.get(key))
+    if not all(isinstance(item, Scalar) for item in nodes):
         problems.add(f"`{key}` must be a list of words", place_of(table, key), f'write `{key}: ["-", "n/a"]`')
-    return tuple(item.text for item in written if isinstance(item, Scalar))
+    return tuple(item.text for item in nodes if isinstance(item, Scalar))
 
 
 def words_by_word(table: Table, key: str, problems: Problems) -> dict[str, str]:
@@ -39,13 +39,13 @@ def pairs_at(table: Table, key: str, problems: Problems) -> list[tuple[Scalar, N
     return node.pairs
 
 
-def word_at(table: Table, key: str, problems: Problems, among: tuple[str, ...] = ()) -> str:
-    """Return the required scalar under a key. `among` has the allowed words, if there is a fixed choice."""
-    node = required_scalar(table, key, problems, f"write `{key}: {among[0]}`" if among else None)
+def word_at(table: Table, key: str, problems: Problems, choices: tuple[str, ...] = ()) -> str:
+    """Return the required scalar under a key. `choices` has the allowed words, if there is a fixed choice."""
+    node = required_scalar(table, key, problems, f"write `{key}: {choices[0]}`" if choices else None)
     text = node.text if node is not None else ""
-    return one_of(text, among, table, key, problems) if among else text
+    return one_of(text, choices, table, key, problems) if choices else text
 
 
-def optional_word_at(table: Table, key: str, problems: Problems, among: tuple[str, ...] = ()) -> str | None:
+def optional_word_at(table: Table, key: str, problems: Problems, choices: tuple[str, ...] = ()) -> str | None:
     """Return the scalar under a key, or `None` if the key is missing."""
-    return word_at(table, key, problems, among) if table.get(key) is not None else None
+    return word_at(table, key, problems, choices) if table.get(key) is not None else None

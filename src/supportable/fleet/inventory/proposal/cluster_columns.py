@@ -24,9 +24,9 @@ Group = dict[str | None, object]
 
 
 def rejected_cluster_columns(
-    roles: Mapping[str, Sequence[str]], rows: Sequence[Row], systems: Sequence[object], headers: Sequence[str]
+    roles: Mapping[str, Sequence[str]], rows: Sequence[Row], os_releases: Sequence[object], headers: Sequence[str]
 ) -> dict[str, str]:
-    """Return the columns that do not identify failover clusters, with reasons. `systems` holds each row's release or `None`."""
+    """Return the columns that do not identify failover clusters, with reasons. `os_releases` holds each row's release or `None`."""
     machines = [name for name in roles.get("machine", ()) if name not in roles.get("cluster", ())]
     if not machines or not roles.get("cluster"):
         return {}
@@ -35,7 +35,7 @@ def rejected_cluster_columns(
     sampled_columns = rows[0] if rows else {}
     host_clusters = [name for name in possible_host_clusters(headers) if name in sampled_columns]
     candidates = roles["cluster"]
-    groups_by_column = {column: _group_machines(column, machines[0], owners, rows, systems) for column in (*candidates, *host_clusters)}
+    groups_by_column = {column: _group_machines(column, machines[0], owners, rows, os_releases) for column in (*candidates, *host_clusters)}
     unrelated_groupings = [
         _list_members(groups)
         for column, groups in groups_by_column.items()
@@ -89,10 +89,10 @@ def _says_only_cluster(header: str) -> bool:
     return forms[-1] in ("cluster", "clusters") or forms[0] == "clusterid"
 
 
-def _group_machines(column: str, machine: str, owners: Sequence[str], rows: Sequence[Row], systems: Sequence[object]) -> list[Group]:
+def _group_machines(column: str, machine: str, owners: Sequence[str], rows: Sequence[Row], os_releases: Sequence[object]) -> list[Group]:
     """Group the machines by their cell in `column`. Equal cells of different owners form different groups."""
     groups: dict[tuple[str | None, ...], Group] = {}
-    for row, system in zip(rows, systems, strict=True):
+    for row, system in zip(rows, os_releases, strict=True):
         if names_cluster(row[column]):
             groups.setdefault((row[column], *(row[name] for name in owners)), {})[row[machine]] = system
     return list(groups.values())

@@ -5,7 +5,7 @@
 - `profiles`: the columns, each with its most frequent values and their row counts.
 - `roles`: the columns by what they seem to hold, such as `{"system": ["OS"]}`. `system` is the operating system, `product` the
   application, `service` the cluster software and `platform` the hypervisor.
-- `readings`: for each of these four roles, the column that was chosen, and how to read it.
+- `strategies`: for each of these four roles, the column that was chosen, and how to read it.
 - `row_kind`: `node` or `deployment`. If a row is a whole deployment, a column about nodes needs `item: all`, for all its nodes.
 
 These functions avoid mapping two columns to one fact, because any disagreement would make it unknown.
@@ -32,7 +32,7 @@ from supportable.fleet.inventory.mapping.model import Column, is_name_of_item, l
 UnrecognisedTexts = tuple[tuple[str, int], ...]
 EMPTY = re.compile(r"(?i)((null|n/a|-) ?)+")
 """A cell that stands for an empty one, also if it was joined from several: `NULL NULL`."""
-_WITH_ROLES = ("nodes.os.release", "workload.product", "workload.release", "cluster.name", "cluster.service")
+_FIELDS_WITH_ROLES = ("nodes.os.release", "workload.product", "workload.release", "cluster.name", "cluster.service")
 _NOT_COUNTED = "-1"
 _PREFIXES = {"system": "nodes.os", "product": "workload"}
 
@@ -46,22 +46,22 @@ class Line(NamedTuple):
     comment: str = ""
 
 
-def lines_of_readings(readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]], row_kind: str) -> dict[str, Line]:
+def lines_of_readings(strategies: Mapping[str, Reading], roles: Mapping[str, Sequence[str]], row_kind: str) -> dict[str, Line]:
     """Return the lines of the system, the cluster software, the application and the hypervisor."""
     lines = {}
-    for role, reading in readings.items():
-        table, unrecognised = TABLES[role], reading.unrecognised
-        settings = {word: key_text(other) for word, other in reading.more.items()}
-        if reading.minor is not None:
-            settings["with"] = f"[{settings['with']}, {key_text(reading.minor)}]"
+    for role, strategy in strategies.items():
+        table, unrecognised = TABLES[role], strategy.unrecognised
+        settings = {word: key_text(other) for word, other in strategy.more.items()}
+        if strategy.minor is not None:
+            settings["with"] = f"[{settings['with']}, {key_text(strategy.minor)}]"
         options = "".join(f", {word}: {other}" for word, other in settings.items())
-        comment = f"read as releases of {reading.more['of']}" if "of" in reading.more else ""
-        if reading.is_installed:
+        comment = f"read as releases of {strategy.more['of']}" if "of" in strategy.more else ""
+        if strategy.is_installed:
             options += ", installed: true"
             comment = "programs without end dates are only counted"
-        if reading.also:
-            options += f", also: [{', '.join(reading.also)}]"
-        if reading.column in (*roles.get("hardware", ()), *roles.get("notes", ())):
+        if strategy.also:
+            options += f", also: [{', '.join(strategy.also)}]"
+        if strategy.column in (*roles.get("hardware", ()), *roles.get("notes", ())):
             options += ", others: ignored"
             unrecognised = ()
         # A dash for the cluster software may mean that there is none. As `unknown`, a default for the fleet would fill it in.
@@ -69,13 +69,13 @@ def lines_of_readings(readings: Mapping[str, Reading], roles: Mapping[str, Seque
             options += _write_unknown_option(unrecognised)
         if row_kind == "deployment" and listing_of(table_of(role).fields[0]):
             options += ", item: all"
-        lines[reading.column] = Line(f"{{names: {table}{options}}}", table, unrecognised, comment)
+        lines[strategy.column] = Line(f"{{names: {table}{options}}}", table, unrecognised, comment)
     return lines
 
 
-def line_of_extra(role: str, reading: Reading, row_kind: str) -> Line:
+def line_of_extra(role: str, strategy: Reading, row_kind: str) -> Line:
     """Return the line for a further column of systems or applications."""
-    options = "".join(f", {word}: {key_text(other)}" for word, other in reading.more.items())
+    options = "".join(f", {word}: {key_text(other)}" for word, other in strategy.more.items())
     options += ", item: all" if row_kind == "deployment" and role == "system" else ""
     return Line(f"{{names: {TABLES[role]}{options}, extra: true}}", comment="only cells that name a release are read")
 
@@ -96,7 +96,7 @@ def lines_of_host_versions(profiles: Sequence[ColumnProfile], row_kind: str) -> 
 
 def is_field_name(header: str) -> bool:
     """Whether a header is the full name of a field that needs no name table, so that nothing has to be guessed."""
-    return header in FIELDS and header not in _WITH_ROLES and listing_of(header) in (None, "nodes")
+    return header in FIELDS and header not in _FIELDS_WITH_ROLES and listing_of(header) in (None, "nodes")
 
 
 def lines_of_fields(profiles: Sequence[ColumnProfile], row_kind: str) -> dict[str, Line]:
@@ -171,7 +171,7 @@ def _read_truths(column: str, rows: Sequence[Row]) -> dict[str, bool]:
 
 
 def with_attributes(
-    others: Mapping[str, Proposal], profiles: Sequence[ColumnProfile], readings: Mapping[str, Reading], roles: Mapping[str, Sequence[str]]
+    others: Mapping[str, Proposal], profiles: Sequence[ColumnProfile], strategies: Mapping[str, Reading], roles: Mapping[str, Sequence[str]]
 ) -> dict[str, Proposal]:
     """Return `others`, the field proposed for each column, with those for service packs, updates and editions added.
 
@@ -179,15 +179,15 @@ def with_attributes(
     """
     proposals = dict(others)
     headers = [profile.name for profile in profiles]
-    chosen = {role: [readings[role].column] for role in WITH_RELEASES if role in readings}
+    columns_by_role = {role: [strategies[role].column] for role in WITH_RELEASES if role in strategies}
     for profile in profiles:
         is_about_one_item = profile.name in others and others[profile.name].item is not None
         if is_about_one_item or profile.name in roles.get("system pack", ()):
             continue
         for attribute in ("service_pack", "cumulative_update", "edition"):
             subject = subject_of(profile.name.rpartition(" - ")[2], attribute)
-            role = owner_of(profile.name, subject, chosen, headers) if subject is not None else None
-            field = f"{_PREFIXES[role]}.{attribute}" if role in chosen else ""
+            role = owner_of(profile.name, subject, columns_by_role, headers) if subject is not None else None
+            field = f"{_PREFIXES[role]}.{attribute}" if role in columns_by_role else ""
             if field in FIELDS:
                 proposals[profile.name] = try_field(profile, field)
                 if proposals[profile.name].share < ENOUGH:
@@ -200,15 +200,15 @@ def lines_of_others(
 ) -> dict[str, Line]:
     """Return the lines for the remaining columns, based on their names and values. No field is mapped twice."""
     new_lines: dict[str, Line] = {}
-    used: set[tuple[str | None, int | None]] = {(line.table or line.target, None) for line in lines.values()}
-    used |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.target)}
+    used_targets: set[tuple[str | None, int | None]] = {(line.table or line.target, None) for line in lines.values()}
+    used_targets |= {(field, None) for line in lines.values() for field in re.findall(r"field: ([\w.]+)", line.target)}
     for profile in profiles:
         proposal = others.get(profile.name)
         if proposal is None or not proposal.is_certain:
             continue
         target = (proposal.table or proposal.field, proposal.item)
-        if target not in used and _can_be_mapped(proposal, row_kind):
-            used.add(target)
+        if target not in used_targets and _can_be_mapped(proposal, row_kind):
+            used_targets.add(target)
             new_lines[profile.name] = _line_of_proposal(profile, proposal, row_kind)
     return new_lines
 

@@ -95,16 +95,16 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, hos
     """
     named_after_fields = [profile for profile in profiles if is_field_name(profile.name)]
     draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], rows)
-    key, roles, readings, lines = draft.key, draft.roles, draft.readings, draft.lines
+    key, roles, strategies, lines = draft.key, draft.roles, draft.readings, draft.lines
     # The columns that the layout has chosen, and those whose header is the name of a field.
     if key.machine:
         lines[key.machine] = Line("nodes.name")
-    lines.update(lines_of_readings(readings, roles, key.rows))
+    lines.update(lines_of_readings(strategies, roles, key.rows))
     lines.update(lines_of_fields(named_after_fields, key.rows))
     # Columns that are recognised one by one: yes or no, extended support, and then any other field.
-    lines.update(lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in readings))
-    lines.update(lines_of_purchases(draft.free, readings, key.rows))
-    others = with_attributes(draft.others, draft.profiles, readings, roles)
+    lines.update(lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in strategies))
+    lines.update(lines_of_purchases(draft.free, strategies, key.rows))
+    others = with_attributes(draft.others, draft.profiles, strategies, roles)
     lines.update(lines_of_others(draft.free, others, lines, key.rows))
 
     has_cluster_name = any("cluster.name" in line.target for line in lines.values())
@@ -121,13 +121,13 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[Row], *, hos
         # The other columns of a hypervisor's export describe the hosts.
         of_guests = {name for role in (*RELEASES, "notes") for name in roles.get(role, ())}
         unused = [profile for profile in unused if profile.name in of_guests]
-    for role, reading in extra_readings(unused, roles, rows):
-        if role == "product" and reading.column in roles.get(role, ()) and "of" not in reading.more:
+    for role, strategy in extra_readings(unused, roles, rows):
+        if role == "product" and strategy.column in roles.get(role, ()) and "of" not in strategy.more:
             # All columns of applications are one list.
-            lines.update(lines_of_readings({role: reading}, roles, key.rows))
+            lines.update(lines_of_readings({role: strategy}, roles, key.rows))
         else:
-            lines[reading.column] = line_of_extra(role, reading, key.rows)
-        draft.taken.update(reading.columns)
+            lines[strategy.column] = line_of_extra(role, strategy, key.rows)
+        draft.taken.update(strategy.columns)
     # As a last resort, a column such as `SQL installed` shows the application without its release.
     has_application = any(TABLES["product"] in line.target or "workload." in line.target for line in lines.values())
     if not has_application:
@@ -144,35 +144,48 @@ def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[Row]) -> Mappin
         # The publisher `VMware, Inc.` of a program is not the hypervisor.
         if not profile.describes_programs and (proposal := proposal_of(profile)):
             proposals[profile.name] = proposal
-    roles, others, spread = _detect_numbered_nodes(roles_from_profiles(profiles), proposals)
-    readings = best_readings(roles, rows, headers)
+    roles, others, has_node_columns = _detect_numbered_nodes(roles_from_profiles(profiles), proposals)
+    strategies = best_readings(roles, rows, headers)
     if installed := _find_installed_column(profiles, roles):
         versions = roles.get("product version", ())[:1]
-        readings["product"] = Reading(installed, {"with": versions[0]} if versions else {}, is_installed=True)
-    software_columns = {column for reading in readings.values() for column in reading.columns}
+        strategies["product"] = Reading(installed, {"with": versions[0]} if versions else {}, is_installed=True)
+    software_columns = {column for strategy in strategies.values() for column in strategy.columns}
 
     # The software was chosen first, because a `Cluster` with unrelated operating systems is no failover cluster, and so no key.
-    doubted = rejected_cluster_columns(roles, rows, _list_releases("system", readings, rows), headers)
-    roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in doubted]
+    rejected_clusters = rejected_cluster_columns(roles, rows, _list_releases("system", strategies, rows), headers)
+    roles["cluster"] = [column for column in roles.get("cluster", ()) if column not in rejected_clusters]
     key = proposed_key(roles, rows)
     if key is None:
         fullest = max((profile.filled for profile in profiles), default=0)
         key_candidates = [profile for profile in profiles if profile.name not in software_columns]
-        key = _key_from_profiles(key_candidates, roles, others, spread, fullest)
-    if spread:
+        key = _key_from_profiles(key_candidates, roles, others, has_node_columns, fullest)
+    if has_node_columns:
         key = key._replace(rows="deployment")
 
     instance = []
     if not installed:
-        instance = _choose_instance_columns(key, roles, readings, rows, _list_releases("product", readings, rows))
+        instance = _choose_instance_columns(key, roles, strategies, rows, _list_releases("product", strategies, rows))
     labels = _choose_labels(roles, key, rows)
     node_count = next((column for column in roles.get("count", ()) if _holds_integers(column, profiles)), None)
     # In `Node 1, Node 2, OS`, the first column is the key. It stays free, because it also names a node.
-    node_names = {name for name, proposal in others.items() if spread and proposal.field == NODE_NAME}
-    taken = {*key.key, *labels, *instance, *software_columns, *doubted} - node_names
+    node_names = {name for name, proposal in others.items() if has_node_columns and proposal.field == NODE_NAME}
+    used_columns = {*key.key, *labels, *instance, *software_columns, *rejected_clusters} - node_names
     if node_count is not None:
-        taken.add(node_count)
-    return MappingDraft(profiles, roles, readings, others, spread, key, doubted, instance, labels, node_count, lines={}, taken=taken)
+        used_columns.add(node_count)
+    return MappingDraft(
+        profiles,
+        roles,
+        strategies,
+        others,
+        has_node_columns,
+        key,
+        rejected_clusters,
+        instance,
+        labels,
+        node_count,
+        lines={},
+        taken=used_columns,
+    )
 
 
 def _find_installed_column(profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> str | None:
@@ -220,21 +233,21 @@ def _detect_numbered_nodes(
     return roles, others | unnumbered, False
 
 
-def _list_releases(role: str, readings: Mapping[str, Reading], rows: Sequence[Row]) -> list[object]:
+def _list_releases(role: str, strategies: Mapping[str, Reading], rows: Sequence[Row]) -> list[object]:
     """Return the release of the system, or of the product, that each row gives."""
-    if role not in readings:
+    if role not in strategies:
         return [None] * len(rows)
-    texts = [readings[role].text(row) for row in rows]
+    texts = [strategies[role].text(row) for row in rows]
     frequent = Counter(filter(None, texts)).most_common(NAMES_LISTED)
     releases = {text: facts_in(role, text).get(RELEASES[role]) for text, _ in frequent}
     return [releases.get(text or "") for text in texts]
 
 
 def _choose_instance_columns(
-    key: KeyProposal, roles: Mapping[str, Sequence[str]], readings: Mapping[str, Reading], rows: Sequence[Row], releases: Sequence[object]
+    key: KeyProposal, roles: Mapping[str, Sequence[str]], strategies: Mapping[str, Reading], rows: Sequence[Row], releases: Sequence[object]
 ) -> list[str]:
     """Return the columns that distinguish instances: their name, or the product if one machine has several releases."""
-    if key.machine is None or key.rows != "node" or "product" not in readings:
+    if key.machine is None or key.rows != "node" or "product" not in strategies:
         return []
     if roles.get("instance"):
         return list(roles["instance"][:1])  # A header such as `SQL Instance`.
@@ -248,7 +261,7 @@ def _choose_instance_columns(
     releases_per_machine = Counter(machine for machine, _ in installed)
     if max(releases_per_machine.values(), default=0) < 2 or max(rows_per_machine.values()) > _INSTANCES_AT_MOST:
         return []
-    return readings["product"].columns
+    return strategies["product"].columns
 
 
 def _write_cluster_name_line(column: str, rows: Sequence[Row]) -> Line:
@@ -260,7 +273,11 @@ def _write_cluster_name_line(column: str, rows: Sequence[Row]) -> Line:
 
 
 def _key_from_profiles(
-    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], others: Mapping[str, Proposal], spread: bool, fullest: int
+    profiles: Sequence[ColumnProfile],
+    roles: Mapping[str, Sequence[str]],
+    others: Mapping[str, Proposal],
+    has_node_columns: bool,
+    fullest: int,
 ) -> KeyProposal:
     """Choose a key where the headers gave none: a cluster column, else one with unique values, else one of machine names.
 
@@ -281,14 +298,14 @@ def _key_from_profiles(
 
     # What remains is whether a row is one machine or a whole deployment.
     has_facts = any(proposal.is_certain for name, proposal in others.items() if name != key)
-    shows_grouping = cluster_columns or machine_columns or spread
+    shows_grouping = cluster_columns or machine_columns or has_node_columns
     rows_may_be_machines = roles.get("system") or roles.get("product") or not has_facts
     if rows_may_be_machines and not shows_grouping:
         # `Thing, OS`: the unique cells of `Thing` are taken for the names of machines.
         return KeyProposal("node", (key,), key, "no cluster column found: each row is checked on its own")
     profile = usable[key]
     why = "one row per deployment" if profile.different == profile.filled else f"{profile.different} deployments in {profile.filled} rows"
-    if machine_columns and not spread:
+    if machine_columns and not has_node_columns:
         return KeyProposal("node", (key,), machine_columns[0], why)
     # `Thing, Node 1, Node 2`, or `Thing, Quorum`, where no column has an operating system or an application.
     return KeyProposal("deployment", (key,), machine=None, why=why)

@@ -18,7 +18,7 @@ from supportable.fleet.inventory.columns.shown_cells import show_cell
 from supportable.fleet.inventory.mapping.known_exports import desktop_named, known_exports
 from supportable.pages.numbers import many
 
-_Words = Mapping[str, Mapping[str, int]]
+_ExcludedValues = Mapping[str, Mapping[str, int]]
 """For each column, the values that exclude a row, with their row counts."""
 
 
@@ -38,7 +38,9 @@ def left_out_lines(
 
     lines = []
     offered = {"retired machines": retired, "desktops": desktops}
-    offers = [f"{_describe_row_count(words)} of {what}" for what, words in offered.items() if any(words.values())]
+    offers = [
+        f"{_describe_row_count(values_by_column)} of {what}" for what, values_by_column in offered.items() if any(values_by_column.values())
+    ]
     if offers:
         lines.append(f"# leave_out: {spell_leave_out({**templates, **retired, **desktops})}   # {'; '.join(offers)}")
     if any(templates.values()):
@@ -52,12 +54,13 @@ def means_retired(status: str) -> bool:
     return joined(status) in map(joined, known_exports()["retired"])
 
 
-def _describe_row_count(words: _Words) -> str:
+def _describe_row_count(values_by_column: _ExcludedValues) -> str:
     """Say how many rows are excluded. Several columns may exclude the same row, so then only the least number is known."""
-    counts = [sum(text_counts.values()) for text_counts in words.values() if text_counts]
+    counts = [sum(text_counts.values()) for text_counts in values_by_column.values() if text_counts]
     return many(max(counts), "row") + (" or more" if len(counts) > 1 else "")
 
 
-def spell_leave_out(words: _Words) -> str:
-    """Return the value of `leave_out` as YAML."""
-    return "{" + ", ".join(f"{key_text(name)}: [{', '.join(map(quoted, texts))}]" for name, texts in words.items() if texts) + "}"
+def spell_leave_out(values_by_column: _ExcludedValues) -> str:
+    return (
+        "{" + ", ".join(f"{key_text(name)}: [{', '.join(map(quoted, texts))}]" for name, texts in values_by_column.items() if texts) + "}"
+    )

@@ -40,20 +40,20 @@ _OTHER_APPLICATIONS = (
 
 def write_names_block(draft: MappingDraft, rows: Sequence[Row], show: Show) -> list[str]:
     """Return the block `names`, with the unrecognised texts for the user to fill in; an empty entry stays unknown."""
-    suggested = {TABLES["system"]: _suggest_systems(draft, rows)}
+    suggestions = {TABLES["system"]: _suggest_systems(draft, rows)}
     block: list[str] = []
-    hidden = 0
+    hidden_count = 0
     for table, texts in _unrecognised_by_table(draft.lines.values()).items():
-        listed_texts = [(text, count) for text, count in texts.values() if text in suggested.get(table, ()) or is_shown(show(text))]
-        hidden += len(texts) - len(listed_texts)
+        listed_texts = [(text, count) for text, count in texts.values() if text in suggestions.get(table, ()) or is_shown(show(text))]
+        hidden_count += len(texts) - len(listed_texts)
         if not listed_texts:
             continue
         block.append(f"  {table}:   # such as `{_EXAMPLES.get(table, 'other')}`")
         if table == "products":
             block.append(_OTHER_APPLICATIONS)
         for text, count in listed_texts[:NAMES_LISTED]:
-            if text in suggested.get(table, ()):
-                meaning, why = suggested[table][text]
+            if text in suggestions.get(table, ()):
+                meaning, why = suggestions[table][text]
                 block.append(f"    {quoted(text)}: {meaning}   # {many(count, 'row')}; {why}")
             else:
                 block.append(f"    {quoted(text)}:   # {many(count, 'row')}")
@@ -61,8 +61,10 @@ def write_names_block(draft: MappingDraft, rows: Sequence[Row], show: Show) -> l
             block.append(f"    # and {len(listed_texts) - NAMES_LISTED} more, which `fleet check` lists")
     if block:
         block.insert(0, "names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown")
-    if hidden:
-        block.append(f"# Not shown, in case of passwords: {many(hidden, 'unrecognised value')}. `fleet check --full` gives the lines.")
+    if hidden_count:
+        block.append(
+            f"# Not shown, in case of passwords: {many(hidden_count, 'unrecognised value')}. `fleet check --full` gives the lines."
+        )
     return block
 
 
@@ -88,11 +90,11 @@ def _suggest_systems(draft: MappingDraft, rows: Sequence[Row]) -> dict[str, tupl
         return {}
     texts = draft.readings["system"].count_texts(rows)
     servers = server_releases(text for text, _ in texts.most_common(NAMES_LISTED))
-    suggested = {text: (release, "no row names a desktop, so is this a server?") for text, release in servers.items()}
+    suggestions = {text: (release, "no row names a desktop, so is this a server?") for text, release in servers.items()}
     if lists_guests(draft.headers):
-        return suggested
+        return suggestions
     for text, _ in draft.readings["system"].unrecognised:
         if host := read_host(text):
             pairs = ", ".join(f"{field}: {json.dumps(value)}" for field, value in host.items())
-            suggested[text] = (f"{{{pairs}}}", "a host")
-    return suggested
+            suggestions[text] = (f"{{{pairs}}}", "a host")
+    return suggestions

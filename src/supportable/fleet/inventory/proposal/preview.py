@@ -40,10 +40,10 @@ def cluster_previews(inventory: Inventory, proposed: str) -> list[dict[str, Any]
         for row in rows:
             row[column] = hidden_names[column].get(row[column] or "", row[column])
     # With `without_key: above`, the key's own cells do not show the clusters.
-    hidden = mapping.key if mapping.without_key == "above" else None
+    skipped_key = mapping.key if mapping.without_key == "above" else None
     previews = []
     for key in dict.fromkeys([mapping.key, *((name,) for name in columns)]):
-        if not key or key == hidden or mapping.machine in key:
+        if not key or key == skipped_key or mapping.machine in key:
             continue
         if preview := _preview(key, mapping.machine, rows):
             previews.append(preview)

@@ -59,7 +59,7 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
         names = [name for name in source.columns() if name in types]
         if not names:
             continue
-        seen = 0
+        source_rows = 0
         for batch in source.batches(names, {}, Tally()):
             for name, column in zip(names, batch.columns, strict=True):
                 try:
@@ -71,10 +71,10 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
                 filled[name] += len(texts) - texts.null_count
                 if len(value_counts[name]) < _DIFFERENT_AT_MOST:
                     value_counts[name].update(count_texts(texts))
-            seen += batch.num_rows
-            if seen >= rows_per_file:
+            source_rows += batch.num_rows
+            if source_rows >= rows_per_file:
                 break
-        rows += seen
+        rows += source_rows
     profiles = []
     for name, kind in types.items():
         by_frequency = sorted(value_counts[name].items(), key=lambda entry: (-entry[1], entry[0]))
@@ -150,26 +150,26 @@ def machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     profiles = profile_columns(inventory)
     roles = roles_from_profiles(profiles)
     rows = _sample_rows(inventory, profiles, roles)
-    distinct = rows
+    distinct_rows = rows
     if roles.get("machine"):
         # A sheet of disks or network cards has several rows for a machine. Its instances and applications each count.
         columns = [column for role in ("machine", "instance", "product") for column in roles.get(role, ())]
-        distinct = list({tuple(row[column] for column in columns): row for row in rows}.values())
-    readings = best_readings(roles, distinct, [profile.name for profile in profiles])
-    return max((reading.releases for reading in readings.values()), default=0), len(rows) - len(distinct)
+        distinct_rows = list({tuple(row[column] for column in columns): row for row in rows}.values())
+    strategies = best_readings(roles, distinct_rows, [profile.name for profile in profiles])
+    return max((strategy.releases for strategy in strategies.values()), default=0), len(rows) - len(distinct_rows)
 
 
 def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> Sequence[Row]:
     """Return the first rows of the columns that may have a role or hold versions."""
-    wanted = [column for columns in roles.values() for column in columns]
+    column_names = [column for columns in roles.values() for column in columns]
     filled = [profile.name for profile in profiles if profile.values]
-    wanted += version_columns(filled)
+    column_names += version_columns(filled)
     if roles.get("machine") == roles.get("program"):
-        wanted += filled  # The machines may stand under a header that is not known.
+        column_names += filled  # The machines may stand under a header that is not known.
     for major, minor in major_and_minor_columns(filled):
-        wanted += [major, minor]
-    wanted += possible_host_clusters([profile.name for profile in profiles])
-    return rows_of(inventory, list(dict.fromkeys(wanted)))
+        column_names += [major, minor]
+    column_names += possible_host_clusters([profile.name for profile in profiles])
+    return rows_of(inventory, list(dict.fromkeys(column_names)))
 
 
 def _find_hosts_sheet(inventory: Inventory) -> tuple[Join, str] | None:

@@ -30,12 +30,12 @@ def describe_proposal(mapping: InventoryMapping, inventory: Inventory) -> tuple[
     """Return how the columns were read, and how to save and correct that."""
     columns = [column for column in mapping.columns if column.name not in (*mapping.key, ROW_NUMBER)]
     columns.sort(key=lambda column: column.main_field not in _MAIN_FIELDS)
-    readings = list(dict.fromkeys(f"{_list_headers(column)} as {_describe_subject(column, columns)}" for column in columns))
-    parts = [_describe_key(mapping), *readings[:_SHOWN]]
-    if len(readings) > _SHOWN:
-        parts.append(f"and {len(readings) - _SHOWN} more")
-    read = mapping.columns_read()
-    unused = [f"`{name}`" for name in inventory.columns() if name not in read]
+    descriptions = list(dict.fromkeys(f"{_list_headers(column)} as {_describe_subject(column, columns)}" for column in columns))
+    parts = [_describe_key(mapping), *descriptions[:_SHOWN]]
+    if len(descriptions) > _SHOWN:
+        parts.append(f"and {len(descriptions) - _SHOWN} more")
+    columns_read = mapping.columns_read()
+    unused = [f"`{name}`" for name in inventory.columns() if name not in columns_read]
     rest = f"; not used: {joined(shortened(unused, _SHOWN, spare=1))}" if unused else ""
     sheet = f"sheet `{mapping.sheet}`: " if mapping.sheet else ""
     # The address of a database may contain a password, so an inventory does not keep it.
@@ -64,7 +64,6 @@ def _list_headers(column: Column) -> str:
 
 
 def _describe_subject(column: Column, columns: Sequence[Column]) -> str:
-    """Return what a column is read as."""
     if column.main_field in _PURCHASES:
         fields = [other.main_field for other in columns if other.name == column.name]
         products = [_PURCHASES[field] for field in fields if field in _PURCHASES]

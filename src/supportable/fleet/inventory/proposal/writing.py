@@ -39,12 +39,12 @@ _WITHOUT_KEY_COMMENTS = {
     "alone": "a machine without a cluster is checked on its own; or `left-out`; or `above`, to use the cluster in the row above",
     "above": "a machine without a cluster belongs to the cluster in the row above; or `alone`, or `left-out`",
 }
-_BOUGHT = "Was extended support bought for systems or applications past end of support (`none`, ESU, ELS, LTSS)?"
+_PURCHASE_QUESTION = "Was extended support bought for systems or applications past end of support (`none`, ESU, ELS, LTSS)?"
 _FLEET_QUESTIONS = {
     "cluster.service": ("WSFC", "Do all clusters run the same cluster software (WSFC, Pacemaker, VCS)?"),
     "nodes.hypervisor": ("VMware", "Do all virtual machines run on one hypervisor (VMware, Hyper-V, KVM)?"),
-    "nodes.os.extended_support": ("none", _BOUGHT),
-    "workload.extended_support": ("none", _BOUGHT),
+    "nodes.os.extended_support": ("none", _PURCHASE_QUESTION),
+    "workload.extended_support": ("none", _PURCHASE_QUESTION),
 }
 """Facts that are often the same for a whole fleet, each with the suggested value and the question."""
 _DAY = re.compile(r"(\d\d?)([-./])(\d\d?)\2\d\d")  # `31.01.2026` or `1/2/26`
@@ -63,8 +63,8 @@ def proposed_mapping(
     What may be shown of a cell depends on what its row gives. So `choose_shown` is first given the mapping without any such cells.
     """
     draft = draft_mapping(profiles, rows, host_version=hosts[1] if hosts else None)
-    looked_at = max((profile.rows for profile in profiles), default=0)
-    text = [f"# Generated from {many(looked_at, 'row')}. Commented-out lines are suggestions: remove the `#` to enable one."]
+    rows_sampled = max((profile.rows for profile in profiles), default=0)
+    text = [f"# Generated from {many(rows_sampled, 'row')}. Commented-out lines are suggestions: remove the `#` to enable one."]
     text.append(f"mapping: {key_text(name)}")
     if sheet is not None:
         text.append(f"sheet: {key_text(sheet)}")
@@ -99,8 +99,8 @@ def _layout_lines(draft: MappingDraft, join: Join | None) -> Iterator[str]:
     if draft.instance:
         yield f"instance: {keys_text(draft.instance)}   # each instance is checked separately"
     if join is not None:
-        written = f"sheet: {key_text(join.sheet)}, column: {key_text(join.column)}, matches: {key_text(join.matches)}"
-        yield f"join: {{{written}}}   # each machine is checked with the release of its host"
+        join_options = f"sheet: {key_text(join.sheet)}, column: {key_text(join.column)}, matches: {key_text(join.matches)}"
+        yield f"join: {{{join_options}}}   # each machine is checked with the release of its host"
     if draft.node_count is not None and draft.has_nodes:
         yield f"complete: {{nodes: {{count: {key_text(draft.node_count)}}}}}"
     elif draft.spread or (key.rows == "node" and key.groups_machines):
@@ -116,16 +116,16 @@ def _column_lines(lines: Mapping[str, Line], headers: Sequence[str], show: Show)
     return ["columns:", *entries] if entries else ["columns: {}   # no column was recognised"]
 
 
-def _release_offers(free: Sequence[ColumnProfile], kind: str) -> list[str]:
+def _release_offers(unused_profiles: Sequence[ColumnProfile], kind: str) -> list[str]:
     """If no release was found, suggest the products to which a column's bare versions could belong."""
     offers = []
-    for profile in free:
+    for profile in unused_profiles:
         if not profile.values or not version_columns([profile.name]):
             continue
         for role in RELEASES:
             if subjects := possible_subjects(role, profile):
-                every = ", item: all" if kind == "deployment" and role == "system" else ""
-                offers.append(f"  # {key_text(profile.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{every}}}")
+                item_option = ", item: all" if kind == "deployment" and role == "system" else ""
+                offers.append(f"  # {key_text(profile.name)}: {{names: {TABLES[role]}, of: {key_text(subjects[0])}{item_option}}}")
                 offers[-1] += f"   # are these releases of {' or '.join(subjects)}?"
     return ["  # No release column was found. Which column contains the operating system or the application?", *offers]
 
@@ -167,8 +167,8 @@ def _possible_cluster_columns(draft: MappingDraft) -> list[ColumnProfile]:
 def _inference_lines(draft: MappingDraft, rows: Sequence[Row]) -> Iterator[str]:
     """Have the cluster software inferred for the systems that a column shows to be failover clusters."""
     signs = []
-    naming = [column for column, line in draft.lines.items() if "cluster.name" in line.target]
-    if naming and not may_name_host_clusters(naming[0], draft.key.machine, draft.headers, rows):
+    name_columns = [column for column, line in draft.lines.items() if "cluster.name" in line.target]
+    if name_columns and not may_name_host_clusters(name_columns[0], draft.key.machine, draft.headers, rows):
         signs.append("cluster.name")
     if any(line.table in (TABLES["service"], TABLES["product"]) or TOPOLOGY in line.target for line in draft.lines.values()):
         signs.append(TOPOLOGY)
@@ -191,25 +191,25 @@ def _everywhere_lines(lines: Iterable[Line], hypervisor: str | None, *, lacks_so
     `hypervisor` is known if the inventory was exported from one, and is then stated without asking.
     """
     entries_text = " ".join(line.target for line in lines)
-    wanted = {
+    is_wanted = {
         "cluster.service": lacks_software,
         "nodes.hypervisor": "nodes.virtual" in entries_text and "hypervisor" not in entries_text and not hypervisor,
         "nodes.os.extended_support": "operating-systems" in entries_text,
         "workload.extended_support": "products" in entries_text,
     }
-    unmapped = [field for field in wanted if field not in entries_text]
-    questions = {field: _FLEET_QUESTIONS[field] for field in unmapped if wanted[field]}
-    certain = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
+    unmapped = [field for field in is_wanted if field not in entries_text]
+    questions = {field: _FLEET_QUESTIONS[field] for field in unmapped if is_wanted[field]}
+    known_facts = [f"nodes.hypervisor: {hypervisor}"] if hypervisor else []
     # With a hypervisor column, only virtual machines get the default, including those whose host is not listed.
     if hypervisor and "hypervisors" in entries_text:
-        certain.append("nodes.virtual: true")
+        known_facts.append("nodes.virtual: true")
     yaml_lines = list(dict.fromkeys(f"# {question}" for _, question in questions.values()))
     if questions:
-        offered = ", ".join([*certain, *(f"{field}: {value}" for field, (value, _) in questions.items())])
+        offered = ", ".join([*known_facts, *(f"{field}: {value}" for field, (value, _) in questions.items())])
         yaml_lines.append(f"# everywhere: {{{offered}}}   # keep only the facts that apply to the whole fleet")
-    if certain:
+    if known_facts:
         comment = f"this is a {hypervisor} export; delete this line if you enable the one above"
-        yaml_lines.append(f"everywhere: {{{', '.join(certain)}}}   # {comment}")
+        yaml_lines.append(f"everywhere: {{{', '.join(known_facts)}}}   # {comment}")
     return yaml_lines
 
 

@@ -79,7 +79,7 @@ def _list_absent_fields(mapping: InventoryMapping) -> set[str]:
     """Return the fields that a column or `everywhere` can mark as absent."""
     by_columns = {field for column in mapping.all_columns for field in _absent_fields(column)}
     if mapping.rows == "node":
-        by_columns |= {own for field, own in ON_NODE.items() if field in by_columns}
+        by_columns |= {node_field for field, node_field in ON_NODE.items() if field in by_columns}
     return by_columns | {field for field, value in mapping.everywhere.items() if value is ABSENT}
 
 

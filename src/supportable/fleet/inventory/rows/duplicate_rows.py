@@ -44,9 +44,9 @@ def merge_stored_rows(fleet: MappedRows, stored_rows: Any) -> Iterator[Any]:
         query = f'SELECT * FROM shared_rows ORDER BY "{KEY}", row_number() OVER ()'  # noqa: S608
         batches = connection.sql(query).to_arrow_reader(BATCH_ROWS // 8)
         rows = (row for batch in batches for row in batch.to_pylist())
-        merged = (_merge_deployment(fleet, list(of_key)) for _, of_key in groupby(rows, itemgetter(KEY)))
-        while done := list(islice(merged, BATCH_ROWS // 8)):
-            yield pyarrow.RecordBatch.from_pylist(done, fleet.schema)
+        merged = (_merge_deployment(fleet, list(key_rows)) for _, key_rows in groupby(rows, itemgetter(KEY)))
+        while batch_rows := list(islice(merged, BATCH_ROWS // 8)):
+            yield pyarrow.RecordBatch.from_pylist(batch_rows, fleet.schema)
         connection.unregister("shared_rows")
 
 

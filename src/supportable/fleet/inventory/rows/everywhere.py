@@ -28,16 +28,16 @@ class Everywhere:
 
     def __init__(self, mapping: InventoryMapping) -> None:
         self._facts = mapping.everywhere
-        self._marked = list(dict.fromkeys([*self._facts, SERVICE]) if mapping.infer_cluster_software else self._facts)
+        self._marked_fields = list(dict.fromkeys([*self._facts, SERVICE]) if mapping.infer_cluster_software else self._facts)
         self._meanings: dict[object, Any] = {}
 
     def marks(self, listing: str | None) -> list[str]:
         """Return the names of the marker columns for deployments, or for the items of a listing."""
-        return [_name_marker(field) for field in self._marked if listing_of(field) == listing]
+        return [_name_marker(field) for field in self._marked_fields if listing_of(field) == listing]
 
     def markers_for(self, column: Column, array: Any) -> dict[str, Cells]:
         """Return the markers for one column of a batch."""
-        fields = [field for field in column.settable if field in self._marked]
+        fields = [field for field in column.settable if field in self._marked_fields]
         if not fields:
             return {}
         encoded = encoded_column(array)
@@ -46,7 +46,7 @@ class Everywhere:
         markers = {}
         for field in fields:
             flags = ["x" if _mentions(field, meaning, column) else None for meaning in meanings]
-            markers[_name_marker(field)] = Cells(None, pyarrow.array(flags, pyarrow.string()).take(encoded.indices))
+            markers[_name_marker(field)] = Cells(texts=pyarrow.array(flags, pyarrow.string()).take(encoded.indices))
         return markers
 
     def fill(self, columns: dict[str, Any], cells: Mapping[str, Cells], listing: str | None) -> None:
@@ -55,27 +55,27 @@ class Everywhere:
         fields = [field for field in self._facts if listing_of(field) == listing]
         for field in sorted(fields, key=lambda field: (field != VIRTUAL, field)):
             value, mark = self._facts[field], cells.get(_name_marker(field))
-            silent = (columns[field] if mark is None else mark.texts).is_null()
+            is_unstated = (columns[field] if mark is None else mark.texts).is_null()
             if field.startswith(f"{HYPERVISOR}_") and isinstance(self._facts.get(HYPERVISOR), str):
                 # The fleet's version of VMware is not for a machine on another hypervisor.
-                silent = pc.and_(silent, pc.equal(columns[HYPERVISOR], self._facts[HYPERVISOR]).fill_null(False))
+                is_unstated = pc.and_(is_unstated, pc.equal(columns[HYPERVISOR], self._facts[HYPERVISOR]).fill_null(False))
             elif field.startswith(HYPERVISOR) and VIRTUAL in columns:
                 # A hypervisor is only for machines known to be virtual, and "no hypervisor" only for the others.
-                silent = pc.and_(silent, pc.equal(columns[VIRTUAL], value is not ABSENT).fill_null(value is ABSENT))
+                is_unstated = pc.and_(is_unstated, pc.equal(columns[VIRTUAL], value is not ABSENT).fill_null(value is ABSENT))
             elif field == "cluster.service" and "nodes" in columns:
-                silent = pc.and_not(silent, _on_another_system(value, columns["nodes"]))
+                is_unstated = pc.and_not(is_unstated, _runs_on_wrong_os(value, columns["nodes"]))
             if value is ABSENT:
-                columns[absent_column(field)] = pc.or_(columns[absent_column(field)], silent)
+                columns[absent_column(field)] = pc.or_(columns[absent_column(field)], is_unstated)
             else:
-                columns[field] = pc.if_else(silent, pyarrow.scalar(value, columns[field].type), columns[field])
+                columns[field] = pc.if_else(is_unstated, pyarrow.scalar(value, columns[field].type), columns[field])
 
 
 def find_silent_rows(field: str, columns: Mapping[str, Any], cells: Mapping[str, Cells]) -> Any:
     """Return a mask of the rows in which neither the inventory nor `everywhere` says anything about a field that has a marker."""
-    silent = columns[field].is_null()
+    is_unstated = columns[field].is_null()
     if _name_marker(field) in cells:
-        silent = pc.and_(silent, cells[_name_marker(field)].texts.is_null())
-    return pc.and_not(silent, columns[absent_column(field)]) if absent_column(field) in columns else silent
+        is_unstated = pc.and_(is_unstated, cells[_name_marker(field)].texts.is_null())
+    return pc.and_not(is_unstated, columns[absent_column(field)]) if absent_column(field) in columns else is_unstated
 
 
 def _mentions(field: str, meaning: Meaning | None, column: Column) -> bool:
@@ -85,7 +85,7 @@ def _mentions(field: str, meaning: Meaning | None, column: Column) -> bool:
     return field in meaning or (field == HYPERVISOR and meaning.get("nodes.cloud", ABSENT) is not ABSENT)
 
 
-def _on_another_system(service: object, nodes: Any) -> Any:
+def _runs_on_wrong_os(service: object, nodes: Any) -> Any:
     """Return which deployments have a node whose system this cluster software does not run on."""
     is_mismatched = numpy.zeros(len(nodes), bool)
     if service in _ON_WINDOWS and nodes.type.value_type.get_field_index(SYSTEM) >= 0:

@@ -26,8 +26,8 @@ def doubt_foreign_roles(batch: Any, tally: Tally) -> None:
         return
     systems = items.field(SYSTEM)
     keys = batch.column(KEY).take(pc.list_parent_indices(nodes))
-    stated = systems.drop_null().unique().to_pylist()
+    os_releases = systems.drop_null().unique().to_pylist()
     for role, keys_with_role in tally.roles.items():
-        without_role = [system for system in stated if is_foreign_role(role, [system])]
+        without_role = [system for system in os_releases if is_foreign_role(role, [system])]
         on_such_system = keys.filter(is_among(systems, without_role))
         tally.dispute(program_mark(role), keys_with_role.intersection(on_such_system.to_pylist()))

@@ -56,7 +56,6 @@ class IdleHosts:
         return self._mapping._replace(columns=tuple(columns))
 
     def note_guests(self, table: Any, join: Join) -> None:
-        """Remember the hosts of the guests in a batch."""
         hosts = text_column(table.column(join.column)).drop_null().unique().to_pylist()
         self._with_guests.update(host.lower() for host in hosts)
 

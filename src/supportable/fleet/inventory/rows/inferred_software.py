@@ -26,23 +26,23 @@ class SoftwareInference:
         self._signs, self._tally = signs, tally
         self._infer = lru_cache(maxsize=4096)(_infer)
 
-    def fill(self, columns: dict[str, Any], silent: Any) -> None:
-        """Put the software into the columns of a batch. `silent` marks the rows in which the inventory says nothing about it."""
+    def fill(self, columns: dict[str, Any], is_unstated: Any) -> None:
+        """Put the software into the columns of a batch. `is_unstated` marks the rows in which the inventory says nothing about it."""
         signs = [columns[field].is_valid() for field in self._signs if field in columns]
         if not signs or NODES not in columns or columns[NODES].type.value_type.get_field_index(SYSTEM) < 0:
             return
-        lacking = pc.and_(reduce(pc.or_, signs), silent)
-        if not lacking.true_count:
+        needs_software = pc.and_(reduce(pc.or_, signs), is_unstated)
+        if not needs_software.true_count:
             return
-        software = pyarrow.array(self._infer_each(columns, lacking), pyarrow.string())
-        columns[SERVICE] = pc.replace_with_mask(columns[SERVICE], lacking, software)
-        self._tally.dispute(INFERRED_MARK, columns[KEY].filter(lacking).filter(software.is_valid()).to_pylist())
+        software = pyarrow.array(self._infer_each(columns, needs_software), pyarrow.string())
+        columns[SERVICE] = pc.replace_with_mask(columns[SERVICE], needs_software, software)
+        self._tally.dispute(INFERRED_MARK, columns[KEY].filter(needs_software).filter(software.is_valid()).to_pylist())
 
-    def _infer_each(self, columns: Mapping[str, Any], chosen: Any) -> Iterator[str | None]:
+    def _infer_each(self, columns: Mapping[str, Any], row_mask: Any) -> Iterator[str | None]:
         names = [name for name in columns if _holds_choices(name)]
-        nodes = columns[NODES].filter(chosen)
+        nodes = columns[NODES].filter(row_mask)
         releases = pyarrow.ListArray.from_arrays(nodes.offsets, nodes.values.field(SYSTEM)).to_pylist()
-        own_cells = [columns[name].filter(chosen).to_pylist() for name in (KEY, *names)]
+        own_cells = [columns[name].filter(row_mask).to_pylist() for name in (KEY, *names)]
         for of_nodes, key, *cells in zip(releases, *own_cells, strict=True):
             yield self._infer(tuple(zip(names, cells, strict=True)), frozenset(of_nodes), self._tally.disputed.get(key, frozenset()))
 

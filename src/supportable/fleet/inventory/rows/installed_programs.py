@@ -45,17 +45,17 @@ def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: 
 
 def _find_dated(column: Column, text: str, version: str | None) -> Program | None:
     """Return the program of a text that ends with this version, if it has end dates."""
-    written = split_version(text, version, column)
+    as_typed = split_version(text, version, column)
     # The mapping may translate the name without its version.
-    own_text = next(filter(column.has_own_meaning, (text, written.name)), None)
-    cell = column.read(own_text or text)
-    if cell.facts == NOTHING or is_client_package(written):
+    mapped_text = next(filter(column.has_own_meaning, (text, as_typed.name)), None)
+    cell = column.read(mapped_text or text)
+    if cell.facts == NOTHING or is_client_package(as_typed):
         return None
     if cell.facts is None or RELEASE not in cell.facts:
-        return written if has_dates(written) and own_text is None else None
+        return as_typed if has_dates(as_typed) and mapped_text is None else None
     if cell.has_unread and not names_release(text, cell.facts[RELEASE]):
         return None  # The `SE` of `Visual J# 2.0 Redistributable - SE` is no Exchange Server SE.
     if cell.facts.items() <= read_application(text).items():
-        return written
+        return as_typed
     # The name is read again without the mapping, so it is spelled out: `SQL Server 2012 Database Engine Services 11.4.7001.0`.
     return write_program(cell.facts, INVENTORY)

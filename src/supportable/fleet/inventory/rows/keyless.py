@@ -30,7 +30,7 @@ class Keyless:
 
     def __init__(self, mapping: InventoryMapping, tally: Tally) -> None:
         self._mapping, self._tally = mapping, tally
-        self._above: dict[tuple[Place, str], str | None] = {}
+        self._last_keys: dict[tuple[Place, str], str | None] = {}
         self._empty_cells = 0
 
     def fill_keys(self, raw: RawBatch) -> Any:
@@ -45,12 +45,12 @@ class Keyless:
         is_count = numpy.zeros(table.num_rows, bool)
         is_count[rows_without_text(table, [self._mapping.machine or ""])] = True  # A number in a row without any text is no machine.
         has_machine = pc.and_not(machines.is_valid(), is_count)
-        written = text_column(table.column(cluster_column))
-        self._note_empty_cells(pc.and_(has_machine, written.is_null()).true_count)
+        cluster_cells = text_column(table.column(cluster_column))
+        self._note_empty_cells(pc.and_(has_machine, cluster_cells.is_null()).true_count)
         for name in self._mapping.key if setting == "above" else ():
             key_part = text_column(table.column(name))
-            filled_down = pc.fill_null_forward(key_part).fill_null(self._above.get((raw.place, name)))
-            self._above[raw.place, name] = filled_down[-1].as_py()
+            filled_down = pc.fill_null_forward(key_part).fill_null(self._last_keys.get((raw.place, name)))
+            self._last_keys[raw.place, name] = filled_down[-1].as_py()
             table = _replace_column(table, name, pc.if_else(has_machine, filled_down, key_part))
         clusters = text_column(table.column(cluster_column))
         for word in self._mapping.no_cluster:

@@ -76,35 +76,37 @@ def _read_spread(fleet: MappedRows, listing: str, raw: RawBatch, count_codes: An
     """
     columns = [column for column in fleet.mapping.columns if column.listing == listing]
     numbers = sorted({column.item for column in columns if column.item})
-    shared = fleet.cells_of([column for column in columns if column.item == EVERY_ITEM], raw.columns, raw.place, keys)
-    # A slot has the cells of one item number, for all rows.
-    filled, slots = [], []
+    shared_cells = fleet.cells_of([column for column in columns if column.item == EVERY_ITEM], raw.columns, raw.place, keys)
+    # Each entry of `item_cells` has the cells of one item number, for all rows.
+    filled, item_cells = [], []
     for number in numbers:
         item_columns = [column for column in columns if column.item == number]
         filled.append(any_filled(raw.columns, [column.name for column in item_columns]))
-        own = fleet.cells_of(item_columns, raw.columns, raw.place, keys)
-        in_both = {field: merged(field, [shared[field], own[field]], fleet.tally, keys) for field in own if field in shared}
-        slots.append(shared | own | in_both)
+        own_cells = fleet.cells_of(item_columns, raw.columns, raw.place, keys)
+        in_both = {
+            field: merged(field, [shared_cells[field], own_cells[field]], fleet.tally, keys) for field in own_cells if field in shared_cells
+        }
+        item_cells.append(shared_cells | own_cells | in_both)
     rows = raw.columns.num_rows
     if numbers:
         exists = numpy.stack(filled, axis=1)
         nameless = ~exists.any(axis=1)
         # A row without numbered items gets one, to hold the cells of `item: all`.
-        exists[:, 0] |= bool(shared) & nameless
-        at_row, at_slot = numpy.nonzero(exists)
-        positions, counts = at_slot * rows + at_row, exists.sum(axis=1)
+        exists[:, 0] |= bool(shared_cells) & nameless
+        at_row, at_item = numpy.nonzero(exists)
+        positions, counts = at_item * rows + at_row, exists.sum(axis=1)
     else:
         counts = numpy.ones(rows, numpy.int64) if count_codes is None else numpy.clip(count_codes - VALUES_FROM, 1, 2 * ITEMS_AT_MOST)
         positions = numpy.repeat(numpy.arange(rows), counts)
-        slots, nameless = [shared], numpy.ones(rows, bool)
+        item_cells, nameless = [shared_cells], numpy.ones(rows, bool)
     fields = (*fleet.mapping.fields_of(listing), *fleet.everywhere.marks(listing))
-    cells = {field: _chain_cells(field, slots, rows).take(positions) for field in fields}
+    cells = {field: _chain_cells(field, item_cells, rows).take(positions) for field in fields}
     return cells, numpy.concatenate([[0], numpy.cumsum(counts)]), nameless
 
 
-def _chain_cells(field: str, slots: Sequence[dict[str, Cells]], rows: int) -> Cells:
+def _chain_cells(field: str, item_cells: Sequence[dict[str, Cells]], rows: int) -> Cells:
     """Return a field's cells for the first item of all rows, then for the second, and so on. An item without the field is unknown."""
-    parts = [slot.get(field) or unknown_cells(field, rows) for slot in slots]
+    parts = [cells_of_item.get(field) or unknown_cells(field, rows) for cells_of_item in item_cells]
     if not stored_as_text(field):
         return Cells(numpy.concatenate([part.codes for part in parts]))
     return Cells(None, pyarrow.concat_arrays([part.texts for part in parts]), numpy.concatenate([part.is_absent for part in parts]))

@@ -64,10 +64,10 @@ class MappedRows:
         self.mapping = mapping = with_whole_lists(self._idle_hosts.extend_mapping())
         inventory.expect_mapping(mapping)
         columns = inventory.all_columns()
-        shown = ShownCells(inventory, mapping)
-        inventory.secret_cells = SecretCells(mapping, shown.hidden_names)
+        shown_cells = ShownCells(inventory, mapping)
+        inventory.secret_cells = SecretCells(mapping, shown_cells.hidden_names)
         self.tally = _start_tally(inventory, mapping, columns)
-        self.tally.show = shown.show
+        self.tally.show = shown_cells.show
         self.programs = ProgramMarks(mapping, self.tally)
         self.codes = {field: FieldCoder(field) for field in (*FIELDS, *topics_in(mapping.fields_of(None))) if not stored_as_text(field)}
         self._translators = {
@@ -75,12 +75,12 @@ class MappedRows:
         }
         if mapping.is_proposed:
             self.tally.proposal = describe_proposal(mapping, inventory)
-        self._managed = ManagedServices(mapping, inventory)
-        sign_columns = [name for _, name, _ in self._managed.signs]
+        self._managed_services = ManagedServices(mapping, inventory)
+        sign_columns = [name for _, name, _ in self._managed_services.signs]
         join_columns = [mapping.join.column] if mapping.join else []
         self.names = list(dict.fromkeys([*mapping.columns_read(), *sign_columns, *join_columns]))
         """The columns that are read from the inventory."""
-        self._cluster_of = ClusterOf(mapping.members, self.tally) if mapping.members is not None else None
+        self._cluster_lookup = ClusterOf(mapping.members, self.tally) if mapping.members is not None else None
         self.spellings = ClusterSpellings(mapping)
         self.retired_rows = RetiredRows(inventory, mapping)
         self.everywhere = Everywhere(mapping)
@@ -171,8 +171,8 @@ class MappedRows:
                 texts = texts.fill_null("-")  # A machine without a customer is checked too.
             parts.append(texts)
         row_keys = parts[0] if len(parts) == 1 else pc.binary_join_element_wise(*parts, "/")
-        if self._cluster_of is not None:
-            row_keys = self._cluster_of.keys(row_keys)
+        if self._cluster_lookup is not None:
+            row_keys = self._cluster_lookup.keys(row_keys)
         if self.mapping.instance:
             row_keys = with_instances(row_keys, [raw.columns.column(name) for name in self.mapping.instance])
         return row_keys
@@ -193,21 +193,21 @@ class MappedRows:
             for field, cells in (translated.cells | self.everywhere.markers_for(column, array)).items():
                 target = implied if field in column.also else by_field
                 target.setdefault(field, []).append(cells)
-            self._record(column, translated, table, keys)
+            self._record_translation(column, translated, table, keys)
             if (configured := configured_only(column, table, translated.cells)) is not None:
                 self.tally.dispute(CONFIGURED_MARK, keys.filter(configured).to_pylist())
         if IS_HOST in by_field and HYPERVISOR in by_field:
             # "Physical" says that a host runs on no hypervisor, and does not deny its own.
             hosts = by_field[IS_HOST][0].codes == self.codes[IS_HOST].code(True)
             by_field[HYPERVISOR] = [only_where(cells, ~(hosts & cells.is_absent)) for cells in by_field[HYPERVISOR]]
-        result = {field: merged(field, many, self.tally, keys) for field, many in by_field.items()}
-        for field, many in implied.items():
-            result[field] = reduce(filled_from, [result[field], *many] if field in result else many)
+        result = {field: merged(field, cell_lists, self.tally, keys) for field, cell_lists in by_field.items()}
+        for field, cell_lists in implied.items():
+            result[field] = reduce(filled_from, [result[field], *cell_lists] if field in result else cell_lists)
         return result
 
     def _complete_cells(self, column: Column, table: Any, keys: Any) -> Any:
         """Return the texts to translate for a column, with what its other columns add, and without the programs of a scanner's list."""
-        array = self._managed.take_out(column, list_exact_texts(column, table), table, keys, self.tally)
+        array = self._managed_services.take_out(column, list_exact_texts(column, table), table, keys, self.tally)
         if column.is_installed:
             return take_installed(column, array, table, keys, marks=self.programs, tally=self.tally)
         return array
@@ -216,13 +216,13 @@ class MappedRows:
         """Record the programs that run beside the application of another column, and empty their cells in `arrays`."""
         is_side = {column.identity: numpy.zeros(len(keys), bool) for column in columns}
         for cell in find_side_cells(columns, [arrays[column.identity] for column in columns]):
-            self._record(cell.column, self._translators[cell.column.identity].translate_side_cell(cell), table, keys)
+            self._record_translation(cell.column, self._translators[cell.column.identity].translate_side_cell(cell), table, keys)
             is_side[cell.column.identity][cell.rows] = True
         for identity, rows in is_side.items():
             if rows.any():
                 arrays[identity] = pc.if_else(rows, None, text_column(arrays[identity]))
 
-    def _record(self, column: Column, translated: Translated, table: Any, keys: Any) -> None:
+    def _record_translation(self, column: Column, translated: Translated, table: Any, keys: Any) -> None:
         """Record the doubts, programs and roles of a column under the keys of their rows."""
         versions = text_column(table.column(column.version_column)) if translated.programs and column.version_column else None
         for names, rows in translated.programs:
@@ -237,7 +237,7 @@ class MappedRows:
         labels = {}
         for label, name in self.mapping.labels:
             texts = text_column(table.column(table.schema.get_field_index(name)))
-            labels[label_column(label)] = Cells(None, pc.if_else(pc.match_substring_regex(texts, _NO_LABEL), None, texts))
+            labels[label_column(label)] = Cells(texts=pc.if_else(pc.match_substring_regex(texts, _NO_LABEL), None, texts))
         return labels
 
     def completeness(self, listing: str, table: Any, place: Place) -> tuple[Any, Any]:
@@ -258,17 +258,15 @@ class MappedRows:
         return flags, None
 
     def _read_completeness_column(self, column: Column, table: Any, place: Place) -> Any:
-        """Return the codes of a column that says whether a list is complete."""
         array = table.column(table.schema.get_field_index(column.name))
         try:
             return Translator(column, self.codes, self.tally).translate(array, place).cells[column.fields[0]].codes
         except InventoryError:
-            what = f"the column `{column.name}` has the type {array.type}, so it cannot indicate whether a list is complete"
-            raise InventoryError(what, place, "map another column in `complete`, or export it as text") from None
+            message = f"the column `{column.name}` has the type {array.type}, so it cannot indicate whether a list is complete"
+            raise InventoryError(message, place, "map another column in `complete`, or export it as text") from None
 
 
 def _index_rows(batches: Iterator[RawBatch]) -> Iterator[RawBatch]:
-    """Add the column `ROW_INDEX`."""
     rows_before: Counter[Place] = Counter()
     for table, place, chosen in batches:
         indices = numpy.arange(rows_before[place], rows_before[place] + table.num_rows)

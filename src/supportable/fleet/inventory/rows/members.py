@@ -42,9 +42,9 @@ class ClusterOf:
                 self._clusters[machine] = None
         # Of `SQL01` and `sql01`, always the same one is used, whatever the order of the rows.
         self._clusters = {machine: name and min(spellings[name]) for machine, name in self._clusters.items()}
-        several = next((names for names in spellings.values() if len(names) > 1), None)
-        if several:
-            tally.note(note_on_spellings(min(several), max(several)))
+        mixed_spellings = next((names for names in spellings.values() if len(names) > 1), None)
+        if mixed_spellings:
+            tally.note(note_on_spellings(min(mixed_spellings), max(mixed_spellings)))
         if len(self._clusters) > _MACHINES_AT_MOST:
             raise InventoryError(f"more than {_MACHINES_AT_MOST} machines", members.place, "join the two files in a database first")
 
@@ -64,16 +64,16 @@ class ClusterOf:
         return item_key("nodes", self._namesakes.mark(machine))
 
     def _read_pairs(self) -> Iterator[tuple[str, str]]:
-        read = Tally()
+        file_tally = Tally()
         with open_inventory(str(Path(self._members.place.file).parent / self._members.file)) as inventory:
             names = [self._members.node, self._members.cluster]
             for source in inventory.sources:
                 source.expect_columns(names, names)
-            for batch in inventory.batches(names, {}, read):
+            for batch in inventory.batches(names, {}, file_tally):
                 machines, clusters = (text_column(column).to_pylist() for column in batch.columns.columns)
                 for machine, cluster in zip(machines, clusters, strict=True):
                     if machine and cluster and not re.match(NO_CLUSTER, cluster):
                         yield machine, cluster
-        if read.lost:
+        if file_tally.lost:
             self._tally.lost = True
-            self._tally.note(f"{self._members.file}: {many(read.skipped_by_reason.total(), 'row')} could not be read")
+            self._tally.note(f"{self._members.file}: {many(file_tally.skipped_by_reason.total(), 'row')} could not be read")

@@ -1,6 +1,6 @@
 """Find the releases that one cell of an inventory mentions, such as `MySQL 8.0` in `MySQL 8.0 for the shop`, also inside JSON.
 
-`release_search.py` chooses the cells. A `Found` has the words of one mention, and the releases that they can mean.
+`release_search.py` chooses the cells. A `NamedRelease` has the words of one mention, and the releases that they can mean.
 """
 
 from __future__ import annotations
@@ -36,15 +36,15 @@ def search_cell(text: str) -> list[Found]:
     if text.startswith(("[", "{")):
         with suppress(ValueError, RecursionError):  # `[prod] MySQL 5.7` is no JSON.
             texts = list(_list_texts(json.loads(text, parse_float=str)))
-    named = [found for part in texts for found in list_running(redact_with_accounts(part))]
-    return [found for found in named if not is_about_other_thing(found.name)]
+    mentions = [mention for part in texts for mention in list_running(redact_with_accounts(part))]
+    return [mention for mention in mentions if not is_about_other_thing(mention.name)]
 
 
-def find_role(found: Found) -> str:
+def find_role(mention: Found) -> str:
     """Return what a mention names: `product` for an application, `system` for an operating system, or `platform` for a hypervisor."""
-    if RELEASE in found.releases[0]:
+    if RELEASE in mention.releases[0]:
         return "product"
-    return "system" if SYSTEM in found.releases[0] else "platform"
+    return "system" if SYSTEM in mention.releases[0] else "platform"
 
 
 def _list_texts(value: Any, key: str = "", depth: int = 0) -> Iterator[str]:

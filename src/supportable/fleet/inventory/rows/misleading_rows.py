@@ -30,12 +30,12 @@ class ManagedServices:
         """The name of a service, a column, and the cells of that column that show it. The mapping need not use that column."""
         if not any(map(_is_about_workload, mapping.columns)):
             return
-        shared = list(inventory.columns())
+        common_columns = list(inventory.columns())
         for source in inventory.sources:
-            shared = [name for name in shared if name in source.columns()]
+            common_columns = [name for name in common_columns if name in source.columns()]
         for export in exports():
             for header, cells in export.managed.items():
-                self.signs += [(export.name, name, cells) for name in shared if header_ends_with(name, header)]
+                self.signs += [(export.name, name, cells) for name in common_columns if header_ends_with(name, header)]
 
     def take_out(self, column: Column, array: Any, table: Any, keys: Any, tally: Tally) -> Any:
         """Return a column about the application with empty cells in the rows of managed services, which are named in doubts instead."""

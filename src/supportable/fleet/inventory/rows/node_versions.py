@@ -36,9 +36,9 @@ class NodeVersions:
     def __init__(self, fleet: MappedRows, cells: Mapping[str, Cells], starts: Any, keys: Any) -> None:
         self._fleet, self._cells, self._starts, self._keys = fleet, cells, starts, keys
         self._differing_runs = {field: self._find_differing(field) for field in ON_NODE if field in cells}
-        for field, beside in _NOT_SHARED.items():
-            if field in cells and beside in cells:
-                self._differing_runs[field] |= self._find_gaps(field, beside)
+        for field, other_field in _NOT_SHARED.items():
+            if field in cells and other_field in cells:
+                self._differing_runs[field] |= self._find_gaps(field, other_field)
         self.differ = any(runs.any() for runs in self._differing_runs.values())
         """Whether the rows of any deployment differ."""
 
@@ -56,20 +56,20 @@ class NodeVersions:
                 should_move[finer] |= should_move[field]
                 is_unclear[finer] |= is_unclear[field]
 
-        changed = {}
+        changed_cells = {}
         for field, is_moving in should_move.items():
             node_field = ON_NODE[field]
             moved = only_where(self._cells[field], is_moving & ~is_unclear[field])
             # A column that is mapped to the node's field comes first.
             mapped = self._cells.get(node_field)
-            changed[node_field] = moved if mapped is None else filled_from(mapped, moved)
+            changed_cells[node_field] = moved if mapped is None else filled_from(mapped, moved)
             # With one unclear row, the cluster's field keeps all its values, so that merging the rows reports their disagreement.
             is_in_unclear_run = numpy.logical_or.reduceat(is_unclear[field], self._starts)[runs]
-            changed[field] = only_where(self._cells[field], ~is_moving | is_in_unclear_run)
+            changed_cells[field] = only_where(self._cells[field], ~is_moving | is_in_unclear_run)
         if RELEASE in should_move:
             unmoved_runs = self._find_unmoved_versions(is_unclear[RELEASE] | ~has_one_product, machines)
             self._mark_versions(unmoved_runs, runs, machines)
-        return changed
+        return changed_cells
 
     def _find_unmoved_versions(self, cannot_move: Any, machines: Any) -> Any:
         """Return a mask of the runs with several versions that no field can hold, given the rows whose release cannot move."""
@@ -86,10 +86,10 @@ class NodeVersions:
             return numpy.zeros(len(self._starts), bool)
         return differing_runs(field, self._cells[field], self._starts)
 
-    def _find_gaps(self, field: str, beside: str) -> Any:
-        """Return the runs in which one row states a field, and another states only the field `beside` it."""
+    def _find_gaps(self, field: str, other_field: str) -> Any:
+        """Return the runs in which one row states a field, and another states only the field `other_field` it."""
         has_field = stated_rows(self._cells[field])
-        has_only_beside = ~has_field & stated_rows(self._cells[beside])
+        has_only_beside = ~has_field & stated_rows(self._cells[other_field])
         return numpy.logical_or.reduceat(has_field, self._starts) & numpy.logical_or.reduceat(has_only_beside, self._starts)
 
     def _find_express(self, runs: Any) -> Any:
@@ -99,9 +99,9 @@ class NodeVersions:
         is_express = self._cells[EDITION].codes == self._fleet.codes[EDITION].code(EXPRESS)
         return is_express & numpy.logical_or.reduceat(~is_express, self._starts)[runs]
 
-    def _mark_versions(self, marked: Any, runs: Any, machines: Any) -> None:
-        """Record the versions on each machine in the tally, for the runs in the mask `marked`."""
-        rows = numpy.flatnonzero(marked[runs])
+    def _mark_versions(self, run_mask: Any, runs: Any, machines: Any) -> None:
+        """Record the versions on each machine in the tally, for the runs in the mask `run_mask`."""
+        rows = numpy.flatnonzero(run_mask[runs])
         fields = [field for field in INSTANCE_FIELDS if field in self._cells]
         columns = [_list_values(self._fleet, field, self._cells[field], rows) for field in fields]
         by_run: dict[int, dict[int, list[dict[str, Any]]]] = {}

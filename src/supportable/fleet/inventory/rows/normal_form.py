@@ -57,7 +57,6 @@ class NormalFleet:
             raise self._unreadable(error) from None
 
     def report(self) -> InventoryReport:
-        """Return the row counts."""
         return make_report(self.tally)
 
     def _unreadable(self, error: Exception) -> InventoryError:

@@ -41,22 +41,22 @@ class ProgramMarks:
         if nodes is None or self._machine is None:
             self._tally.add_marks(map(_write_mark, programs), keys)
             return
-        of_nodes = [program for program in programs if program.presence is not Presence.MENTIONED and has_dates(program)]
-        self.add([program for program in programs if program not in of_nodes], keys)
-        for key, node in zip(keys, nodes, strict=True) if of_nodes else ():
+        node_programs = [program for program in programs if program.presence is not Presence.MENTIONED and has_dates(program)]
+        self.add([program for program in programs if program not in node_programs], keys)
+        for key, node in zip(keys, nodes, strict=True) if node_programs else ():
             if node is None or node == key:
-                self.add(of_nodes, [key])
+                self.add(node_programs, [key])
                 continue
-            for program in of_nodes:
+            for program in node_programs:
                 self.waiting.setdefault(key, {}).setdefault(program, set()).add(node)
 
     def add_waiting(self, key: str, nodes_with_application: Iterable[str]) -> None:
         """Record the programs of a cluster. A node whose row names no software is taken to be like the others."""
         programs = self.waiting.pop(key, {})
-        described = _identify([*nodes_with_application, *(node for nodes in programs.values() for node in nodes)])
+        described_nodes = _node_keys([*nodes_with_application, *(node for nodes in programs.values() for node in nodes)])
         marks: set[str] = set()
         for program, nodes in programs.items():
-            names = [""] if _identify(nodes) == described else nodes
+            names = [""] if _node_keys(nodes) == described_nodes else nodes
             marks.update(_write_mark(program._replace(node=name)) for name in names)
         self._tally.add_marks(marks, [key])
 
@@ -68,7 +68,7 @@ def split_version(text: str, version: str | None, column: Column) -> Program:
     return Program(text, INVENTORY, column=column.name)
 
 
-def _identify(nodes: Collection[str]) -> set[str]:
+def _node_keys(nodes: Collection[str]) -> set[str]:
     return {item_key(NODES, node) for node in nodes}
 
 

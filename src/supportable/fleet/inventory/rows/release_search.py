@@ -1,6 +1,6 @@
 """Search every cell of an inventory for releases that gave no fact, so that old software in a note, a name or an unmapped column counts.
 
-Each find is recorded in the tally as a program of the cluster or machine of its row, with its words and its column. Whether
+Each mention is recorded in the tally as a program of the cluster or machine of its row, with its words and its column. Whether
 the release has ended is decided later, when the system is judged:
 
 - A piece of a cell that is nothing but a release (`is_alone`) runs, like `SQL Server 2016` in `HR system + SQL Server 2016`.
@@ -43,7 +43,7 @@ from supportable.fleet.inventory.rows.misleading_rows import list_exact_texts
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
 from supportable.fleet.rows import INVENTORY, program_mark
 
-_SOFTWARE = {PRODUCT, RELEASE, SYSTEM, HYPERVISOR, "cluster.witness.os.release"}
+_SOFTWARE_FIELDS = {PRODUCT, RELEASE, SYSTEM, HYPERVISOR, "cluster.witness.os.release"}
 _VERSION = (
     r"^[vV]?(?P<version>"
     r"\d+(?:\.\d+)+"  # `8.0.36`
@@ -66,7 +66,7 @@ class ReleaseSearch:
         """Whether a piece of any cell was nothing but a release."""
         self._headers = list(inventory.columns())
         self._roles = roles_of(self._headers)
-        self._software_columns = [column for column in mapping.columns if _SOFTWARE.intersection(column.settable)]
+        self._software_columns = [column for column in mapping.columns if _SOFTWARE_FIELDS.intersection(column.settable)]
         self._search_cached = lru_cache(_REMEMBERED_AT_MOST)(self._search_cell)
         self._read_cached = lru_cache(_REMEMBERED_AT_MOST)(self._read_cell)
 
@@ -170,20 +170,20 @@ class ReleaseSearch:
         rows = is_among(texts, with_release)
         if not rows.true_count:
             return
-        rows_by_find: dict[Found, list[int]] = {}
+        rows_by_mention: dict[Found, list[int]] = {}
         facts_by_row = self._list_mapped_facts(table.filter(rows))
         for text, row, row_facts in zip(texts.filter(rows).to_pylist(), pc.indices_nonzero(rows).to_pylist(), facts_by_row, strict=True):
-            for found in self._search_cached(name, text):
-                if not found.is_among(row_facts):
-                    rows_by_find.setdefault(found, []).append(row)
-        for found, found_rows in rows_by_find.items():
-            self._programs.add_rows([self._note_find(found, name)], table, keys, found_rows)
+            for mention in self._search_cached(name, text):
+                if not mention.is_among(row_facts):
+                    rows_by_mention.setdefault(mention, []).append(row)
+        for mention, mention_rows in rows_by_mention.items():
+            self._programs.add_rows([self._note_mention(mention, name)], table, keys, mention_rows)
 
-    def _note_find(self, found: Found, name: str) -> Program:
+    def _note_mention(self, mention: Found, name: str) -> Program:
         """Return the program for a release in the column `name`, and note that column for the report."""
-        self._tally.found_in.setdefault(name, found.name)
-        self.has_found_plain_release |= found.is_alone
-        return Program(found.name, INVENTORY, Presence.RUNNING if found.is_alone else Presence.MENTIONED, column=name)
+        self._tally.found_in.setdefault(name, mention.name)
+        self.has_found_plain_release |= mention.is_alone
+        return Program(mention.name, INVENTORY, Presence.RUNNING if mention.is_alone else Presence.MENTIONED, column=name)
 
     def _search_cell(self, name: str, text: str) -> list[Found]:
         """Return the releases in a cell of the column `name`, without those that the mapping already reads from it or explains."""
@@ -198,28 +198,28 @@ class ReleaseSearch:
         mentions = search_cell(text if unexplained == pieces else "; ".join(unexplained))
 
         # 2. Drop what may not run on this machine, such as the system under `Client OS` if there is also `OS`.
-        mentions = [found for found in mentions if not is_second_column(name, find_role(found), self._headers)]
+        mentions = [mention for mention in mentions if not is_second_column(name, find_role(mention), self._headers)]
         if self._holds_names(name):
-            mentions = [found for found in mentions if " " in found.name]
-        if name in self._roles.get("notes", ()) and len(pieces) > sum(found.is_alone for found in mentions):
-            mentions = [found._replace(is_alone=False) for found in mentions]
+            mentions = [mention for mention in mentions if " " in mention.name]
+        if name in self._roles.get("notes", ()) and len(pieces) > sum(mention.is_alone for mention in mentions):
+            mentions = [mention._replace(is_alone=False) for mention in mentions]
         if is_about_other_thing(name):
             # The system under `OS after the upgrade` must not stand in for one that the row lacks.
-            mentions = [found._replace(is_alone=found.is_alone and find_role(found) == "product") for found in mentions]
+            mentions = [mention._replace(is_alone=mention.is_alone and find_role(mention) == "product") for mention in mentions]
 
         # 3. Drop the alternatives in a cell that the answer quotes and judges as a whole, such as `CentOS 6/7` under `OS`.
         for column in mapped_as:
             if column in self._software_columns and not (column.is_extra or column.ignore_others):
-                mentions = [found for found in mentions if len(found.releases) == 1]
+                mentions = [mention for mention in mentions if len(mention.releases) == 1]
                 if column.main_field == SYSTEM:
-                    mentions = [found for found in mentions if find_role(found) != "system"]
+                    mentions = [mention for mention in mentions if find_role(mention) != "system"]
 
         # 4. Drop what the mapping reads from this very cell.
         cell_facts: set[tuple[str, object]] = set()
         for number, column in enumerate(self._software_columns):
             if column in mapped_as:
                 cell_facts |= self._read_cached(number, text)
-        return [found for found in mentions if not found.is_among(cell_facts)]
+        return [mention for mention in mentions if not mention.is_among(cell_facts)]
 
     def _read_cell(self, number: int, text: str | None) -> frozenset[tuple[str, object]]:
         """Return the fields and values that a cell gives in the column `_software_columns[number]`, also for further applications."""
@@ -242,10 +242,10 @@ class ReleaseSearch:
         facts_by_row = self._list_mapped_facts(table.filter(rows))
         for version, key, row_facts in zip(versions.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
             if SYSTEM not in dict(row_facts):
-                for found in search_cell(f"Server {version}"):
+                for mention in search_cell(f"Server {version}"):
                     # A bare `2019` may be the year of the hardware.
-                    is_certain = found.is_alone and not version.isdigit()
-                    self._programs.add([self._note_find(found._replace(is_alone=is_certain), name)], [key])
+                    is_certain = mention.is_alone and not version.isdigit()
+                    self._programs.add([self._note_mention(mention._replace(is_alone=is_certain), name)], [key])
 
     def _doubt_versions(self, name: str, field: str, column: Any, table: Any, keys: Any) -> None:
         """Mark the rows in which no cell gives the `field` that a version belongs to: `15.0` under `DB Version`, but no application."""

@@ -59,13 +59,13 @@ def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: A
 def clear_side_rows(rows: Sequence[dict[str, Any]], programs: ProgramMarks) -> list[dict[str, Any]]:
     """Return the normalised rows of one deployment, without the facts of such applications."""
     products = {row[PRODUCT] for row in rows if row.get(PRODUCT)}
-    released = {row.get(PRODUCT) for row in rows if row.get(RELEASE)}
+    products_with_release = {row.get(PRODUCT) for row in rows if row.get(RELEASE)}
     in_full_edition = {row.get(PRODUCT) for row in rows if row.get(EDITION) != EXPRESS}
-    ranks = {product: _rank(product, product in released, product not in in_full_edition) for product in products}
-    side = {product for product, rank in ranks.items() if rank < max(ranks.values())}
+    ranks = {product: _rank(product, product in products_with_release, product not in in_full_edition) for product in products}
+    side_products = {product for product, rank in ranks.items() if rank < max(ranks.values())}
     cleared = []
     for row in rows:
-        if row.get(PRODUCT) in side:
+        if row.get(PRODUCT) in side_products:
             programs.add(_list_programs(row, programs.column), [row[KEY]])
             row = {column: value for column, value in row.items() if not describes_application(column)}
         cleared.append(row)

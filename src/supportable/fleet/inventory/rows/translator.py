@@ -89,8 +89,8 @@ class Translator:
 
     def translate_side_cell(self, cell: SideCell) -> Translated:
         """Return the programs and roles of a cell, which all run beside the application of another column."""
-        stated = [name for name in self.column.split(cell.text) if not is_placeholder(name)]
-        names = self.column.list_beside(stated, cell.main)
+        program_names = [name for name in self.column.split(cell.text) if not is_placeholder(name)]
+        names = self.column.list_beside(program_names, cell.main)
         programs = self._show_programs(names, cell.text, len(cell.rows))
         self._count_other_software(self._read(cell.text), len(cell.rows))
         return Translated({}, doubts=[], roles=[(role, cell.rows) for role in self._list_roles(names)], programs=[(programs, cell.rows)])
@@ -101,7 +101,7 @@ class Translator:
         texts = pyarrow.array([None if value in (None, ABSENT) else str(value) for value in values], pyarrow.string())
         if field in FIELDS and FIELDS[field].kind == "text":
             texts = map_texts(texts, redact_with_accounts)
-        return Cells(None, texts, numpy.array([value is ABSENT for value in values]))
+        return Cells(texts=texts, absent=numpy.array([value is ABSENT for value in values]))
 
     def _add_what_gave_no_fact(self, translated: Translated, text: str, reading: ListedCell, rows: Any) -> None:
         """Add the roles, programs and doubts of a text that stands in these rows."""
@@ -119,7 +119,7 @@ class Translator:
             if cell.facts is None:
                 translated.doubts.append((PRODUCT, rows))
         else:
-            translated.doubts.extend((mark, rows) for mark in self._mark_main(main, text, cell, len(rows)))
+            translated.doubts.extend((mark, rows) for mark in self._list_main_doubts(main, text, cell, len(rows)))
         if programs:
             translated.programs.append((programs, rows))
 
@@ -155,8 +155,8 @@ class Translator:
             shown.append(self._tally.show(name, text))
         return shown
 
-    def _mark_main(self, text: str, written: str, cell: CellValue, row_count: int) -> Iterator[str]:
-        """Yield the doubts for the main name in the cell `written`, and count its rows in the tally if it was not fully understood."""
+    def _list_main_doubts(self, text: str, cell_text: str, cell: CellValue, row_count: int) -> Iterator[str]:
+        """Yield the doubts for the main name in the cell `cell_text`, and count its rows in the tally if it was not fully understood."""
         column = self.column
         if cell.assumption:
             yield assumed_mark(cell.assumption)
@@ -173,13 +173,13 @@ class Translator:
                 yield uncovered_mark(system)
                 return
         if cell.has_unread:  # A placeholder such as `n/a` has no facts either, but nothing to quote.
-            mark = unread_mark(column.main_field, text if cell.is_release_set else self._tally.show(text, written), cell.choices)
+            mark = unread_mark(column.main_field, text if cell.is_release_set else self._tally.show(text, cell_text), cell.choices)
             if cell.is_release_set:
                 self._tally.release_sets.add(mark)
             yield mark
         if cell.facts is not None:
             # `RHEL 8.6 hardened` gave its release, so no field is in doubt.
-            self._tally.unknown(column.name, text, row_count, written)
+            self._tally.unknown(column.name, text, row_count, cell_text)
             self._tally.partly_read[column.name] += row_count
             return
 
@@ -187,7 +187,7 @@ class Translator:
         if cell.is_release_set:  # `Windows Server 2016 or later`
             self._tally.note(f"some values in `{column.name}` name several releases: state the installed one for an exact result")
         else:
-            self._tally.unknown(column.name, text, row_count, written)
+            self._tally.unknown(column.name, text, row_count, cell_text)
         if column.field is not None and column.field.kind == "date" and is_ambiguous(text):
             self._tally.note(f"`{column.name}` has ambiguous dates: write `dates: DD/MM/YYYY` or `dates: MM/DD/YYYY` in the mapping")
         yield from _list_doubted_fields(column, cell)
@@ -201,7 +201,7 @@ class Translator:
             mask = is_among(folded, self.column.absent).to_numpy(zero_copy_only=False)
         if self.column.field is not None:
             texts = _without_secrets(texts)
-        return Cells(None, texts, mask)
+        return Cells(texts=texts, absent=mask)
 
 
 def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
@@ -236,19 +236,18 @@ def _without_secrets(texts: Any) -> Any:
 
 
 def _check_type(kind: Any, column: Column, place: Place) -> None:
-    """Raise `InventoryError` if a column's type does not fit its field."""
     field = column.field
-    wanted = field.kind if field is not None and not column.translations else "name"
-    if _can_hold(kind, wanted):
+    field_kind = field.kind if field is not None and not column.translations else "name"
+    if _can_hold(kind, field_kind):
         return
     field_names = ", ".join(f"`{name}`" for name in column.fields[:3])
     verb = "needs" if len(column.fields) == 1 else "need"
-    values = {"name": "names", "integer": "whole numbers", "boolean": "true or false", "date": "dates"}.get(wanted, "text")
+    values = {"name": "names", "integer": "whole numbers", "boolean": "true or false", "date": "dates"}.get(field_kind, "text")
     message = f"the column `{column.name}` has the type {kind}, but {field_names} {verb} {values}"
     raise InventoryError(message, place, "map another column, or export it as text")
 
 
-def _can_hold(kind: Any, wanted: str) -> bool:
+def _can_hold(kind: Any, field_kind: str) -> bool:
     """Whether a column of an Arrow type can hold the values of a kind of field."""
     types = pyarrow.types
     is_number = types.is_integer(kind) or types.is_floating(kind) or types.is_decimal(kind)
@@ -260,4 +259,4 @@ def _can_hold(kind: Any, wanted: str) -> bool:
         "boolean": types.is_boolean(kind),
         "date": types.is_date(kind) or types.is_timestamp(kind),
     }
-    return bool(is_text(kind) or types.is_null(kind) or fits[wanted])
+    return bool(is_text(kind) or types.is_null(kind) or fits[field_kind])

@@ -28,15 +28,15 @@ _ROWS_SEARCHED = 5_000
 
 def describe_hidden_sheets(sheets_read: Mapping[Path, Sequence[str]]) -> Iterator[str]:
     """Yield a sentence for each workbook that was read at a hidden sheet."""
-    for path, read in sheets_read.items():
-        if read[0] in list_hidden_sheets(path):
-            yield f"The sheet that was checked, `{read[0]}`, is hidden in the workbook."
+    for path, read_titles in sheets_read.items():
+        if read_titles[0] in list_hidden_sheets(path):
+            yield f"The sheet that was checked, `{read_titles[0]}`, is hidden in the workbook."
 
 
 def list_unread_sheets(sheets_read: Mapping[Path, Sequence[str]]) -> Iterator[LeftOut]:
     """Yield a record for each workbook that has releases on other sheets than those that were read."""
-    for path, read in sheets_read.items():
-        unread = [sheet for sheet in other_tables(path, read) if _holds_releases(path, sheet)]
+    for path, read_titles in sheets_read.items():
+        unread = [sheet for sheet in other_tables(path, read_titles) if _holds_releases(path, sheet)]
         if unread:
             hidden = list_hidden_sheets(path)
             unread.sort(key=lambda sheet: sheet in hidden)
@@ -56,7 +56,7 @@ def _holds_releases(path: Path, part: str) -> bool:
     try:
         with open_inventory(str(path), sheet=part) as inventory:
             tally = Tally()
-            mapping = InventoryMapping(part, "node", (ROW_NUMBER,), ())
+            mapping = InventoryMapping(part, rows="node", key=(ROW_NUMBER,), columns=())
             search = ReleaseSearch(inventory, mapping, tally, ProgramMarks(mapping, tally))
             for raw in inventory.batches([ROW_NUMBER], {}, Tally(), search.choose_columns):
                 search.take(raw.chosen, raw.columns, raw.columns.column(ROW_NUMBER))
