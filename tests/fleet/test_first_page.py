@@ -63,7 +63,7 @@ def test_every_count_of_the_page_adds_up(checked):
     found, _ = checked
     owners = summary.owner_rows(found.answers)
 
-    for rows in ([summary.whole_row(found.answers)], owners, summary.cut(owners, summary.OWNERS_DRAWN)):
+    for rows in ([summary.whole_row(found.answers)], owners, summary.limit_rows(owners, summary.OWNERS_DRAWN)):
         assert sum(row.whole for row in rows) == len(ROWS)
     assert sum(row.systems for row in found.answers.rows) == len(ROWS)
     assert [action.deployments for action in found.actions.ranked] == [16, 4, 1]

@@ -165,7 +165,7 @@ def test_the_top_actions_have_one_that_is_act_now():
     actions = Actions(ranked, needing=6, unplanned=0, until=DAY)
 
     assert summary.choose_top(actions) == [ranked[0], ranked[1], ranked[4]]
-    assert "(1 for Act now and 2 for Ends soon)" in next(summary.left_out(actions))
+    assert "(1 for Act now and 2 for Ends soon)" in next(summary.describe_other_actions(actions))
 
 
 def test_no_page_opens_with_advice_on_the_mapping(tmp_path):

@@ -44,7 +44,6 @@ class Fleet(MappedRows):
     """An inventory read through a mapping: iterate it once for its batches, then ask for the report."""
 
     def __iter__(self) -> Iterator[Any]:
-        """Yield the record batches of the normal form."""
         batches = batches_of_nodes(self) if self.mapping.rows == "node" else batches_of_deployments(self)
         for batch in batches:
             if batch.num_rows:

@@ -211,7 +211,6 @@ class Tally:
             names[name] = is_dated
 
     def called_other(self, text: str, rows: int) -> None:
-        """Record a name with a version that the mapping calls `other`."""
         if text in self.other_names or len(self.other_names) < DIFFERENT_AT_MOST:
             self.other_names[text] += rows
 
@@ -226,7 +225,6 @@ class Tally:
         self.add_marks([field], keys)
 
     def add_marks(self, marks: Iterable[str], keys: Iterable[str]) -> None:
-        """Add entries of `|doubts` to the deployments with these keys."""
         new_marks = frozenset(marks)
         for key in keys if new_marks else ():
             merged = new_marks.union(self.disputed.get(key, ()))

@@ -77,7 +77,6 @@ def _list_needed_columns(mapping: InventoryMapping) -> set[str]:
 
 
 def _list_unneeded(names: Sequence[str], needed_columns: Collection[str]) -> list[int]:
-    """Return the indices of the columns that the mapping does not read."""
     kept = {column_called(name, names) for name in needed_columns}
     return [index for index, name in enumerate(names) if name not in kept]
 

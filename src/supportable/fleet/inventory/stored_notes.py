@@ -117,7 +117,6 @@ def _list_shortenings(text: str) -> Iterator[str]:
 
 
 def _find_row(tables: Sequence[Any], name: str, text: str) -> Any:
-    """Return the first row with a text in the column `name`, as a table."""
     positions = ((table, text_column(table.column(name)).index(text).as_py()) for table in tables if name in table.schema.names)
     return next(table.slice(position, 1) for table, position in positions if position >= 0)
 

@@ -121,7 +121,7 @@ def render_check(result: FleetCheck) -> str:
     # Notes on the data go below the chart, unless they explain why there is no result.
     above, below = (caveats, []) if no_release_note or answers is None else ([], caveats)
     opening, notes_with_advice = split_advice(after_headline(result))
-    missing = list(summary.missing(result.report)) if below else []
+    missing = list(summary.describe_missing_data(result.report)) if below else []
     has_problems = bool(answers and answers.problems)
     unfolded_groups = URGENT if answers and names_all_urgent(answers.urgency) else ()
     whole_fleet = summary.whole_row(answers) if answers is not None else None
@@ -187,7 +187,7 @@ def render_forecast(result: FleetForecast) -> str:
         reports=(("", result.report),),
         headline=headline,
         dates_as_of=result.answers.dates_as_of if result.answers else "",
-        beside=[*beside, *summary.missing(result.report)],
+        beside=[*beside, *summary.describe_missing_data(result.report)],
         below=[*notes_with_advice, *data_caveats(result.report)],
         falls=drops,
         lasting=lambda loss: _support_period_bar(result, loss.day),

@@ -72,7 +72,7 @@ def owner_rows(answers: FleetAnswers) -> list[Row]:
     return sorted(rows, key=lambda row: (-row.failing, -row.whole, row.name or ""))
 
 
-def cut(rows: list[Row], shown: int) -> list[Row]:
+def limit_rows(rows: list[Row], shown: int) -> list[Row]:
     """Return at most `shown` rows; the last is the sum of those that do not fit."""
     if len(rows) <= shown:
         return rows
@@ -88,14 +88,14 @@ def unbroken(prose: str) -> str:
     return prose
 
 
-def missing(report: Any) -> Iterator[str]:
+def describe_missing_data(report: Any) -> Iterator[str]:
     """Yield a short note on the data that the first page's figures do not include."""
     if report.rows_set_aside:
         yield f"Skipped: {number(report.rows_set_aside)} of {many(report.rows, 'row')} of the inventory."
     yield from without_release(report)
 
 
-def reasons(action: Action) -> str:
+def describe_reasons(action: Action) -> str:
     """Return why an action is needed, and how it depends on hosts."""
     of_hosts = [*describe_hosts(action.hosts), *describe_waiting(action.hosts)] if action.hosts else []
     return " ".join([_list_reasons(action), *of_hosts, *say_to_wait(action.waiting, action.deployments)])
@@ -112,7 +112,7 @@ def _list_reasons(action: Action) -> str:
     return " ".join(reason_texts)
 
 
-def terms(action: Action) -> Iterator[str]:
+def describe_terms(action: Action) -> Iterator[str]:
     """Yield an action's due date, first systems and owners."""
     later = action.deployments - action.now
     if action.by is None:
@@ -141,12 +141,12 @@ def choose_top(actions: Actions) -> list[Action]:
     return top
 
 
-def checks(actions: Actions) -> list[str]:
+def list_checks(actions: Actions) -> list[str]:
     """Return what to make sure of before the top actions, each once."""
     return list(dict.fromkeys(check for action in choose_top(actions) for check in action.checks))
 
 
-def left_out(actions: Actions) -> Iterator[str]:
+def describe_other_actions(actions: Actions) -> Iterator[str]:
     """Yield sentences on the actions that are not shown, and on the deployments that were not planned."""
     others = Counter(action.group for action in actions.ranked) - Counter(action.group for action in choose_top(actions))
     urgent = [f"{number(others[group])} for {group.label}" for group in URGENT if others[group]]

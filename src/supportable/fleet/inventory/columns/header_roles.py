@@ -206,7 +206,6 @@ def _fold_header(header: str) -> str:
 
 @per_catalogue
 def _header_ranks() -> Mapping[str, Mapping[str, int]]:
-    """Return the rank of each known header, by role."""
     ranks: dict[str, dict[str, int]] = {role: {} for role in ROLES}
     for export in exports():
         for role, names in export.headers.items():

@@ -132,7 +132,6 @@ def _customers_share_clusters(customer: str, cluster: str, rows: Sequence[Row]) 
 
 
 def _customers_share_machine_names(customer: str, machine: str | None, rows: Sequence[Row]) -> bool:
-    """Whether two customers have a machine of the same name."""
     first_customer: dict[str, str] = {}
     for row in rows:
         name, owner = row.get(machine or ""), (row[customer] or "").casefold()

@@ -73,7 +73,6 @@ class Reading(NamedTuple):
 
     @property
     def columns(self) -> list[str]:
-        """All columns that are read."""
         return [name for name in (self.column, self.more.get("or"), self.more.get("with"), self.more.get("exact"), self.minor) if name]
 
     def text(self, row: Row) -> str | None:

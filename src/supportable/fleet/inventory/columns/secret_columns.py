@@ -111,7 +111,6 @@ class SecretCells:
         self.originals: dict[str, str] = {}
 
     def hide(self, batch: Any) -> Any:
-        """Return a record batch without secrets."""
         for index, name in enumerate(batch.schema.names):
             has_secrets = name in self._hidden_names or is_hidden(name, self._mapping)
             if has_secrets and not pyarrow.types.is_nested(batch.column(index).type):

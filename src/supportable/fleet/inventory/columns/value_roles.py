@@ -66,7 +66,6 @@ def facts_in(role: str, text: str, *, whole: bool = False) -> Meaning:
 
 
 def without_columns(roles: Mapping[str, Sequence[str]], columns: Collection[str]) -> dict[str, list[str]]:
-    """Return the columns of each role, except these."""
     remaining = {}
     for role, names in roles.items():
         remaining[role] = [name for name in names if name not in columns]

@@ -229,7 +229,6 @@ class CsvFile(Source):
 
     @cached_property
     def _readable_file(self) -> _ReadableFile:
-        """The file for DuckDB to read: the original, or a cleaned copy."""
         path, layout = self._format.path, self._format
         through, folder = layout.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):

@@ -64,7 +64,6 @@ class _Table(Source):
         return InventoryError(f"table `{self._table}` not found", self.place, hint)
 
     def _refuse_if_missing(self, query: str) -> None:
-        """Raise if the table is not among those that this query lists."""
         tables = [name for (name,) in self._connection.execute(query).fetchall()]
         if self._table.rpartition(".")[2] not in tables:
             raise self._make_not_found_error(tables)

@@ -45,7 +45,6 @@ class Header(NamedTuple):
 
     @property
     def is_missing(self) -> bool:
-        """Whether the table begins with its data."""
         return self.first_row is not None
 
     def name_columns(self, mapped: Collection[str]) -> list[str]:

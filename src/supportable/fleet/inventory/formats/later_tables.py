@@ -53,7 +53,6 @@ class LaterTables:
         return ["" if index in hidden else cell for index, cell in enumerate(row)]
 
     def clean_line(self, text: str, delimiter: str) -> str:
-        """Like `clean_row`, for a line of CSV."""
         if not self.secret and not has_secret_word(text):
             return text
         cells = cells_of(text, delimiter)

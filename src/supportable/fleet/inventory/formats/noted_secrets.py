@@ -198,7 +198,6 @@ def list_fact_columns(table: Any, mapping: InventoryMapping) -> list[Column]:
 
 
 def name_as_mapped(names: Sequence[str], mapping: InventoryMapping) -> list[str]:
-    """Return the names of a file's columns as the mapping spells them."""
     spellings = {column_called(name, names): name for name in mapping.columns_read()}
     return [spellings.get(name, name) for name in names]
 

@@ -274,7 +274,6 @@ def missing_column(name: str, columns: dict[str, str], place: Place, missing_hea
 
 
 def _find_files(where: str) -> list[Path]:
-    """Return the sorted files at a path, folder or glob."""
     path = Path(where)
     if path.is_dir():
         files = [entry for entry in path.rglob("*") if entry.is_file()]

@@ -31,7 +31,6 @@ class UnexplainedNames:
         """The machines of the other rows, by the column, text and shape of each name."""
 
     def take(self, table: Any, is_understood: Any) -> None:
-        """Note the names in a batch."""
         mapped = table.select([name for name in table.schema.names if name in self._mapping.columns_read()])
         is_unknown = ~is_understood
         # A total must keep its cells to be told from a machine.

@@ -7,7 +7,6 @@ from collections.abc import Iterable
 
 
 def column_at(position: int) -> str:
-    """Return the name of a column without a title."""
     return f"column {position}"
 
 

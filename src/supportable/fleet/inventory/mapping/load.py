@@ -46,7 +46,6 @@ def load_names() -> MappingProxyType[str, NamesTable]:
 
 
 def load_mapping(path: Path) -> InventoryMapping:
-    """Read a mapping file; raise `MappingError` with all its problems."""
     try:
         data = path.read_bytes()
     except OSError as error:

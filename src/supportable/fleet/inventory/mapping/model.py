@@ -153,7 +153,6 @@ class Column(NamedTuple):
 
     @property
     def settable(self) -> tuple[str, ...]:
-        """All fields that a cell can set."""
         return (*self.fields, *self.also)
 
     @property
@@ -199,7 +198,6 @@ class Column(NamedTuple):
         return CellValue(cell.whole or NOTHING)
 
     def has_own_meaning(self, text: str) -> bool:
-        """Whether the mapping says what a text means."""
         return any(fold(text) in own_words for own_words in (self.unknown, self.absent, self.translations))
 
     def split(self, text: str) -> list[str]:
@@ -432,7 +430,6 @@ class InventoryMapping(NamedTuple):
 
     @property
     def listings(self) -> tuple[str, ...]:
-        """The listings that the mapping may give."""
         listing_names = {list_column.listing for list_column in self.lists} | {complete.listing for complete in self.complete}
         listing_names |= {column.listing for column in self.columns if column.listing is not None}
         return tuple(listing for listing in LISTINGS if listing in listing_names)

@@ -35,7 +35,6 @@ _TOP = (
 
 
 def parse_mapping(tree: Table, built_in: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping:
-    """Parse a mapping on top of the built-in name tables."""
     known_keys(tree, _TOP, problems)
     rows = word_at(tree, "rows", problems, ROWS)
     tables = _parse_name_tables(tree, built_in, problems)
@@ -157,7 +156,6 @@ def _parse_completeness_column(listing: Scalar, node: Table, problems: Problems)
 
 
 def _check_consistency(mapping: InventoryMapping, problems: Problems) -> None:
-    """Check the constraints that involve several parts of the mapping."""
     first_columns: dict[tuple[str, int | None], Column] = {}
     for column in mapping.columns:
         for field in column.fields:

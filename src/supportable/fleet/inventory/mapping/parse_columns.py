@@ -162,7 +162,6 @@ def _add_field(column: Column, node: Table, definition: Field, problems: Problem
 
 
 def _add_name_table(column: Column, node: Table, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
-    """Complete a column that sets several fields through a name table."""
     for misplaced in ("values", "absent"):
         if node.get(misplaced) is not None:
             problems.add(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")

@@ -74,7 +74,6 @@ class MappingDraft(NamedTuple):
 
     @property
     def free(self) -> list[ColumnProfile]:
-        """The columns that are not used so far."""
         used = self.taken.union(self.lines)
         return [profile for profile in self.profiles if profile.name not in used]
 
@@ -84,7 +83,6 @@ class MappingDraft(NamedTuple):
 
     @property
     def has_nodes(self) -> bool:
-        """Whether anything is read about nodes."""
         return self.key.rows == "node" or any("item: " in line.target for line in self.lines.values())
 
 

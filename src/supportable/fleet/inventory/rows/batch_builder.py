@@ -84,7 +84,6 @@ def _list_absent_fields(mapping: InventoryMapping) -> set[str]:
 
 
 def _absent_fields(column: Column) -> Iterator[str]:
-    """Yield the fields that a column can mark as absent."""
     yield from filter(may_be_absent, column.settable)
     for meaning in column.translations.values():
         yield from (field for field, value in meaning.items() if value is ABSENT)

@@ -36,7 +36,6 @@ class Everywhere:
         return [_name_marker(field) for field in self._marked_fields if listing_of(field) == listing]
 
     def markers_for(self, column: Column, array: Any) -> dict[str, Cells]:
-        """Return the markers for one column of a batch."""
         fields = [field for field in column.settable if field in self._marked_fields]
         if not fields:
             return {}

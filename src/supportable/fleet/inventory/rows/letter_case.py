@@ -51,7 +51,6 @@ class ClusterSpellings:
             tally.note(note_on_spellings(str(spellings["chosen"][0]), str(spellings["other"][0])))
 
     def unify(self, table: Any) -> Any:
-        """Return a batch with the chosen spellings."""
         if self._spellings is None:
             return table
         names = text_column(table.column(self._column))

@@ -81,7 +81,6 @@ class NodeVersions:
         return unmoved_runs
 
     def _find_differing(self, field: str) -> Any:
-        """Return a mask of the runs whose rows have different values for a field."""
         if field not in self._cells:
             return numpy.zeros(len(self._starts), bool)
         return differing_runs(field, self._cells[field], self._starts)

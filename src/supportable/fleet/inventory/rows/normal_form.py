@@ -96,7 +96,6 @@ def report_of_normal(rows: int, where: str) -> InventoryReport:
 
 
 def _list_files(where: str) -> list[str]:
-    """Return the files that a path, a folder or a glob pattern means."""
     path = Path(where)
     if path.is_dir():
         names = []
