@@ -161,9 +161,8 @@ class Advisor:
             raise wrong_type("rule", rule, "the number or the id of a rule")
         with self.scope():
             question, answers = self.question(as_of, known), _as_answers(answers)
-            draft = reply(
-                words, question, packs=lambda day, _: self.packs(day), index=self._index, issuers=issuers, given=answers, rule=rule
-            )
+            index = self._index
+            draft = reply(words, question, packs=lambda day, _: self.packs(day), index=index, issuers=issuers, given=answers, rule=rule)
             if rule is None and not answers:
                 draft = with_demand_advice(draft, words, question, self.packs)
             return _advice(draft.finish(), answers)

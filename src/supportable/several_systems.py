@@ -57,11 +57,9 @@ def _is_replaced(part: _Checked, whole: _Checked) -> bool:
     part_answer, whole_answer = part_judgement.answer, whole_judgement.answer
     if part_answer is None or whole_answer is None or not set(part_reading.read) <= set(whole_reading.read):
         return False
-    return (
-        part_answer.group is Group.UNKNOWN
-        and _is_more_urgent(whole_answer, part_answer)
-        and _list_faults(part_answer) <= _list_faults(whole_answer)
-    )
+    if part_answer.group is not Group.UNKNOWN or not _is_more_urgent(whole_answer, part_answer):
+        return False
+    return _list_faults(part_answer) <= _list_faults(whole_answer)
 
 
 def _list_faults(answer: Answer) -> set[str]:

@@ -285,7 +285,7 @@ class Answer(NamedTuple):
 
     @property
     def shown_passages(self) -> tuple[Rule, ...]:
-        """The rules that people are shown. Beside a verdict, those that unread words found mostly miss the point."""
+        """The rules that people are shown. Beside a verdict, rules that were found for unrecognised words are mostly irrelevant."""
         # Beside a problem, a rule leads only if it is the point of a question.
         is_asked = self.only_rule or (self.asked_about and self.needs_action)
         if self.kind == VERDICT and self.not_understood and not is_asked:

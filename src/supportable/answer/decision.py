@@ -1,4 +1,4 @@
-"""The record of all that was decided about a system. `steps/put_into_words.py` makes the `Answer` from it.
+"""The record of all that was decided about a system. `put_into_words` makes the `Answer` that people read from it.
 
 It has no headline and no note. Only the items of its lists, such as a problem or a question, bring their own text.
 """
@@ -35,13 +35,13 @@ if TYPE_CHECKING:
 
 
 class Details(NamedTuple):
-    """What only the answer for a single system shows. The fields are those of `Answer`."""
+    """What only the answer for a single system shows. Most fields are copied to the `Answer`, which explains them."""
 
     third_party: tuple[ComponentNote, ...] = ()
     advice: tuple[Passage, ...] = ()
     not_judged: tuple[str, ...] = ()
     traps: Mapping[str, Choice | None] = {}
-    """The good case of each trap, and its fault."""
+    """For each common mistake: the text that assumes it was not made, and the choice that says it was."""
     contradictions: tuple[Precedence, ...] = ()
     silent: tuple[Passage, ...] = ()
     looked_for: tuple[str, ...] = ()
@@ -49,7 +49,7 @@ class Details(NamedTuple):
     update_level: UpdateLevel | None = None
     from_evidence: bool = False
     if_cluster_software: ComponentNote | None = None
-    """What holds if an unknown name is the cluster software. `Answer` has it as a note."""
+    """The note on what applies if an unrecognised name is the cluster software."""
     unjudged_values: Mapping[str, str] = {}
     """The values of `not_judged`, by their names."""
     installed: InstalledPrograms = InstalledPrograms()
@@ -75,7 +75,7 @@ Point: TypeAlias = "LifeCycle | NodeLimit | Pairings | Comparison | Worst"
 
 
 class Decision(NamedTuple):
-    """The status of a system on the day `as_of`, and all that it rests on."""
+    """The status of a system on the day `as_of`, with its reasons."""
 
     status: Status
     as_of: str
@@ -84,7 +84,7 @@ class Decision(NamedTuple):
     """Of a supported system, the issuers whose rules make a row supported."""
     stack: tuple[StackRow, ...] = ()
     findings: tuple[Problem, ...] = ()
-    """First those that decide the status. `output/problem_order.py` has the order in which they are shown."""
+    """Those that decide the status come first. They are sorted again for display."""
     forbidden_elsewhere: tuple[tuple[Problem, ...], ...] = ()
     fine: tuple[PassedCheck, ...] = ()
     ends: tuple[End, ...] = ()
@@ -100,14 +100,14 @@ class Decision(NamedTuple):
     questions: tuple[OpenQuestion, ...] = ()
     guesses: tuple[Guess, ...] = ()
     gaps: tuple[str, ...] = ()
-    """The required questions that no rule answers."""
+    """The points on which a rule is required, but none applies."""
     unchecked: tuple[StackRow, ...] = ()
     """The application, cluster software or operating systems that no rule covers."""
     newer: tuple[NewerRelease, ...] = ()
     lost: tuple[Loss, ...] = ()
-    """The evidence without which the system is not called supported."""
+    """The evidence that could not be read. Without it, the system is not called supported."""
     doubts: tuple[Unsettled, ...] = ()
-    """The unsettled input that could make the status worse."""
+    """The unclear input that could make the status worse."""
     machine: Machine | None = None
     """Set for a machine in support that is not known to be in a cluster."""
     no_cluster_found: bool = False
@@ -149,7 +149,7 @@ class Decision(NamedTuple):
 
     @property
     def shows_traps(self) -> bool:
-        """Whether this is a yes, or would be one without its unread words."""
+        """Whether the system is supported, or would be without its unrecognised words."""
         waits_for_words = self.status == OPEN and bool(self.words.not_understood) and not self.findings
         return self.status == SUPPORTED or waits_for_words
 
@@ -161,14 +161,14 @@ class Decision(NamedTuple):
     @property
     def group(self) -> Group:
         """How urgent it is."""
-        counting = [self.expiry, *(end for end in self.ends if end.ends_support)]
-        ends_soon = any(is_soon(end.day, self.as_of, end.soon_days) for end in counting if end)
-        own = group_for(needs_action=self.needs_action, ends_soon=ends_soon, is_confirmed=self.is_confirmed)
-        return next(group for group in Group if group in (own, self.present_group))
+        relevant_ends = [self.expiry, *(end for end in self.ends if end.ends_support)]
+        ends_soon = any(is_soon(end.day, self.as_of, end.soon_days) for end in relevant_ends if end)
+        own_group = group_for(needs_action=self.needs_action, ends_soon=ends_soon, is_confirmed=self.is_confirmed)
+        return next(group for group in Group if group in (own_group, self.present_group))
 
     @property
     def is_confirmed(self) -> bool:
-        """Whether it is good news that was checked."""
+        """Whether the system is known to be in support, with nothing that casts doubt on that."""
         if self._has_reservation:
             return False
         if self.status == SUPPORTED:

@@ -85,9 +85,8 @@ def _join(users_field: Field, built_in: Field) -> Field:
         exclusive_limits=_unite(built_in.exclusive_limits, users_field.exclusive_limits),
     )
     if users_field.like:
-        joined = joined._replace(
-            takes=None if users_field.takes is None or built_in.takes is None else _unite(built_in.takes, users_field.takes)
-        )
+        takes = None if users_field.takes is None or built_in.takes is None else _unite(built_in.takes, users_field.takes)
+        joined = joined._replace(takes=takes)
     if users_field.name.startswith(USES):
         names = [name for name in (users_field.meaning, *users_field.formerly) if name != built_in.meaning]
         joined = joined._replace(formerly=_unite(built_in.formerly, names))

@@ -46,13 +46,8 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
         "facts": _plain_facts(deployment.facts),
         "listings": {name: _plain_listing(listing) for name, listing in sorted(deployment.listings.items())},
         "unattributed": [
-            {
-                "field": observation.field,
-                "value": _plain_value(observation.value),
-                "source": list(observation.source),
-                "item": observation.item,
-            }
-            for observation in deployment.unattributed
+            {"field": entry.field, "value": _plain_value(entry.value), "source": list(entry.source), "item": entry.item}
+            for entry in deployment.unattributed
         ],
         # Omitted if empty, because a case refers to these values by their digest.
         **({"not_understood": unread} if unread else {}),

@@ -1,4 +1,4 @@
-"""Step 5: builds the `Answer` that people read from a `Decision`. It runs no rule, and nothing changes its result."""
+"""Step 5: builds the `Answer` that people read from a `Decision`. It runs no rule, and is the last step."""
 
 from typing import NamedTuple
 
@@ -18,7 +18,7 @@ from supportable.answer.status import PROCESS, VERDICT, ReplyKind
 
 
 class Frame(NamedTuple):
-    """What the reply to a question shows around its decision. The other fields are those of `Answer`."""
+    """What the reply to a question shows around its decision. The fields without a description are copied to the `Answer`."""
 
     headline: str = ""
     """The headline of a reply that is no verdict on a whole system."""
@@ -37,7 +37,7 @@ class Frame(NamedTuple):
     """The unread clauses that only the long answer quotes."""
     ask_without: str = ""
     skipped_words: tuple[str, ...] = ()
-    """Single words that gave no fact, and withhold no yes."""
+    """Single words that gave no fact, and do not prevent a "supported"."""
     command_notes: tuple[str, ...] = ()
     is_question: bool = False
     """Whether the text asks something, and does not only describe a system."""
@@ -165,9 +165,9 @@ def _summarise_outlook(decision: Decision) -> Outlook:
     )
 
 
-def _list_unchecked(decision: Decision, said: InHeadline, frame: Frame) -> tuple[str, ...]:
+def _list_unchecked(decision: Decision, in_headline: InHeadline, frame: Frame) -> tuple[str, ...]:
     if frame.kind == VERDICT:
-        return name_unchecked(decision, (*said.clauses, *said.words), () if said.asked_date else frame.skipped_words)
+        return name_unchecked(decision, (*in_headline.clauses, *in_headline.words), () if in_headline.asked_date else frame.skipped_words)
     if frame.kind == PROCESS and not decision.stack:
         return ()
     # A note has named the unrecognised words as the reason for the missing verdict.
@@ -199,7 +199,7 @@ def _choose_headline(decision: Decision, frame: Frame) -> Headline:
         return Headline(f"{frame.headline} ({UNSIGNED})" if decision.knowledge.has_unsigned_rules else frame.headline)
     if decision.point is None:
         return write_headline(decision)
-    # Imported lazily for fast startup: a check has no point.
+    # Imported lazily for fast startup: only the replies to questions have a headline subject.
     from supportable.answer.output.point_words import write_point_headline
 
     return write_point_headline(decision)
