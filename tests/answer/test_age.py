@@ -89,12 +89,12 @@ def test_the_dates_of_minor_releases_have_their_own_age():
     """No import renews them, and their table does not list RHEL 7."""
     minor, major = (ADVISOR.check({"os": name, "nodes": ["a"]}, as_of=DAY).answer for name in ("RHEL 9.8", "RHEL 7.9"))
 
-    renewed = {"dates_as_of": LATE}
+    def renewed(answer, day):
+        return answer._replace(policy_data=answer.policy_data._replace(dates_as_of=day))
 
-    assert f"(minor releases: {day_in_words(DOCUMENTS['rhel-roadmap'].current_on)})." in closing(minor._replace(**renewed))
-    assert "minor releases" not in closing(major._replace(**renewed))
-    same_age = minor.policy_data._replace(dates_as_of=minor.policy_data.minor_dates_as_of)
-    assert "minor releases" not in closing(minor._replace(policy_data=same_age))
+    assert f"(minor releases: {day_in_words(DOCUMENTS['rhel-roadmap'].current_on)})." in closing(renewed(minor, LATE))
+    assert "minor releases" not in closing(renewed(major, LATE))
+    assert "minor releases" not in closing(renewed(minor, minor.policy_data.minor_dates_as_of))
 
 
 def test_an_import_of_dates_makes_no_reading_of_a_text_old():
