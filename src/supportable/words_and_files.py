@@ -109,7 +109,7 @@ def _sort_sentences(text: str, today: str, context: Values, demand: AskedDemand 
             if demand.demand in (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP):
                 statements.append(system_named(sentence))
             continue
-        parsed = parse(sentence, today, about=context)
+        parsed = parse(sentence, today, known_facts=context)
         if parsed.day and (asks(sentence) or _is_general_question(parsed)):
             day = parsed.day
         if _OPENS_LOOKUP.match(sentence) and not parsed.cues.isdisjoint((WHICH, MOST_NODES)):
@@ -129,7 +129,7 @@ def _sort_sentences(text: str, today: str, context: Values, demand: AskedDemand 
 
 def _add_statements(reading: Reading, sentences: _Sentences, today: str, context: Values) -> Reading:
     """Return the reading with the facts that the text states, and with notes on the words that gave none."""
-    parsed = parse(" ".join(sentences.statements), today, about=context)
+    parsed = parse(" ".join(sentences.statements), today, known_facts=context)
     rival = find_rival_product(reading.deployment, parsed)
     deployment = with_stated(reading.deployment, parsed)
     deployment = deployment.with_words((*deployment.words, *map(unrecognised, sentences.unanswered)))
@@ -195,7 +195,7 @@ def _note_unused_words(parsed: Parsed, statements: list[str], context: Values) -
     """Return the note on words that were taken for background, if there are any. `parsed` is all statements together."""
     unused_sentences = []
     for statement in statements:
-        alone = parse(statement, about=context)
+        alone = parse(statement, known_facts=context)
         if alone.text and _is_not_understood(alone):
             unused_sentences.append(alone.text)
     unused = list(unused_sentences)

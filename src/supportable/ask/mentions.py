@@ -1,8 +1,8 @@
 """Reads the free text that evidence has, such as a note in a ticket, as a question would be read.
 
 A line such as "We run SQL Server 2019 on Windows Server 2022" is a *remark*. The values that it names are *mentioned*:
-they are offered for confirmation, and never used as facts. Both are kept in `Asides`, beside the deployment. A release of another
-application than the system's becomes a mentioned program.
+they are offered for confirmation, and never used as facts. Both are kept in `EvidenceExtras`, beside the deployment. A release of
+another application than the system's becomes a mentioned program.
 """
 
 from __future__ import annotations
@@ -37,15 +37,15 @@ _SUBJECTS = (
 _RELEASES = ("nodes.os.release", "workload.release")
 
 
-def with_mentions(asides: Asides, deployment: Deployment) -> Asides:
-    """Return the asides with the values that their remarks name, in place of the remarks."""
+def with_mentions(extras: Asides, deployment: Deployment) -> Asides:
+    """Return the extras with the values that their remarks name, in place of the remarks."""
     fields_with_facts = set(deployment.facts).union(*(node.facts for node in deployment.nodes))
-    if not asides.remarks or fields_with_facts.issuperset(_RELEASES):
-        return asides._replace(remarks=())
-    lines = [(remark, _read_remark(remark)) for remark in asides.remarks]
+    if not extras.remarks or fields_with_facts.issuperset(_RELEASES):
+        return extras._replace(remarks=())
+    lines = [(remark, _read_remark(remark)) for remark in extras.remarks]
     mentioned = tuple(observation for fields in _SUBJECTS for observation in _choose_values(fields, lines))
     has_release = any(observation.field in _RELEASES for observation in mentioned)
-    return asides._replace(remarks=(), mentioned=mentioned if has_release else ())
+    return extras._replace(remarks=(), mentioned=mentioned if has_release else ())
 
 
 def list_mentioned_programs(remarks: Sequence[Remark], deployment: Deployment, offered: Sequence[Observation]) -> Iterator[Program]:
@@ -60,7 +60,7 @@ def list_mentioned_programs(remarks: Sequence[Remark], deployment: Deployment, o
 
 
 def _read_remark(remark: Remark) -> dict[str, Observation]:
-    """Return the values that a line names in so many words, by field. Of several systems, only the oldest application counts."""
+    """Return the values that a line names explicitly, by field. Of several systems, only the oldest application counts."""
     if _names_only_parts(remark.text):
         return {}
     # A target may need the words before it: "from Acme 8 to 9".
@@ -95,10 +95,10 @@ def _remove_times(line: str) -> str:
     line = blanked(line, [time.span() for time in (*find_dates(line), *DAY.finditer(line))])
     text = text_of(line)
     years = []
-    for place, token in enumerate(text.tokens):
-        if place in text.name_at or not re.fullmatch(r"20\d\d", token.text):
+    for index, token in enumerate(text.tokens):
+        if index in text.name_at or not re.fullmatch(r"20\d\d", token.text):
             continue
-        before = text.name_at.get(place - 1)
+        before = text.name_at.get(index - 1)
         if before is None or not any(field.startswith("workload.") for field in before.meanings[0]):
             years.append((token.start, token.end))
     return blanked(line, years)
@@ -110,10 +110,10 @@ def _choose_values(fields: Sequence[str], named: Sequence[tuple[Remark, dict[str
     If the lines disagree on its first field, nothing is yielded. The exception is the application, whose oldest release counts.
     """
     main_field = fields[0]
-    about = [(remark, values) for remark, values in named if main_field in values]
+    known_facts = [(remark, values) for remark, values in named if main_field in values]
     # A line with a label outranks mere sentences.
-    labelled = [values for remark, values in about if remark.is_labelled]
-    lines = labelled or [values for _, values in about]
+    labelled = [values for remark, values in known_facts if remark.is_labelled]
+    lines = labelled or [values for _, values in known_facts]
     if main_field == RELEASE and lines:
         # Nothing else would ask for the application, and the oldest release is the first to end.
         oldest = min((values[RELEASE].value for values in lines), key=_rank_by_age)

@@ -3,7 +3,7 @@
 The words are both judged as a system and searched for in the vendors' rules. From the two results, `reply_kinds` chooses a
 verdict, a support procedure or the closest rules. A question about one rule or about an upgrade then gets a verdict of its own.
 
-A *pack* holds one vendor's (*issuer's*) rules, each a *clause* with an id. *Findings* are the rules that fail. The *frame* is what
+A *pack* holds one vendor's (*issuer's*) rules, each a *clause* with an id. The *frame* is what
 a reply shows around its decision, such as the *passages*: the quoted rules.
 """
 
@@ -53,7 +53,7 @@ Packs = Callable[[PolicyQuery, Deployment | None], list[Compiled]]
 
 
 def reply(
-    words: str,
+    typed: str,
     question: PolicyQuery,
     *,
     packs: Packs,
@@ -62,62 +62,62 @@ def reply(
     given: Answers,
     rule: int | str | None = None,
 ) -> Reply:
-    """Return the reply to a question. Facts that are `given` count in place of the words.
+    """Return the reply to a question. The facts that are `given` override those in the text.
 
     `rule` asks for a verdict on one rule alone: its clause id, or its number in the reply to the same words.
     """
     # Read the words, and load the packs for the date that they ask about.
     today = question.as_of
-    words = redact_typed(words)
-    parsed = parse(words, today)
+    typed = redact_typed(typed)
+    parsed = parse(typed, today)
     question = parsed.dated_question(question)
     can_skip_packs = rule is None and not given and _is_about_one_fixed_system(parsed)
     compiled = packs(question, parsed.deployment if can_skip_packs else None)
     if unreleased := unreleased_systems(parsed, compiled, question):
-        parsed = parse(words, today, unreleased=unreleased)
+        parsed = parse(typed, today, unreleased=unreleased)
         compiled = packs(question, parsed.deployment if can_skip_packs else None)
     compiled = of_issuers(compiled, issuers) if issuers else compiled
 
     # Judge the words as a system, and search the rules for them.
-    is_about_partner = asks_about_partner(words, parsed.deployment)
+    is_about_partner = asks_about_partner(typed, parsed.deployment)
     engine = Engine(compiled, question, counts_partners=not is_about_partner)
     verdict = judge_question(parsed, engine, given if rule is None else {})
     vendors = {pack.pack.issuer for pack in compiled} if issuers else ()
     try:
-        searched = search(index, without(words, parsed.repeated), question, limit=HITS_MAX, issuers=vendors)
+        search_result = search(index, without(typed, parsed.repeated), question, limit=HITS_MAX, issuers=vendors)
     except NoFullTextSearchError:
-        searched = Found(query_of(words), (), ())
+        search_result = Found(query_of(typed), (), ())
     compiled = list(for_topics(compiled, parsed.deployment))
-    asked = Asked(parsed, verdict.judgement, verdict.decision, searched, compiled, index, question)
+    asked = Asked(parsed, verdict.judgement, verdict.decision, search_result, compiled, index, question)
 
     # Choose the kind of reply. One on a single rule or on an upgrade replaces it, and a verdict is completed.
-    chosen = choose_reply(asked, verdict, today)
+    chosen_reply = choose_reply(asked, verdict, today)
     may_be_upgrade = rule is None and not given and not parsed.has_asides
-    upgrade = read_upgrade(words, today) if may_be_upgrade and not _is_settled(chosen, parsed) else None
+    upgrade = read_upgrade(typed, today) if may_be_upgrade and not _is_settled(chosen_reply, parsed) else None
     if rule is not None:
-        clause = _find_clause_id(rule, chosen.frame.passages)
-        chosen = judge_rule(clause, asked, chosen.frame.kind, passages=tuple(look_up_rules((clause,), asked)), given=given)
+        clause = _find_clause_id(rule, chosen_reply.frame.passages)
+        chosen_reply = judge_rule(clause, asked, chosen_reply.frame.kind, passages=tuple(look_up_rules((clause,), asked)), given=given)
     elif upgrade:
         # While the upgrade is still to come, today's system is judged too, and may need other packs.
-        is_pending = not is_move_finished(words) and not is_general_question(words)
+        is_pending = not is_move_finished(typed) and not is_general_question(typed)
         compiled = packs(question, None if is_pending else upgrade.after.deployment)
         compiled = of_issuers(compiled, issuers) if issuers else compiled
-        passages = chosen.frame.passages
+        passages = chosen_reply.frame.passages
         engine = Engine(compiled, question)
-        chosen = judge_upgrade(upgrade, words, engine)
-        chosen = chosen._replace(frame=chosen.frame._replace(passages=passages))
+        chosen_reply = judge_upgrade(upgrade, typed, engine)
+        chosen_reply = chosen_reply._replace(frame=chosen_reply.frame._replace(passages=passages))
         if is_pending:
-            chosen = add_present_system(chosen, words, _decide_present(upgrade.before.systems[0], engine, given))
-    elif chosen.frame.kind == VERDICT:
-        decision = add_next_steps(chosen, parsed, engine, given)
-        chosen = with_asked_rule(chosen._replace(decision=_without_repeated_checks(decision)))
-        chosen = add_yes_or_no(chosen, asked)
+            chosen_reply = add_present_system(chosen_reply, typed, _decide_present(upgrade.before.systems[0], engine, given))
+    elif chosen_reply.frame.kind == VERDICT:
+        decision = add_next_steps(chosen_reply, parsed, engine, given)
+        chosen_reply = with_asked_rule(chosen_reply._replace(decision=_without_repeated_checks(decision)))
+        chosen_reply = add_yes_or_no(chosen_reply, asked)
         if parsed.before_move is not None:
-            chosen = add_present_system(chosen, words, _decide_present(parsed.before_move, engine, given))
+            chosen_reply = add_present_system(chosen_reply, typed, _decide_present(parsed.before_move, engine, given))
     if is_about_partner:
-        chosen = add_end_of_partner(chosen, Engine(compiled, question).decide(parsed.deployment))
-    frame = _describe_wording(chosen.frame, parsed)
-    return Reply(chosen.judgement._replace(asked=redact(words)), _name_unsigned(chosen, compiled), frame)
+        chosen_reply = add_end_of_partner(chosen_reply, Engine(compiled, question).decide(parsed.deployment))
+    frame = _describe_wording(chosen_reply.frame, parsed)
+    return Reply(chosen_reply.judgement._replace(asked=redact(typed)), _name_unsigned(chosen_reply, compiled), frame)
 
 
 def _is_about_one_fixed_system(parsed: Parsed) -> bool:
@@ -142,10 +142,10 @@ def _decide_present(system: System, engine: Engine, given: Answers) -> Decision:
     return engine.decide_as_meant(with_answers(system.deployment, given), system.candidates)
 
 
-def _is_settled(chosen: Reply, parsed: Parsed) -> bool:
+def _is_settled(chosen_reply: Reply, parsed: Parsed) -> bool:
     """Return whether rules decide the whole question. Some packs have rules on upgrades, which come before their procedures."""
-    decision = chosen.decision
-    if chosen.frame.kind != VERDICT or decision.words.not_understood or parsed.left_out:
+    decision = chosen_reply.decision
+    if chosen_reply.frame.kind != VERDICT or decision.words.not_understood or parsed.left_out:
         return False
     return decision.status == SUPPORTED or bool(decision.findings)
 
@@ -160,12 +160,12 @@ def _without_repeated_checks(decision: Decision) -> Decision:
     return decision._replace(fine=tuple(by_text.values()))
 
 
-def _name_unsigned(chosen: Reply, compiled: Sequence[Compiled]) -> Decision:
+def _name_unsigned(chosen_reply: Reply, compiled: Sequence[Compiled]) -> Decision:
     """Name the unsigned packs that a reply rests on. The engine does so itself, but not for lookups, single rules and lists of rules."""
-    decision = chosen.decision
+    decision = chosen_reply.decision
     if decision.knowledge.unsigned:
         return decision
-    shown = {rule.clause for rule in chosen.frame.passages}
+    shown = {rule.clause for rule in chosen_reply.frame.passages}
     used = []
     for compiled_pack in compiled:
         pack = compiled_pack.pack

@@ -2,8 +2,8 @@
 
 `choose_reply` lists the kinds, each with an example. This module may withhold a status, but never creates one.
 
-A *pack* holds one vendor's (*issuer's*) rules. A rule's id is in its field `clause`. *Findings* are the rules that fail, and
-`failures` are those findings that hold even if some words were not read. The *frame* is what a reply shows around its decision,
+A *pack* holds one vendor's (*issuer's*) rules. A rule's id is in its field `clause`. *Problems* are the rules that fail, and
+`failures` are the problems that hold even if some words were not read. The *frame* is what a reply shows around its decision,
 such as the *passages*: the quoted rules. *Rows* are the table of the system's parts and end dates.
 A *topic* is something that a system uses, such as BitLocker.
 """
@@ -75,7 +75,7 @@ def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
     if is_system_with_unread_words:
         # 4. What is still known of the system, and then the closest rules: "RHEL 9 cluster, the SID is PRD".
         frame = verdict.frame._replace(passages=closest_rules.frame.passages, ask_without=ask_without)
-        # No passed check (`fine`) is shown, because the unread words may undo it.
+        # No passed check is shown, because the unread words may undo it.
         decision = verdict.decision._replace(fine=(), assumed=_list_undisputed(verdict.decision, asked))
         return Reply(verdict.judgement, decision, frame)
     if has_rows:
@@ -113,10 +113,10 @@ def _fails_on_what_is_asked(asked: Asked, failures: Sequence[Problem]) -> bool:
 
     "Can Exchange SE use a cloud witness for its blorf?" is not supported, whatever a blorf is.
     """
-    decision, searched = asked.decision, asked.found
-    if searched.query.is_long_post or decision.status not in (NOT_SUPPORTED, LIMITED) or failures != decision.findings:
+    decision, search_result = asked.decision, asked.found
+    if search_result.query.is_long_post or decision.status not in (NOT_SUPPORTED, LIMITED) or failures != decision.findings:
         return False
-    return decision.findings[0].rule in {rule.clause for rule in searched.rules[:LEADING]}
+    return decision.findings[0].rule in {rule.clause for rule in search_result.rules[:LEADING]}
 
 
 def _add_closest_rules(frame: Frame, asked: Asked) -> Frame:
@@ -125,23 +125,23 @@ def _add_closest_rules(frame: Frame, asked: Asked) -> Frame:
     if (unused := unused_rule_asked(asked)) is not None:
         # The question is about a rule that the verdict neither passed nor failed.
         return frame._replace(passages=_merge_passages([unused], closest), asked_about=unused.clause)
-    allowing, findings = _find_allowing_rule(asked), asked.decision.findings
-    fails_only_by_age = findings and all(is_end_of_support(finding, asked.compiled) for finding in findings)
-    if allowing and fails_only_by_age:
+    allowing_rules, problems = _find_allowing_rule(asked), asked.decision.findings
+    fails_only_by_age = problems and all(is_end_of_support(problem, asked.compiled) for problem in problems)
+    if allowing_rules and fails_only_by_age:
         # "Can Exchange 2016 use BitLocker?" is about BitLocker, not about the end of support. A description gets the failure first.
-        asked_about = allowing[0].clause if asked.parsed.asking_sentences else None
-        return frame._replace(passages=_merge_passages(allowing, closest), asked_about=asked_about)
-    failed_rules = look_up_rules([finding.rule for finding in findings], asked)
+        asked_about = allowing_rules[0].clause if asked.parsed.asking_sentences else None
+        return frame._replace(passages=_merge_passages(allowing_rules, closest), asked_about=asked_about)
+    failed_rules = look_up_rules([problem.rule for problem in problems], asked)
     return frame._replace(passages=_merge_passages(closest[:1], failed_rules, closest))
 
 
 def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Problem, ...], ask_without: str) -> Reply:
     """Return the rules that search found, in place of a verdict. `ask_without` is the question without its unread words, or ""."""
-    searched = asked.found
-    is_short_question = not searched.query.is_long_post and not searched.documents
-    allowing = _find_allowing_rule(asked) if is_short_question else []
-    passages = _merge_passages(searched.rules[:_BEST_HITS], allowing, searched.rules)
-    of_named_documents = rules_of_documents(asked.rule_index, searched.documents, searched.query, asked.question)
+    search_result = asked.found
+    is_short_question = not search_result.query.is_long_post and not search_result.documents
+    allowing_rules = _find_allowing_rule(asked) if is_short_question else []
+    passages = _merge_passages(search_result.rules[:_BEST_HITS], allowing_rules, search_result.rules)
+    document_rules = rules_of_documents(asked.rule_index, search_result.documents, search_result.query, asked.question)
     without_verdict = withhold_verdict(asked.decision, failures)
     # "Does SQL Server 2014 need the blorf buffer?": a rule may answer that, so it comes before the details of the failure.
     rules_come_first = bool(failures and passages and asked.parsed.asking_sentences)
@@ -150,9 +150,9 @@ def _show_closest_rules(asked: Asked, doubt: Doubt | None, failures: tuple[Probl
         headline=head_closest_rules(asked.decision, without_verdict, has_rules=bool(passages)),
         notes=_list_notes(asked, doubt, failures, without_verdict),
         passages=passages,
-        more_rules=tuple(rule for rule in of_named_documents if rule not in passages),
+        more_rules=tuple(rule for rule in document_rules if rule not in passages),
         ask_without=ask_without,
-        # Search has used the unread words of the asking itself, and all of those in a long post.
+        # Search has used the unread words of the question proper, and all of those in a long post.
         searched_words=tuple(quotation.words for quotation in asked.parsed.quotations if quotation.is_asked or not is_short_question),
         asked_about=passages[0].clause if rules_come_first else None,
     )
@@ -172,17 +172,17 @@ def _list_notes(asked: Asked, doubt: Doubt | None, failures: Sequence[Problem], 
 
 def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], *, is_recognised: bool) -> Reply:
     """Return the rules of the document that has a vendor's procedure. The status stays only if the system was recognised."""
-    searched = asked.found
-    of_document = [hit for hit in searched.hits if hit.entry.document == document]
+    search_result = asked.found
+    document_hits = [hit for hit in search_result.hits if hit.entry.document == document]
     # The best matches of all are never lost, whichever policy they are from.
-    best = searched.hits[:_BEST_HITS]
-    vendor = of_document[0].rule.issuer
-    if issuer_name(vendor).casefold() in searched.query.text.casefold():
+    best = search_result.hits[:_BEST_HITS]
+    vendor = document_hits[0].rule.issuer
+    if issuer_name(vendor).casefold() in search_result.query.text.casefold():
         # But a question about this vendor's support is not answered with another's procedure.
         best = tuple(hit for hit in best if not _is_procedure_of_another(hit.rule, vendor))
-    passages = _merge_passages([hit.rule for hit in searched.hits if hit in (*of_document, *best)])
-    further = rules_of_documents(asked.rule_index, (document,), searched.query, asked.question)
-    if document not in searched.documents:
+    passages = _merge_passages([hit.rule for hit in search_result.hits if hit in (*document_hits, *best)])
+    further = rules_of_documents(asked.rule_index, (document,), search_result.query, asked.question)
+    if document not in search_result.documents:
         # Only whoever names the document gets all its rules.
         further = [rule for rule in further if rule.stance == PROCESS]
     remaining = tuple(rule for rule in further if rule not in passages)
@@ -190,7 +190,7 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
     if is_recognised:
         shown = shown._replace(status=asked.decision.status, assumed=asked.decision.assumed)
     frame = Frame(
-        of_document[0].entry.procedure, kind=PROCESS, notes=describe_unknown_names(asked), passages=passages, more_rules=remaining
+        document_hits[0].entry.procedure, kind=PROCESS, notes=describe_unknown_names(asked), passages=passages, more_rules=remaining
     )
     return Reply(asked.judgement, shown, frame)
 
@@ -211,8 +211,8 @@ def _find_allowing_rule(asked: Asked) -> list[Rule]:
     for compiled_pack in asked.compiled:
         if is_about_topics(compiled_pack.pack):
             rule_id_by_check.update({check.id: check.part_of for check in compiled_pack.pack.clauses})
-    of_passed_checks = [rule_id_by_check.get(check.clause) for check in asked.decision.fine]
-    rule_ids = [rule_id for rule_id in of_passed_checks if rule_id]
+    passed_rule_ids = [rule_id_by_check.get(check.clause) for check in asked.decision.fine]
+    rule_ids = [rule_id for rule_id in passed_rule_ids if rule_id]
     return look_up_rules(rule_ids[:1], asked)
 
 

@@ -100,7 +100,7 @@ def test_a_bare_release_of_a_hypervisor_means_its_hosts(words, status):
 
 def test_a_bare_release_of_a_hypervisor_can_still_be_part_of_another_system():
     """Beside evidence it is the platform, and in a case a component."""
-    assert "nodes.hypervisor_host" not in stated_facts(parse("ESXi 8", about={"nodes.virtual": True}).deployment)
+    assert "nodes.hypervisor_host" not in stated_facts(parse("ESXi 8", known_facts={"nodes.virtual": True}).deployment)
     assert [component.id for component in components_named("vSphere 8")] == [component.id for component in components_named("vSphere")]
 
 

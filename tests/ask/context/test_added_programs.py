@@ -29,7 +29,7 @@ SQL = "SQL Server 2022 on Windows Server 2022"
     ],
 )
 def test_a_plain_form_adds_programs(text, rest, programs):
-    left, found = separate_programs(text, about={})
+    left, found = separate_programs(text, known_facts={})
     assert (left, [program.name for program in found]) == (rest, programs)
 
 
@@ -57,7 +57,7 @@ def test_a_plain_form_adds_programs(text, rest, programs):
     ],
 )
 def test_other_words_stay_in_the_text(text):
-    assert separate_programs(text, about={}) == (text, [])
+    assert separate_programs(text, known_facts={}) == (text, [])
 
 
 def test_a_program_without_dates_gets_the_answer_of_a_file():
@@ -98,9 +98,9 @@ def test_each_name_stays_in_the_text_or_is_a_program(text, about):
 
 def test_a_list_that_can_be_split_in_many_ways_is_read_once():
     text = f"{SQL} that also runs 1{', and 1' * 200} or MySQL 5.7"
-    assert separate_programs(text, about={}) == (text, [])
+    assert separate_programs(text, known_facts={}) == (text, [])
 
 
 def test_the_end_of_a_very_long_list_stays_in_the_text():
-    rest, programs = separate_programs(f"{SQL} that also runs {', '.join(f'Acme {number}' for number in range(40))}", about={})
+    rest, programs = separate_programs(f"{SQL} that also runs {', '.join(f'Acme {number}' for number in range(40))}", known_facts={})
     assert len(programs) == NAMES_MAX - 1 and rest.endswith("Acme 39")

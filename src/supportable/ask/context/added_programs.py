@@ -1,11 +1,11 @@
 """Takes the programs out of a text that names several, so that the rest can be read as a text about one application.
 
->>> rest, programs = separate_programs("PostgreSQL 12 and SQL Server 2019 on RHEL 9, which also runs Tomcat 9", about={})
+>>> rest, programs = separate_programs("PostgreSQL 12 and SQL Server 2019 on RHEL 9, which also runs Tomcat 9", known_facts={})
 >>> rest, [program.name for program in programs]
 ('SQL Server 2019 on RHEL 9', ['PostgreSQL 12', 'Tomcat 9'])
 
-Only the plain forms count: "also runs", "a second instance of", and a list. A release in any other wording stays in the text.
-`about` has the facts of a system that is known from elsewhere.
+Only these wordings count: "also runs", "a second instance of", and a list. A release in any other wording stays in the text.
+`known_facts` is what is already known of the system, for example from files.
 """
 
 from __future__ import annotations
@@ -50,7 +50,7 @@ _REST_OF_NAME = re.compile(r"(?i)(?: (?:edition|release \d|service pack \d))+")
 _ALTERNATIVE = re.compile(r"(?i) or |(?: and |/)\d")
 
 
-class _Name(NamedTuple):
+class _ProgramName(NamedTuple):
     """The name of a program, and its offsets in the text."""
 
     words: str
@@ -58,15 +58,15 @@ class _Name(NamedTuple):
     end: int
 
 
-def separate_programs(text: str, about: Fields) -> tuple[str, list[Program]]:
+def separate_programs(text: str, known_facts: Fields) -> tuple[str, list[Program]]:
     """Return a text that names only the main application, and the programs beside that."""
     releases = list(_find_releases(text))
     without_releases = blanked(text, [(name.start, name.end) for name in releases])
-    others = [_Name(text[start:end], start, end) for start, end in list_possible_names(without_releases)]
-    first: _Name | None = None  # The application that the text describes.
-    added: dict[_Name, Offsets] = {}  # The other names, each with the place of the words that add it.
+    others = [_ProgramName(text[start:end], start, end) for start, end in list_possible_names(without_releases)]
+    first: _ProgramName | None = None  # The application that the text describes.
+    added: dict[_ProgramName, Offsets] = {}  # The other names, each with the offsets of the words that add it.
     for name in sorted([*releases, *others], key=lambda name: name.start)[:NAMES_MAX]:
-        span = _find_addition(text, name, about)
+        span = _find_addition(text, name, known_facts)
         if span is None and first is not None and name in releases:
             span = _find_list_item(blanked(text, list(added.values())), name, first)
         if span is not None and (name in releases or has_only_dates(name.words) or _is_unknown_program(name.words)):
@@ -77,18 +77,18 @@ def separate_programs(text: str, about: Fields) -> tuple[str, list[Program]]:
     remaining = [name for name in releases if name != first and name not in added]
     if not added or any(asks(_find_sentence(text, name)) for name in remaining):
         return text, []
-    return _remove_programs(text, first, added, about)
+    return _remove_programs(text, first, added, known_facts)
 
 
-def _find_releases(text: str) -> Iterator[_Name]:
+def _find_releases(text: str) -> Iterator[_ProgramName]:
     for start, end in locate_releases(text):
         if longer := _REST_OF_NAME.match(text, end):
             end = longer.end()
         if can_run_beside(read_application(text[start:end])):
-            yield _Name(text[start:end], start, end)
+            yield _ProgramName(text[start:end], start, end)
 
 
-def _find_sentence(text: str, name: _Name) -> str:
+def _find_sentence(text: str, name: _ProgramName) -> str:
     return sentences_of(text[: name.start])[-1] + sentences_of(text[name.start :])[0]
 
 
@@ -100,21 +100,21 @@ def _is_unknown_program(name: str) -> bool:
     return has_own_word and not is_third_party and not is_known(name) and is_unknown_software(name)
 
 
-def _find_addition(text: str, name: _Name, about: Fields) -> Offsets | None:
-    if place := find_also_runs(text, name.start, name.end):
-        return place
+def _find_addition(text: str, name: _ProgramName, known_facts: Fields) -> Offsets | None:
+    if offsets := find_also_runs(text, name.start, name.end):
+        return offsets
     # Of a SQL Server, "It runs PostgreSQL 16" names a second program, whereas "It runs SQL Server 2019" corrects the release.
-    known = about.get(PRODUCT, OTHER)
-    is_other_product = known != OTHER and read_application(name.words).get(PRODUCT, known) != known
+    known_product = known_facts.get(PRODUCT, OTHER)
+    is_other_product = known_product != OTHER and read_application(name.words).get(PRODUCT, known_product) != known_product
     return find_it_runs(text, name.start, name.end) if is_other_product else None
 
 
-def _find_list_item(text: str, name: _Name, first: _Name) -> Offsets | None:
-    """Return the place of "and NAME", if the words from the `first` application up to there only describe the system."""
-    joint = find_joint(text, first.start, name.start)
-    if joint is None or names_move(text):
+def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> Offsets | None:
+    """Return the offsets of "and NAME", if the words from the `first` application up to there only describe the system."""
+    conjunction_start = find_joint(text, first.start, name.start)
+    if conjunction_start is None or names_move(text):
         return None
-    between = text[first.start : joint]
+    between = text[first.start : conjunction_start]
     sentence = _find_sentence(text, name)
     is_asked = asks(sentence) or opens_a_question(sentence)
     # "Can I run A and B on one server?" asks for a rule.
@@ -123,51 +123,53 @@ def _find_list_item(text: str, name: _Name, first: _Name) -> Offsets | None:
         return None
     if read_application(name.words)[PRODUCT] == read_application(first.words)[PRODUCT]:
         # A question asks about each release by itself, and the nodes of a cluster may differ.
-        whole = statements_in(text)
-        if is_asked or is_clustered(whole.found, whole.cues):
+        whole_reading = statements_in(text)
+        if is_asked or is_clustered(whole_reading.found, whole_reading.cues):
             return None
     if end := find_end_of_item(text, name.end):
-        return joint, end
+        return conjunction_start, end
     # "A and B on RHEL 9" is one system, but "A on RHEL 9 and B on RHEL 8" is two.
     with_next_words = " ".join([name.words, *text[name.end :].split()[:2]])
     goes_on = _BEFORE_MACHINES.match(text, name.end) or _only_describes(with_next_words)
-    return (joint, name.end) if goes_on and " on " not in between else None
+    return (conjunction_start, name.end) if goes_on and " on " not in between else None
 
 
 def _only_describes(words: str) -> bool:
-    """Return whether each word gives a fact or is a small one, such as "on", and nothing is denied."""
-    read = statements_in(" ".join(words.split()))
-    unread = {token.text for place, token in enumerate(read.text.tokens) if place not in read.explained}
-    return unread <= {*word_list("small"), COMMA, STOP, "and"} and not any(statement.denied for statement in read.found)
+    """Return whether each word gives a fact or is a function word, such as "on", and nothing is denied."""
+    reading = statements_in(" ".join(words.split()))
+    unread = {token.text for index, token in enumerate(reading.text.tokens) if index not in reading.explained}
+    return unread <= {*word_list("small"), COMMA, STOP, "and"} and not any(statement.denied for statement in reading.found)
 
 
-def _remove_programs(text: str, first: _Name | None, added: dict[_Name, Offsets], about: Fields) -> tuple[str, list[Program]]:
+def _remove_programs(
+    text: str, first: _ProgramName | None, added: dict[_ProgramName, Offsets], known_facts: Fields
+) -> tuple[str, list[Program]]:
     """Remove the added names. The main application takes the place of the `first`, so the order of mention changes nothing."""
     names = [first, *added] if first else list(added)
-    places = [added.get(name, (name.start, name.end)) for name in names]
-    others = statements_in(close_gaps(blanked(text, places)), about)
-    if WHICH in others.cues or MOST_NODES in others.cues:
+    name_offsets = [added.get(name, (name.start, name.end)) for name in names]
+    remainder = statements_in(close_gaps(blanked(text, name_offsets)), known_facts)
+    if WHICH in remainder.cues or MOST_NODES in remainder.cues:
         return text, []  # Such a look-up is about one application.
-    facts = {field: value for statement in others.found for field, value in statement.all_facts.items()}
+    facts = {field: value for statement in remainder.found for field, value in statement.all_facts.items()}
     releases = [name for name in names if read_application(name.words)]
-    has_application = about.get(PRODUCT, OTHER) != OTHER or PRODUCT in facts or TOPOLOGY in facts
+    has_application = known_facts.get(PRODUCT, OTHER) != OTHER or PRODUCT in facts or TOPOLOGY in facts
     if releases and not first and not has_application:
         first = releases[0]  # "RHEL 9 cluster that also runs PostgreSQL 12"
 
-    rest = blanked(text, [place for name, place in added.items() if name != first])
+    rest = blanked(text, [offsets for name, offsets in added.items() if name != first])
     main = ""
     if first:
         # An edition, a target or "or 13" belongs to the application that the text describes, which then stays.
         has_more_words = not facts.keys().isdisjoint(OF_A_RELEASE) or names_move(text) or _ALTERNATIVE.match(text, first.end)
-        main = first.words if has_more_words else _choose_name([name.words for name in releases], facts, about)
+        main = first.words if has_more_words else _choose_name([name.words for name in releases], facts, known_facts)
         rest = rest[: first.start] + main + rest[first.end :]
     return close_gaps(rest), [Program(name.words, Source(USER_INPUT, None, name.words)) for name in names if name.words != main]
 
 
-def _choose_name(releases: list[str], facts: Fields, about: Fields) -> str:
+def _choose_name(releases: list[str], facts: Fields, known_facts: Fields) -> str:
     """Return the release of the known system's own product, or else that of the application which a file would make the main one."""
     for name in releases:
-        if read_application(name)[PRODUCT] == about.get(PRODUCT):
+        if read_application(name)[PRODUCT] == known_facts.get(PRODUCT):
             return name
     chosen = choose_main(releases, {field: facts[field] for field in DESIGN if field in facts})
     return next(name for name in releases if read_application(name) == chosen)

@@ -1,10 +1,10 @@
-"""Takes a program that has only end dates out of a text whose subject it is.
+"""Splits off the program that a question is about, if we know its end dates but have no rules for it.
 
 >>> rest, programs = separate_subject("Is Tomcat 8.5 on RHEL 9 still supported?")
 >>> rest, [program.name for program in programs]
 ('Is RHEL 9 still supported?', ['Tomcat 8.5'])
 
-The name must be all that stands between the opening words and "on" or the closing ones. Anywhere else it may be gone, or elsewhere.
+The name must be the whole subject, as in "Is NAME supported?". Named in any other way, it may be uninstalled or run on another machine.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ _BETWEEN_NAMES = re.compile(r",? and |, ")
 
 
 def separate_subject(text: str) -> tuple[str, list[Program]]:
-    """Return the text without the programs that it is about, and those. A text about anything else stays as it is."""
+    """Return the text without the programs that it is about, and those programs. A text about anything else stays as it is."""
     subject = _SUBJECT.fullmatch(text)
     if subject is None:
         return text, []

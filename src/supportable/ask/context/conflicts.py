@@ -1,7 +1,7 @@
 """Decides what a question means if it gives one field several values, such as two releases of the operating system.
 
 In: the question's *statements*, each a run of tokens with the facts that it gives. Out: one or more systems without conflicts.
-A *side* is one of the values, with the statements that give it.
+A *side* of a conflict is one of the rival values, with the statements that give it. A *cue* is a word with a role, such as "or later".
 
 A range is expanded first: "SQL Server 2019 or later" is a system for each release. Then, for each field, the first that fits counts:
 
@@ -38,14 +38,16 @@ LISTS_MAX = 2
 
 _RESOLVED_FIRST = (PRODUCT, *RELEASES)
 _MOVABLE_FIELDS = (*_RESOLVED_FIRST, MINOR, HYPERVISOR, HYPERVISOR_VERSION)
-_EITHER = frozenset({"or", "oder"})
-_LISTING = frozenset({*_EITHER, COMMA, "and", "und", "on", "with"})
-_OF_A_PART = frozenset(
+_WORDS_FOR_OR = frozenset({"or", "oder"})
+_LIST_WORDS = frozenset({*_WORDS_FOR_OR, COMMA, "and", "und", "on", "with"})
+_WORDS_FOR_A_MEMBER = frozenset(
     {"secondary", "standby", "passive", "dr", "replica", "also", "too", "same", "alongside", "these", "them", "half", "rest"}
     | {"one_of", "two_of", "some_of", "one_host", "one_server", "one_machine", "one_box", "one_is", "one_runs"}
 )
 _OPENS_A_REMARK = frozenset({"i", "we", "it", "they"})
-_OF_ANOTHER_SYSTEM = frozenset({"we_have", "we_run", "we_are", "we_use", "we_on", "currently", "today", "from", "was", "were", "had"})
+_WORDS_FOR_ANOTHER_SYSTEM = frozenset(
+    {"we_have", "we_run", "we_are", "we_use", "we_on", "currently", "today", "from", "was", "were", "had"}
+)
 
 
 class Resolved(NamedTuple):
@@ -79,19 +81,19 @@ class _Side(NamedTuple):
 class Resolver:
     """Resolves the conflicts of one question by the entries of `pairs`; `is_asked` says whether a token is in an asking sentence."""
 
-    def __init__(self, read: Statements, context: Context, pairs: Sequence[Phrase], is_asked: Callable[[int], bool]) -> None:
-        self.read, self.context, self.pairs, self.is_asked = read, context, pairs, is_asked
+    def __init__(self, reading: Statements, context: Context, pairs: Sequence[Phrase], is_asked: Callable[[int], bool]) -> None:
+        self.reading, self.context, self.pairs, self.is_asked = reading, context, pairs, is_asked
 
     def systems(self) -> list[Resolved]:
         """Return the systems that the question is about, each without conflicts."""
         systems: list[Resolved] = []
-        for listed in self._expand_range(Resolved(self.read.found)):
-            systems += self._resolve(listed)
+        for expanded in self._expand_range(Resolved(self.reading.found)):
+            systems += self._resolve(expanded)
         return systems
 
     def find_system_before(self, after: Resolved) -> Resolved:
-        """Return the system that a move starts from: the products with the values that it leaves behind."""
-        without_topics = [statement for statement in self.read.found if not topics_in(statement.fields)]
+        """Return the system before an upgrade or migration: in each field, it has the value that `after` no longer has."""
+        without_topics = [statement for statement in self.reading.found if not topics_in(statement.fields)]
         system = Resolved(tuple(without_topics))
         facts_after = {fact for statement in after.found for fact in _stated_facts(statement).items()}
         fields = [field for statement in system.found for field in statement.fields]
@@ -104,25 +106,25 @@ class Resolver:
 
     def _expand_range(self, system: Resolved) -> Iterator[Resolved]:
         """Yield a system for each release of `2019 or later`."""
-        ranges = [(cue, span) for cue in (OR_LATER, OR_EARLIER) for span in self.read.cues.get(cue, ())]
+        ranges = [(cue, span) for cue in (OR_LATER, OR_EARLIER) for span in self.reading.cues.get(cue, ())]
         if not ranges:
             yield system
             return
         # Only the first range is read.
         cue, (first, last) = ranges[0]
         doubtful = tuple(span for _, span in ranges[1:] if span[0] != first)
-        named = next((statement for statement in system.found if statement.last == first), None)
-        if named is None:
+        release_statement = next((statement for statement in system.found if statement.last == first), None)
+        if release_statement is None:
             yield system._replace(doubtful=(*doubtful, (first, last)))
             return
-        releases = _releases_in_range(named, cue)
+        releases = _releases_in_range(release_statement, cue)
         if not releases or len(releases) > ALTERNATIVES_MAX:
-            others = tuple(statement for statement in system.found if statement is not named)
-            yield system._replace(found=others, doubtful=(*doubtful, (named.first, last)))
+            others = tuple(statement for statement in system.found if statement is not release_statement)
+            yield system._replace(found=others, doubtful=(*doubtful, (release_statement.first, last)))
             return
         for field, value in releases:
-            release = named._replace(last=last, fields={field: value})
-            statements = [release if statement is named else statement for statement in system.found]
+            release = release_statement._replace(last=last, fields={field: value})
+            statements = [release if statement is release_statement else statement for statement in system.found]
             yield system._replace(found=tuple(statements), label=(name_of(field, value),), doubtful=doubtful)
 
     def _resolve(self, system: Resolved) -> Iterator[Resolved]:
@@ -134,8 +136,8 @@ class Resolver:
                 continue
             sides = _list_sides(system.found, field)
             if len(sides) > 1:
-                for meant in self._resolve_field(system, field, sides):
-                    yield from self._resolve(meant)
+                for chosen in self._resolve_field(system, field, sides):
+                    yield from self._resolve(chosen)
                 return
         yield system
 
@@ -143,8 +145,8 @@ class Resolver:
         """Return the systems that several values of one field stand for, by the four steps at the top of this file."""
         between = [self._words_between(left, right) for left, right in pairwise(sides)]
         is_short = len(sides) <= ALTERNATIVES_MAX and len(system.label) < LISTS_MAX
-        is_list = is_short and all(words <= _LISTING for words in between)
-        has_choice = any(words & _EITHER and words <= _LISTING for words in between)
+        is_list = is_short and all(words <= _LIST_WORDS for words in between)
+        has_choice = any(words & _WORDS_FOR_OR and words <= _LIST_WORDS for words in between)
         # 1. "RHEL 8 or RHEL 9"
         if is_list and has_choice:
             return self._list_alternatives(system, field, sides)
@@ -170,20 +172,20 @@ class Resolver:
         return [_without_contradiction(system, field, sides, self._find_described(field, sides))]
 
     def _find_described(self, field: str, sides: Sequence[_Side]) -> _Side | None:
-        """Return the first side if its clause was read in full, and only remarks name its rivals: `A cluster, we used to run B`."""
+        """Return the first side if its clause was fully read, and the others are only in side remarks: `A cluster, we used to run B`."""
         if _choose_by_age(field, sides, newest=True) not in (None, sides[0]):
             # The remark may tell of an upgrade.
             return None
-        clauses = Clauses(self.read, self.read.found)
+        clauses = Clauses(self.reading, self.reading.found)
         first, *others = [clauses.trim(clauses.clause_at(side.head.first)) for side in sides]
-        is_read = all(place in self.read.accounted or clauses.words[place] in _LISTING for place in range(*first))
+        is_read = all(index in self.reading.accounted or clauses.words[index] in _LIST_WORDS for index in range(*first))
         are_remarks = all(clause != first and clauses.has([clause[0]], _OPENS_A_REMARK) for clause in others)
         return sides[0] if is_read and are_remarks else None
 
     def _list_alternatives(self, system: Resolved, field: str, sides: Sequence[_Side]) -> list[Resolved]:
         alternatives = []
         for side in sides:
-            label = self.read.written(*side.head.span)
+            label = self.reading.written(*side.head.span)
             if field in RELEASES:
                 label = name_of(field, side.head.fields[field])
             narrowed = _with_only_side(system, field, side, sides)
@@ -192,8 +194,8 @@ class Resolver:
 
     def _words_between(self, left: _Side, right: _Side) -> set[str]:
         positions = places_in(statement.span for statement in left.statements)
-        places = range(left.head.last, right.head.first)
-        return {self.read.text.tokens[place].text for place in places if place not in positions}
+        indexes = range(left.head.last, right.head.first)
+        return {self.reading.text.tokens[index].text for index in indexes if index not in positions}
 
     def _apply_pair(self, system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
         """Return the system as an entry of `pairs` reads it, `None` where the words do not say which value is meant."""
@@ -222,20 +224,20 @@ class Resolver:
         if facts := _rename_facts(_facts_of(others[-1], field), pair, with_node_facts=False):
             return system._replace(found=(*system.found, Statement(*span, facts, phrase=pair)))
         if pair.keeps == "asked":
-            parts = [side.head.span for side in others if self._may_be_a_part(side.head)]
+            parts = [side.head.span for side in others if self._may_be_a_member(side.head)]
             if parts:
                 return system._replace(doubtful=(*system.doubtful, *parts))
         return system._replace(left_out=(*system.left_out, span))
 
-    def _may_be_a_part(self, statement: Statement) -> bool:
+    def _may_be_a_member(self, statement: Statement) -> bool:
         """Return whether a value outside the question may be that of a member of its system, or run beside it."""
-        clauses = Clauses(self.read, self.read.found)
-        places = range(*clauses.clause_at(statement.first))
-        if clauses.has(places, _OF_A_PART):
+        clauses = Clauses(self.reading, self.reading.found)
+        indexes = range(*clauses.clause_at(statement.first))
+        if clauses.has(indexes, _WORDS_FOR_A_MEMBER):
             return True
         # After the question, only `we have ...` and the like introduce another system.
         follows_question = any(map(self.is_asked, range(statement.first)))
-        return follows_question and not (is_subject(statement) and clauses.has(places, _OF_ANOTHER_SYSTEM))
+        return follows_question and not (is_subject(statement) and clauses.has(indexes, _WORDS_FOR_ANOTHER_SYSTEM))
 
     def _preferred_side(self, keeps: str, field: str, sides: Sequence[_Side]) -> _Side | None:
         if keeps == "first":
@@ -254,25 +256,25 @@ class Resolver:
 
     def _find_target(self, field: str, sides: Sequence[_Side]) -> _Side | None:
         """Return the last side that follows a word such as `to`."""
-        targets = {last for _, last in self.read.cues.get(TOWARDS, ())}
+        targets = {last for _, last in self.reading.cues.get(TOWARDS, ())}
         # Where each statement about another field begins, by its end: such names may stand between "to" and the value.
-        starts = {statement.last: statement.first for statement in self.read.found if field not in _stated_facts(statement)}
+        starts = {statement.last: statement.first for statement in self.reading.found if field not in _stated_facts(statement)}
         for side in reversed(sides):
             if any(_follows(statement.first, targets, starts) for statement in side.statements):
                 return side
         return None
 
 
-def _releases_in_range(named: Statement, cue: str) -> list[tuple[str, str]]:
+def _releases_in_range(release_statement: Statement, cue: str) -> list[tuple[str, str]]:
     """Return the releases from a named one on, or up to it, with their field. There are none unless it names just a release."""
     for field in RELEASES:
-        if named.fields.keys() != {field}:
+        if release_statement.fields.keys() != {field}:
             continue
-        release = named.fields[field]
+        release = release_statement.fields[field]
         family = FIELDS[field].family(family_of(release, field))
-        place = family.index(str(release))
-        meant = family[place:] if cue == OR_LATER else family[: place + 1][-ALTERNATIVES_MAX:]
-        return [(field, value) for value in meant]
+        index = family.index(str(release))
+        chosen = family[index:] if cue == OR_LATER else family[: index + 1][-ALTERNATIVES_MAX:]
+        return [(field, value) for value in chosen]
     return []
 
 
@@ -294,21 +296,21 @@ def _choose_by_age(field: str, sides: Sequence[_Side], *, newest: bool) -> _Side
 
 def _with_mixed_nodes(system: Resolved, field: str, sides: Sequence[_Side], pair: Phrase) -> Resolved | None:
     """Return the system with a kind of node for each side; `None` if nodes cannot differ in these facts."""
-    kinds = [_rename_facts(_facts_of(side, field), pair, with_node_facts=True) for side in sides]
-    if not any(kinds):
+    facts_by_node_kind = [_rename_facts(_facts_of(side, field), pair, with_node_facts=True) for side in sides]
+    if not any(facts_by_node_kind):
         return None
     narrowed = _with_only_side(system, field, sides[0], sides)
-    statements = _remove_fields(narrowed.found, set().union(*kinds), among=sides[0].statements)
+    statements = _remove_fields(narrowed.found, set().union(*facts_by_node_kind), among=sides[0].statements)
     last = max(side.head.last for side in sides)
-    mixed = Statement(sides[0].head.first, last, {}, differ=tuple(kinds))
+    mixed = Statement(sides[0].head.first, last, {}, differ=tuple(facts_by_node_kind))
     return narrowed._replace(found=(*statements, mixed))
 
 
-def _follows(place: int, ends: set[int], starts: dict[int, int]) -> bool:
+def _follows(index: int, ends: set[int], starts: dict[int, int]) -> bool:
     """Return whether a token follows one of these positions, directly or after other names: `to SQL Server 2022 Enterprise`."""
-    while place not in ends and place in starts:
-        place = starts[place]
-    return place in ends
+    while index not in ends and index in starts:
+        index = starts[index]
+    return index in ends
 
 
 def _stated_facts(statement: Statement) -> Fields:
@@ -388,13 +390,13 @@ def _without_contradiction(system: Resolved, field: str, sides: Sequence[_Side],
         if all(mention.last - mention.first == 1 for mention in mentions):
             return _with_only_side(system, field, denial, sides)
     preferred = _find_most_specific(field, sides) or described
-    lost = []
+    unrecognised_spans = []
     for statement in _other_statements(sides, preferred):
         # A phrase that gives further facts still counts as recognised.
         if not statement.phrase or len(statement.fields) == 1:
-            lost.append(statement.span)
+            unrecognised_spans.append(statement.span)
     narrowed = _with_only_side(system, field, preferred, sides)
-    return narrowed._replace(doubtful=(*system.doubtful, *lost))
+    return narrowed._replace(doubtful=(*system.doubtful, *unrecognised_spans))
 
 
 def _is_denial(side: _Side, field: str) -> bool:

@@ -1,8 +1,11 @@
 """Finds the facts of a question that the unread words beside them may undo.
 
 In "RHEL 9 cluster, fencing is missing", the word `fencing` gives the fact that there is fencing,
-and no phrase reads `is missing`. The result is a doubt: these words might mean no fencing.
-The fact stays. The answer tries its absence, and withholds a yes only if that would fail a rule.
+and `is missing` is not recognised. The result is a *doubt*: these words might mean no fencing.
+The fact stays. The answer also checks the system without it, and withholds "supported" only if that would fail a rule.
+
+A *safeguard* is a protection or a purchase, such as fencing or extended support. A *hedge* is a word that says that something is
+planned, lost or out of order. A *statement* is a run of tokens with the facts that it gives.
 """
 
 from __future__ import annotations
@@ -27,60 +30,55 @@ from supportable.pages.words import joined
 from supportable.search.query import word_list as search_words
 
 REACH = 3
-"""Unread words within this many tokens of a safeguard must affirm it. Further away, only a hedge
-counts. A safeguard is a protection or a purchase, such as fencing or extended support. A hedge is
-a word that says planned, lost or out of order."""
+"""Unread words within this many tokens of a safeguard must affirm it. Further away, only a hedge raises a doubt."""
 
 _BARE_NOUNS = {"witness": "cluster.witness.kind", "validation": "cluster.validation", "listing": "hardware.catalog_listing"}
 """Safeguards whose name gives no fact without a kind or a result."""
 _IDIOM = re.compile(r"(?i)once (?:a|per|every)\b|out of the box|next to\b")
 """These only begin like a hedge: "fencing is tested once a quarter"."""
-_OF_THE_FUTURE = frozenset({"next", "will_be", "soon", "later", "tomorrow", "scheduled", "planned"})
-_LINKING = frozenset(
+_FUTURE_WORDS = frozenset({"next", "will_be", "soon", "later", "tomorrow", "scheduled", "planned"})
+_LINKING_WORDS = frozenset(
     {"by", "from", "over", "between", "plus", "if", "there", "each", "every", "per", "now", "got", "yes", "shared", "ist", "als"}
 )
 
 
 class HalfRead(NamedTuple):
-    """A doubt: the tokens to quote, and the facts that they `might` mean."""
+    """A doubt: the tokens to quote, and the facts that they might mean."""
 
     span: Span
     might: Fields
     reason: str = NOT_UNDERSTOOD
 
 
-def find_half_read(read: Statements, found: Sequence[Statement]) -> list[HalfRead]:
-    """Return the doubts about `found`, the statements of one system in the question `read`.
-
-    A statement is a run of tokens with the facts that it gives.
-    """
-    text = _Wording(read, found)
-    return [*_list_undone_facts(text), *_list_loose_editions(text), *_list_vague_names(found, text)]
+def find_half_read(reading: Statements, statements: Sequence[Statement]) -> list[HalfRead]:
+    """Return the doubts about the statements of one system in a question."""
+    context = _DoubtFinder(reading, statements)
+    return [*_list_undone_facts(context), *_list_ambiguous_editions(context), *_list_vague_names(statements, context)]
 
 
-def _list_undone_facts(text: _Wording) -> list[HalfRead]:
+def _list_undone_facts(context: _DoubtFinder) -> list[HalfRead]:
     """Return the first open doubt about each safeguard and each yes-or-no setting."""
     doubts: dict[str, HalfRead] = {}
     affirmed: set[str] = set()
-    mentions = [*text.stating, *text.list_bare_nouns()]
+    mentions = [*context.statements, *context.list_bare_nouns()]
     for statement in sorted(mentions, key=lambda statement: statement.first):
         absence = find_absence(statement.fields)
-        might = absence or _invert_settings(statement)
-        if not might:
+        possible_facts = absence or _invert_settings(statement)
+        if not possible_facts:
             continue
-        field = next(iter(might))
+        field = next(iter(possible_facts))
         is_safeguard = bool(absence)
-        is_stated = statement in text.stating  # A bare noun is not.
+        is_stated = statement in context.statements  # A bare noun is not.
         needs_affirming = is_safeguard and is_stated and field not in affirmed
 
-        span = text.find_hedge(statement)
+        span = context.find_hedge(statement)
         if span is None and is_safeguard:
-            span = text.find_afterthought(statement)
+            span = context.find_afterthought(statement)
         if span is None and needs_affirming:
-            span = text.find_unaffirmed(statement)
+            span = context.find_unaffirmed(statement)
 
         if span is not None:
-            doubts.setdefault(field, HalfRead(span, might))
+            doubts.setdefault(field, HalfRead(span, possible_facts))
         elif is_stated:
             affirmed.add(field)
             if field in statement.fields:
@@ -88,7 +86,7 @@ def _list_undone_facts(text: _Wording) -> list[HalfRead]:
                 doubts.pop(field, None)
 
     # "good luck instead of fencing": the safeguard is the alternative that was not chosen.
-    for statement in text.read.rejected:
+    for statement in context.reading.rejected:
         absence = find_absence(statement.fields)
         if absence and affirmed.isdisjoint(absence):
             field = next(iter(absence))
@@ -105,20 +103,20 @@ def _invert_settings(statement: Statement) -> Fields:
     return opposites
 
 
-def _list_loose_editions(text: _Wording) -> Iterator[HalfRead]:
+def _list_ambiguous_editions(context: _DoubtFinder) -> Iterator[HalfRead]:
     """Yield each edition that was given to the operating system but may be the application's.
 
     "SQL Server 2022 FCI on Windows Server 2022, Standard edition": both have such an edition.
     """
-    stated = {field for statement in text.stating for field in statement.fields}
+    stated = {field for statement in context.statements for field in statement.fields}
     application_lacks_edition = RELEASE in stated and EDITION not in stated
     if not application_lacks_edition:
         return
-    for statement in text.stating:
+    for statement in context.statements:
         edition = statement.fields.get(SYSTEM_EDITION)
         if edition is None or edition not in FIELDS[EDITION].values:
             continue
-        follows_a_name = statement.first - 1 in text.read.text.name_at
+        follows_a_name = statement.first - 1 in context.reading.text.name_at
         if follows_a_name or SYSTEM in statement.fields:
             # "Windows Server 2022 Standard" leaves no doubt.
             continue
@@ -126,13 +124,13 @@ def _list_loose_editions(text: _Wording) -> Iterator[HalfRead]:
         yield HalfRead(statement.span, {EDITION: edition}, reason)
 
 
-def _list_vague_names(found: Sequence[Statement], text: _Wording) -> Iterator[HalfRead]:
+def _list_vague_names(statements: Sequence[Statement], context: _DoubtFinder) -> Iterator[HalfRead]:
     """Yield the names that may mean another machine or product, unless a later clause is clear."""
-    for statement in found:
+    for statement in statements:
         if not statement.might:
             continue
-        _, clause_end = text.clause_at(statement.first)
-        later = [other for other in text.read.found if other.first >= clause_end]
+        _, clause_end = context.clause_at(statement.first)
+        later = [other for other in context.reading.found if other.first >= clause_end]
         if any(other.fields.keys() == statement.might.keys() for other in later):
             continue
         reason = "may mean the nodes or another machine"
@@ -143,26 +141,26 @@ def _list_vague_names(found: Sequence[Statement], text: _Wording) -> Iterator[Ha
         yield HalfRead(statement.span, statement.might, reason)
 
 
-class _Wording(Clauses):
-    """The words around each statement. A `place` is the index of a token.
+class _DoubtFinder(Clauses):
+    """Examines the words around each statement.
 
     The `find` methods return the span to quote, or `None` if they see no reason for doubt.
     """
 
-    def __init__(self, read: Statements, found: Sequence[Statement]) -> None:
-        super().__init__(read, found)
-        self._statement_at = {place: statement for statement in self.stating for place in range(*statement.span)}
+    def __init__(self, reading: Statements, statements: Sequence[Statement]) -> None:
+        super().__init__(reading, statements)
+        self._statement_at = {index: statement for statement in self.statements for index in range(*statement.span)}
 
     def list_bare_nouns(self) -> Iterator[Statement]:
         """Yield each safeguard that is named and gave no fact: "the witness is missing"."""
-        for place, word in enumerate(self.words):
-            if word in _BARE_NOUNS and place not in self._statement_at:
-                yield Statement(place, place + 1, {_BARE_NOUNS[word]: True})
+        for index, word in enumerate(self.words):
+            if word in _BARE_NOUNS and index not in self._statement_at:
+                yield Statement(index, index + 1, {_BARE_NOUNS[word]: True})
 
     def find_hedge(self, statement: Statement) -> Span | None:
         """Find a hedge in the statement's own clause: "fence_ipmilan is planned"."""
         unread = self._list_unread(statement)
-        if any(self._is_hedge(place) for place in unread):
+        if any(self._is_hedge(index) for index in unread):
             return _widen_span(statement, unread)
         return None
 
@@ -179,17 +177,17 @@ class _Wording(Clauses):
             # "RHEL 9 cluster with SBD. It is broken.": that is about the whole system.
             return None
 
-        undoing = word_list("hedging") | NEGATIONS
+        undoing_words = word_list("hedging") | NEGATIONS
         if self.has(range(statement.first, clause_end), word_list("affirming")):
             # "fencing enabled. It will be audited next month": a plan does not undo what is there.
-            undoing -= _OF_THE_FUTURE
-        unknown = [place for place in range(*following) if place not in self.read.accounted]
-        remark = [place for place in unknown if not self._begins_idiom(place)]
-        if not self.has(remark, undoing):
+            undoing_words -= _FUTURE_WORDS
+        unknown = [index for index in range(*following) if index not in self.reading.accounted]
+        remark = [index for index in unknown if not self._begins_idiom(index)]
+        if not self.has(remark, undoing_words):
             return None
 
         first, last = following
-        topics = self._list_topics(remark, undoing)
+        topics = self._list_topics(remark, undoing_words)
         follows_but = self.has(range(clause_end, first), ("but",))
         # "fencing enabled, but the runbook is missing": what is missing is not the fencing.
         is_contrast = follows_but and not self.has(topics, word_list("surroundings"))
@@ -200,17 +198,17 @@ class _Wording(Clauses):
     def find_unaffirmed(self, statement: Statement) -> Span | None:
         """Find unread words beside a statement that nothing affirms: "we could ignore fencing"."""
         if statement.phrase is not None and statement.phrase.near:
-            # A phrase with `near` has read what is said of the thing.
+            # A pack's phrase with `near` has already matched the surrounding words.
             return None
-        if self._names_its_means(statement):
+        if self._says_how_it_is_done(statement):
             return None
         unread = self._list_unread(statement)
         within_reach = range(statement.first - REACH, statement.last + REACH)
-        near = [place for place in unread if place in within_reach]
+        near = [index for index in unread if index in within_reach]
         # "we have ELS until the summer": what follows `until` is a time.
-        near = list(takewhile(lambda place: self.words[place] != "until", near))
+        near = list(takewhile(lambda index: self.words[index] != "until", near))
         is_affirmed = self.has([*near, *range(*statement.span)], word_list("affirming"))
-        if is_affirmed or all(self._is_neutral(place) for place in near):
+        if is_affirmed or all(self._is_neutral(index) for index in near):
             return None
         return _widen_span(statement, unread)
 
@@ -218,78 +216,78 @@ class _Wording(Clauses):
         """Return the unread tokens of the clause that may be about a statement."""
         clause_start, _ = self.trim(self.clause_at(statement.first))
         _, clause_end = self.clause_at(statement.last - 1)
-        before = list(self._walk(reversed(range(clause_start, statement.first))))
+        before = list(self._walk_to_next_statement(reversed(range(clause_start, statement.first))))
         inside = range(statement.first, statement.last)
-        after = self._walk(range(statement.last, clause_end))
-        for place in (statement.first, *before):
-            if self._is_with_after_a_thing(place):
+        after = self._walk_to_next_statement(range(statement.last, clause_end))
+        for index in (statement.first, *before):
+            if self._is_with_after_a_thing(index):
                 # "we plan to build the cluster with fencing": the plan is the cluster's.
-                before = [other for other in before if other >= place]
+                before = [other for other in before if other >= index]
                 break
-        return [place for place in (*before, *inside, *after) if place not in self.read.explained]
+        return [index for index in (*before, *inside, *after) if index not in self.reading.explained]
 
-    def _walk(self, places: Iterable[int]) -> Iterator[int]:
-        """Yield tokens up to the next statement, but pass the system's name and safeguards."""
-        for place in places:
-            other = self._statement_at.get(place)
+    def _walk_to_next_statement(self, indexes: Iterable[int]) -> Iterator[int]:
+        """Yield tokens until another statement begins. Those that name the system or a safeguard are skipped instead."""
+        for index in indexes:
+            other = self._statement_at.get(index)
             if other is None:
-                yield place
+                yield index
                 continue
             names_the_system = is_subject(other) or SERVICE in fields_of(other)
             if not names_the_system and not find_absence(other.fields):
                 return
 
-    def _is_with_after_a_thing(self, place: int) -> bool:
+    def _is_with_after_a_thing(self, index: int) -> bool:
         """Whether a token is a `with` that follows a statement or a part of the system."""
-        if place == 0 or self.words[place] != "with":
+        if index == 0 or self.words[index] != "with":
             return False
-        return place - 1 in self._statement_at or is_part(self.words[place - 1])
+        return index - 1 in self._statement_at or is_part(self.words[index - 1])
 
-    def _is_hedge(self, place: int) -> bool:
-        if self.words[place] == "until":
-            clause_start, _ = self.clause_at(place)
-            if self.has(range(clause_start, place), ("is", "have", "runs", "bought")):
+    def _is_hedge(self, index: int) -> bool:
+        if self.words[index] == "until":
+            clause_start, _ = self.clause_at(index)
+            if self.has(range(clause_start, index), ("is", "have", "runs", "bought")):
                 # "we have ELS until the summer": what is there until some day is there today.
                 return False
-        return self.has([place], word_list("hedging")) and not self._begins_idiom(place)
+        return self.has([index], word_list("hedging")) and not self._begins_idiom(index)
 
-    def _begins_idiom(self, place: int) -> bool:
-        return _IDIOM.match(self.read.words, self.tokens[place].start) is not None
+    def _begins_idiom(self, index: int) -> bool:
+        return _IDIOM.match(self.reading.words, self.tokens[index].start) is not None
 
-    def _find_clause_from(self, place: int) -> Span | None:
+    def _find_clause_from(self, index: int) -> Span | None:
         """Return the first clause from a token on that has more than its joining word or sign."""
         for span in self.spans:
             first, last = self.trim(span)
-            if place <= first < last:
+            if index <= first < last:
                 return first, last
         return None
 
-    def _list_topics(self, remark: Sequence[int], undoing: frozenset[str]) -> list[int]:
+    def _list_topics(self, remark: Sequence[int], undoing_words: frozenset[str]) -> list[int]:
         """Return the tokens that may name what a remark is about, such as `runbook`."""
-        yes_or_no = undoing | word_list("affirming")
-        meaningful = [place for place in remark if not self._is_neutral(place)]
-        return [place for place in meaningful if not self.has([place], yes_or_no)]
+        yes_or_no = undoing_words | word_list("affirming")
+        meaningful = [index for index in remark if not self._is_neutral(index)]
+        return [index for index in meaningful if not self.has([index], yes_or_no)]
 
-    def _is_neutral(self, place: int) -> bool:
+    def _is_neutral(self, index: int) -> bool:
         """Whether a token says nothing for or against a safeguard."""
-        word = self.words[place]
-        is_number = self.tokens[place].number is not None
-        if is_number or is_part(word) or place in self.read.text.name_at:
+        word = self.words[index]
+        is_number = self.tokens[index].number is not None
+        if is_number or is_part(word) or index in self.reading.text.name_at:
             return True
-        begins_sentence = place == 0 or self.words[place - 1] == STOP
-        if not begins_sentence and self.read.written(place, place + 1).istitle():
+        begins_sentence = index == 0 or self.words[index - 1] == STOP
+        if not begins_sentence and self.reading.written(index, index + 1).istitle():
             # A name, such as a vendor's.
             return True
-        fillers = (word_list("small"), search_words("verdict"), _LINKING, CLAUSE_ENDS, JOINING)
+        fillers = (word_list("small"), search_words("verdict"), _LINKING_WORDS, CLAUSE_ENDS, JOINING)
         return any(word in words for words in fillers)
 
-    def _names_its_means(self, statement: Statement) -> bool:
+    def _says_how_it_is_done(self, statement: Statement) -> bool:
         """Whether the clause goes on to say how: "Fencing is done by fence_ipmilan"."""
         later = [other for other in self.in_clause(statement.span) if other.first > statement.last]
         means = [other for other in later if self.follows(other.first, ("by", "over"))]
         return any(find_absence(other.fields) for other in means)
 
 
-def _widen_span(statement: Statement, places: Sequence[int]) -> Span:
+def _widen_span(statement: Statement, indexes: Sequence[int]) -> Span:
     """Return the span that covers a statement and some more tokens."""
-    return min(statement.first, *places), max(statement.last - 1, *places) + 1
+    return min(statement.first, *indexes), max(statement.last - 1, *indexes) + 1

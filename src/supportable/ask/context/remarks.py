@@ -2,10 +2,10 @@
 
 - "the office moves on Monday" is a *remark*, as is the repair "a fan died and was replaced". Its harmless words need not be recognised.
 - "next year we move to RHEL 10" is *misleading*: it would be read as today's release, so the caller cuts it out.
-- "nobody certified the hardware" is a *complaint*. Its words are plain, but it counts as unrecognised, which prevents a "supported".
+- "nobody certified the hardware" is a *complaint*. Its words are ordinary, but it counts as unrecognised, which prevents a "supported".
 
-The *surroundings* are the people and premises around a system. They, and its `parts`, `spares` and `routine`, are word lists.
-A *statement* is a run of tokens with the facts that it gives. A clause is a span of tokens, and a *place* is the index of one.
+The *surroundings* are the people and premises around a system. Word lists name them, and the system's `parts`, `spares` and `routine`.
+A *statement* is a run of tokens with the facts that it gives. A clause is a span of tokens.
 The public functions return character offsets. The *forms* of a word are the word and its possible base forms.
 """
 
@@ -33,33 +33,33 @@ _TIMES = frozenset(
     | {"monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday", "window", "schedule", "twice", "midnight"}
     | {"spring", "summer", "autumn", "winter", *map(str.lower, MONTHS)}
 )
-_BREAKING = frozenset({"fail", "failure", "died", "dead", "broke", "broken", "faulty", "bad", "lost", "expire"})
-_EVENTS = _BREAKING | {"down", "offline", "remove", "delete", "skip", "disable", "stop", "cancelled", "rename", "upgrade", "migrate"}
-_OF_THE_DESIGN = frozenset({"witness", "quorum", "replica", "secondary", "wizard", "different", "behind", "hang", "hung", "hand"})
+_FAILURE_WORDS = frozenset({"fail", "failure", "died", "dead", "broke", "broken", "faulty", "bad", "lost", "expire"})
+_EVENTS = _FAILURE_WORDS | {"down", "offline", "remove", "delete", "skip", "disable", "stop", "cancelled", "rename", "upgrade", "migrate"}
+_DESIGN_WORDS = frozenset({"witness", "quorum", "replica", "secondary", "wizard", "different", "behind", "hang", "hung", "hand"})
 """A clause with one of these may describe the design, whatever else it is about."""
-_WHOLE = frozenset({"cluster", "clustering", "system"})
+_WORDS_FOR_WHOLE_SYSTEM = frozenset({"cluster", "clustering", "system"})
 """That somebody calls the whole system unsupported is the question itself."""
-_OF_LICENSING = frozenset({"license", "licence", "contract", "certify", "pay", "paid", "renew"})
-_OF_ENTITLEMENT = _OF_LICENSING | {"support", "list", "buy", "bought", "approve"}
+_LICENSING_WORDS = frozenset({"license", "licence", "contract", "certify", "pay", "paid", "renew"})
+_ENTITLEMENT_WORDS = _LICENSING_WORDS | {"support", "list", "buy", "bought", "approve"}
 """A negation of one of these is never harmless."""
 _AFTER_OBJECT = frozenset({"in", "on", "at", "for", "by", "to", "from", "before", "after", "during", "last", "today", "again"})
-_OF_ANY_NODE = frozenset({"each", "per", "time", "active", "passive", "primary", "standby", "idle", "application", "workload"})
+_NODE_ROLE_WORDS = frozenset({"each", "per", "time", "active", "passive", "primary", "standby", "idle", "application", "workload"})
 """With one of these, `one node` has a role or a turn that any node could have."""
-_OF_MONITORING = frozenset({"monitoring", "alert", "dashboard"})
-_NEGLECTED = ("missing", "missed", "lacks", "since", "years_ago", "for_years", "one")
+_MONITORING_WORDS = frozenset({"monitoring", "alert", "dashboard"})
+_NEGLECT_WORDS = ("missing", "missed", "lacks", "since", "years_ago", "for_years", "one")
 _BEFORE_A_NAME = ("in", "at", "by", "called", "named", "colleague", "manager", "boss")
 
 _ONE_NODE = re.compile(r"(?i)(?:only |just )?one (?:node|member|replica|of (?:the|our) (?:node|member|replica|server)s) \w")
 """Matches "only one node has ..."."""
 _REFERENCE = re.compile(r"\b[A-Z]{2,6}-?\d{4,}\b|#\d+|\b\d\d?:\d\d\b|\b24[/x]7\b|\b\d+(?:\.\d+)? ?(?:%|percent)|\bQ[1-4]\b")
 """Matches a ticket's number, a time or a share: "INC-12345", "02:30", "24x7", "80 %"."""
-_QUALIFIED = re.compile(r"(?i)n't\b|\b(?:not|never|most|some|half|partly|one|only|except|but|still|yet|being|be|almost|nearly)\b")
+_PARTIAL_MOVE = re.compile(r"(?i)n't\b|\b(?:not|never|most|some|half|partly|one|only|except|but|still|yet|being|be|almost|nearly)\b")
 """With one of these, a move may be incomplete."""
 _TARGET_OR_UPGRADE = re.compile(r"(?i)(?<!used )\bto\b(?!.* (?:from|off)\b)|\bup(?:grad|dat)")
 """A target is today's release, and vendors have rules on the release that an upgrade started from."""
 _MOVE = re.compile(r"(?i)\b(?:upgrad|migrat|mov|go|switch)\w*\b.*\bto\b")
 _FUTURE = re.compile(r"(?i)\b(?:next (?:year|quarter|month|spring|summer|autumn)|later|eventually|soon|some ?day|is planned)\b")
-_OF_TODAY = re.compile(r"(?i)\b(?:are we|am I|today|now|current\w*|until then|meanwhile|as it (?:is|stands))\b[^.?]*\?")
+_ASKS_ABOUT_TODAY = re.compile(r"(?i)\b(?:are we|am I|today|now|current\w*|until then|meanwhile|as it (?:is|stands))\b[^.?]*\?")
 
 
 class Remark(NamedTuple):
@@ -72,39 +72,39 @@ class Remark(NamedTuple):
     """Whether it names no part of the system."""
 
 
-def find_remarks(read: Statements) -> list[Remark]:
+def find_remarks(reading: Statements) -> list[Remark]:
     """Return the clauses that state nothing, and are about the surroundings, the routine or a repair."""
-    story = _Story(read, read.found)
+    side_clauses = _SideClauses(reading, reading.found)
     remarks = []
-    for clause in filter(story.is_remark, story.list_side_clauses()):
-        start, end = read.text.offsets(*clause)
-        harmless = [read.text.offsets(place, place + 1) for place in range(*clause) if story.is_harmless(place, clause)]
-        harmless += [found.span() for found in _REFERENCE.finditer(read.words, start, end + 1)]
-        remarks.append(Remark(start, end, harmless, story.is_apart(clause)))
+    for clause in filter(side_clauses.is_remark, side_clauses.list_side_clauses()):
+        start, end = reading.text.offsets(*clause)
+        harmless = [reading.text.offsets(index, index + 1) for index in range(*clause) if side_clauses.is_harmless(index, clause)]
+        harmless += [match.span() for match in _REFERENCE.finditer(reading.words, start, end + 1)]
+        remarks.append(Remark(start, end, harmless, side_clauses.is_apart(clause)))
     return remarks
 
 
-def find_misleading(read: Statements) -> list[Span]:
-    """Return the offsets of the clauses that phrases would take for today's system: a repair, or a release of another time."""
-    story = _Story(read, read.found)
+def find_misleading(reading: Statements) -> list[Span]:
+    """Return the offsets of the clauses that would be misread as today's system: a repair, or a release of another time."""
+    side_clauses = _SideClauses(reading, reading.found)
     misleading = []
-    for clause in story.list_side_clauses():
-        if story.is_misread_repair(clause) or story.is_of_another_time(clause):
-            misleading.append(read.text.offsets(*clause))
+    for clause in side_clauses.list_side_clauses():
+        if side_clauses.is_misread_repair(clause) or side_clauses.is_of_another_time(clause):
+            misleading.append(reading.text.offsets(*clause))
     return misleading
 
 
-def find_complaints(read: Statements) -> list[Span]:
+def find_complaints(reading: Statements) -> list[Span]:
     """Return the offsets of the clauses that tell of a fault in plain words: `nobody certified the hardware`."""
-    story = _Story(read, read.found)
-    return [read.text.offsets(*clause) for clause in story.list_side_clauses() if story.is_complaint(clause)]
+    side_clauses = _SideClauses(reading, reading.found)
+    return [reading.text.offsets(*clause) for clause in side_clauses.list_side_clauses() if side_clauses.is_complaint(clause)]
 
 
-class _Story(Clauses):
+class _SideClauses(Clauses):
     """What the clauses around a question are about."""
 
     def list_side_clauses(self) -> Iterator[Span]:
-        """Yield the clauses that are no part of the asking itself."""
+        """Yield the clauses that are outside the question proper."""
         is_asking = False  # True from a word such as "is" or "can" to the end of its sentence.
         for span in self.spans:
             first, last = self.trim(span)
@@ -115,8 +115,8 @@ class _Story(Clauses):
                 is_asking = False
             if joining_word not in JOINING and opens_a_question(self.words[first]):
                 is_asking = True
-            ends_question = last < len(self.words) and self.read.written(last, last + 1) == "?"
-            # "Is RHEL 9 (the office moves on Monday) supported?" has a side clause within the asking.
+            ends_question = last < len(self.words) and self.reading.written(last, last + 1) == "?"
+            # "Is RHEL 9 (the office moves on Monday) supported?" has a side clause within the question.
             is_in_brackets = first > 0 and "(" in self.gap_before(first)
             if is_in_brackets or not (is_asking or ends_question):
                 yield first, last
@@ -126,29 +126,29 @@ class _Story(Clauses):
         stated_fields = {field for statement in self.in_clause(clause) for field in fields_of(statement)}
         forms = self._word_forms(clause)
         only_names_system = stated_fields <= {PRODUCT, TOPOLOGY, SERVICE, VIRTUAL, "component"}
-        if not only_names_system or forms & _OF_THE_DESIGN:
+        if not only_names_system or forms & _DESIGN_WORDS:
             return False  # "the witness moves on Monday"
-        start, end = self.read.text.offsets(*clause)
-        has_reference = _REFERENCE.search(self.read.words, start, end + 1)
+        start, end = self.reading.text.offsets(*clause)
+        has_reference = _REFERENCE.search(self.reading.words, start, end + 1)
         return bool(has_reference or forms & (word_list("surroundings") | _TIMES)) or self._is_repair(clause)
 
     def is_complaint(self, clause: Span) -> bool:
         """Return whether a clause gave no fact, and sets one node apart or says something adverse of a part or a licence."""
         first, last = clause
         # A statement on nodes that differ may begin in an earlier clause.
-        gave_a_fact = any(statement.first < last and first < statement.last for statement in self.stating)
+        gave_a_fact = any(statement.first < last and first < statement.last for statement in self.statements)
         if gave_a_fact or self._is_repair(clause):
             return False
         forms = self._word_forms(clause)
-        if _ONE_NODE.match(self.read.written(*clause)) and forms.isdisjoint(_OF_ANY_NODE):
+        if _ONE_NODE.match(self.reading.written(*clause)) and forms.isdisjoint(_NODE_ROLE_WORDS):
             return True  # "one node has the latest version", but not "one node is active".
         if self.is_remark(clause):
             return False
-        unread = [place for place in range(*clause) if place not in self.read.accounted]
-        if forms & _OF_LICENSING:
+        unread = [index for index in range(*clause) if index not in self.reading.accounted]
+        if forms & _LICENSING_WORDS:
             # Here a mere negation is enough: "we did not buy licenses".
             return self.has(unread, word_list("adverse") | NEGATIONS)
-        names_a_part = not forms.isdisjoint(word_list("parts") - _WHOLE)
+        names_a_part = not forms.isdisjoint(word_list("parts") - _WORDS_FOR_WHOLE_SYSTEM)
         return names_a_part and self.has(unread, word_list("adverse"))
 
     def is_apart(self, clause: Span) -> bool:
@@ -157,39 +157,39 @@ class _Story(Clauses):
         parts = forms & (word_list("parts") | word_list("spares") | {"one", "cpu", "processor"}) - {"cluster"}
         return not parts and not self.in_clause(clause)
 
-    def is_harmless(self, place: int, clause: Span) -> bool:
-        """Return whether a word of a remark can be no part of the design. The first kind of word that fits decides."""
-        forms = set(forms_of(self.words[place]))
+    def is_harmless(self, index: int, clause: Span) -> bool:
+        """Return whether a word of a remark certainly says nothing of the system's design. The first kind of word that fits decides."""
+        forms = set(forms_of(self.words[index]))
         clause_forms = self._word_forms(clause)
         is_about_surroundings = bool(clause_forms & word_list("surroundings"))
-        if self.words[place] in NEGATIONS or self.words[place + 1 : place + 2] == ["not"]:
+        if self.words[index] in NEGATIONS or self.words[index + 1 : index + 2] == ["not"]:
             # The negation is harmless in "the printer is not ready", but not in "the printer is not licensed".
-            may_matter = clause_forms & (_OF_ENTITLEMENT | PRONOUNS | word_list("routine"))
+            may_matter = clause_forms & (_ENTITLEMENT_WORDS | PRONOUNS | word_list("routine"))
             return is_about_surroundings and self.is_apart(clause) and not may_matter
         if forms & (word_list("surroundings") | word_list("towns") | _TIMES):
             return True  # "office", "Monday"
-        if self._is_repair(clause) and forms & (word_list("spares") | word_list("routine") | _BREAKING):
+        if self._is_repair(clause) and forms & (word_list("spares") | word_list("routine") | _FAILURE_WORDS):
             return True  # "a fan died and was replaced"
         if forms & _EVENTS:
             # "down" is harmless in "the printer is down", but not in "the node is down on Monday".
-            return self._happens_to_surroundings(place, clause)
+            return self._happens_to_surroundings(index, clause)
         if forms & word_list("routine"):
             # Patching is harmless in "we patch on Sunday", but not in "we missed the patching on Sunday".
             is_regular = clause_forms & _TIMES or self.is_apart(clause)
-            return bool(is_regular) and not self.has(range(*clause), _NEGLECTED)
-        if self.tokens[place].number is not None:
+            return bool(is_regular) and not self.has(range(*clause), _NEGLECT_WORDS)
+        if self.tokens[index].number is not None:
             # A word next to the number says what it counts: "40 people".
-            neighbours = self._word_forms((max(place - 1, 0), place + 2))
+            neighbours = self._word_forms((max(index - 1, 0), index + 2))
             return bool(neighbours & (word_list("surroundings") | _TIMES))
         # A person's or a place's name, or that of a monitoring tool: "our office is in Blorfheim".
-        word = self.read.written(place, place + 1)
-        is_a_name = word.istitle() and (self.follows(place, _BEFORE_A_NAME) or bool(clause_forms & _OF_MONITORING))
+        word = self.reading.written(index, index + 1)
+        is_a_name = word.istitle() and (self.follows(index, _BEFORE_A_NAME) or bool(clause_forms & _MONITORING_WORDS))
         return is_about_surroundings and is_a_name and not is_known(word)
 
     def is_misread_repair(self, clause: Span) -> bool:
-        """Return whether a phrase elsewhere took the failure of a part for its own: `validation passed, a disk failed`."""
-        taken = [self.words[place] for place in range(*clause) if place in self.read.explained]
-        is_failure_taken = any(_BREAKING.intersection(forms_of(word)) for word in taken)
+        """Return whether a part's failure was attributed to another clause's subject: `validation passed, a disk failed`."""
+        explained_words = [self.words[index] for index in range(*clause) if index in self.reading.explained]
+        is_failure_taken = any(_FAILURE_WORDS.intersection(forms_of(word)) for word in explained_words)
         if not is_failure_taken or self.in_clause(clause):
             return False
         return self.is_remark(clause) and self._is_repair(clause)
@@ -205,22 +205,22 @@ class _Story(Clauses):
         release_field = release_fields[0]
         if not all(is_subject(statement) or release_field in statement.fields for statement in inside):
             return False
-        outside = [statement for statement in self.stating if statement not in inside]
+        outside = [statement for statement in self.statements if statement not in inside]
         todays_releases = [statement for statement in outside if release_field in statement.fields]
         return bool(todays_releases) and self._tells_of_past_or_future_move(clause, todays_releases[0].span)
 
     def _tells_of_past_or_future_move(self, clause: Span, todays_release: Span) -> bool:
         """Return whether a clause tells of a move that has no bearing on today's system."""
-        question = self.read.words
-        start, end = self.read.text.offsets(*clause)
+        question = self.reading.words
+        start, end = self.reading.text.offsets(*clause)
         rest_of_sentence = question[start:].partition(". ")[0]
-        if _QUALIFIED.search(rest_of_sentence):
+        if _PARTIAL_MOVE.search(rest_of_sentence):
             return False  # "next year we move some to RHEL 10"
         if is_move_finished(question[start:end]):
             # "we migrated from RHEL 7 last year" has no bearing, but "we upgraded from RHEL 8 last year" has.
             return not _TARGET_OR_UPGRADE.search(question, start, end)
         # "next year we move to RHEL 10" has none, unless it is asked about: "... Is that supported?"
-        is_about_today = "?" not in question or _OF_TODAY.search(question) or self.is_in_question(todays_release)
+        is_about_today = "?" not in question or _ASKS_ABOUT_TODAY.search(question) or self.is_in_question(todays_release)
         return bool(is_about_today and _MOVE.search(question, start, end) and _FUTURE.search(question, start, end))
 
     def _word_forms(self, span: Span) -> set[str]:
@@ -244,6 +244,6 @@ class _Story(Clauses):
             # In `a fan died and was replaced`, the part is named in the clause before.
             first = self.clause_at(first - 2)[0]
         forms = self._word_forms((first, last))
-        is_event = forms & _BREAKING or self.has(range(first, last), ("replaced", "swapped"))
+        is_event = forms & _FAILURE_WORDS or self.has(range(first, last), ("replaced", "swapped"))
         is_test_result = forms & {"test", "check", "section", "validation"} or self.has(range(first, last), ("failed_on", "it_failed"))
         return bool(is_event and forms & word_list("spares") and not is_test_result)

@@ -46,9 +46,9 @@ class Quotation(NamedTuple):
     withholds: bool
     """Whether it has unrecognised words that prevent a "supported"."""
     is_asked: bool
-    """Whether its clause is part of the asking itself."""
+    """Whether its clause is part of the question proper."""
     is_stray: bool = False
-    """Whether it is a machine's name, a courtesy, or one plain word of the asking itself. It is noted, and limits no yes."""
+    """Whether it is a machine's name, a courtesy, or one filler word of the question. The reply notes it, but still says yes."""
 
     @property
     def is_filler(self) -> bool:
@@ -56,13 +56,13 @@ class Quotation(NamedTuple):
         return self.words.casefold() == "one"
 
 
-class _Use(IntEnum):
+class _WordUse(IntEnum):
     """What became of a word, from harmless to serious. If its characters differ, the most serious counts."""
 
     DROPPED = auto()
     """An address, a signature, or the date that is asked about."""
     EXCUSED = auto()
-    """A phrase, perhaps in another clause, allows it without reading it."""
+    """It gave no fact, but a pack's phrase, perhaps in another clause, marks it as recognised."""
     READ = auto()
     RELEASE = auto()
     """It was read as part of a release's name."""
@@ -79,7 +79,7 @@ class _Word(NamedTuple):
     text: str
     start: int
     end: int
-    use: _Use
+    use: _WordUse
 
 
 class _Clause(NamedTuple):
@@ -89,12 +89,12 @@ class _Clause(NamedTuple):
 
 
 def find_quotations(
-    typed: str, read: Statements, system: Resolved, unrecognised: Unrecognised, asides: Sequence[str], programs: Sequence[Program]
+    typed: str, reading: Statements, system: Resolved, unrecognised: Unrecognised, asides: Sequence[str], programs: Sequence[Program]
 ) -> list[Quotation]:
     """Return what to quote, in the order of the text. `asides` and `programs` were taken out before it was read."""
-    taken_out = {word: _Use.RELEASE for program in programs for word in _WORD.findall(program.name)}
-    taken_out |= dict.fromkeys(_WORD.findall(" ".join(asides)), _Use.UNKNOWN)
-    words = list(_trace_words(typed, read.words, _list_uses(read, system, unrecognised), taken_out))
+    taken_out = {word: _WordUse.RELEASE for program in programs for word in _WORD.findall(program.name)}
+    taken_out |= dict.fromkeys(_WORD.findall(" ".join(asides)), _WordUse.UNKNOWN)
+    words = list(_trace_words(typed, reading.words, _list_uses(reading, system, unrecognised), taken_out))
     quotations: list[Quotation] = []
     for clause in _split_clauses(typed):
         inside = [word for word in words if clause.start <= word.start < clause.end]
@@ -113,25 +113,25 @@ def _continues(first: Quotation, second: Quotation, typed: str) -> bool:
     return is_joined and typed[second.start - 1] == " " and first.is_stray == second.is_stray
 
 
-def _list_uses(read: Statements, system: Resolved, unrecognised: Unrecognised) -> list[_Use]:
+def _list_uses(reading: Statements, system: Resolved, unrecognised: Unrecognised) -> list[_WordUse]:
     """Return what became of each character of the text that was read."""
-    offsets = read.text.list_offsets
+    offsets = reading.text.list_offsets
 
-    named = places_in((name.first, name.last) for name in read.text.names)
-    releases = places_in((name.first, name.last) for name in read.text.names if name.has_release)
-    cues = places_in(span for spans in read.cues.values() for span in spans)
-    statements = [statement for statement in (*read.found, *system.found, *read.rejected) if _says_something(statement)]
-    stating = places_in(statement.span for statement in statements)
+    name_tokens = places_in((name.first, name.last) for name in reading.text.names)
+    releases = places_in((name.first, name.last) for name in reading.text.names if name.has_release)
+    cues = places_in(span for spans in reading.cues.values() for span in spans)
+    statements = [statement for statement in (*reading.found, *system.found, *reading.rejected) if _says_something(statement)]
+    fact_tokens = places_in(statement.span for statement in statements)
     # A later layer overwrites an earlier one.
     layers = {
-        _Use.SMALL_TALK: offsets(read.accounted - read.explained - cues),
-        _Use.READ: offsets(named | (stating & (read.accounted | system.accounted))),
-        _Use.RELEASE: offsets(releases),
-        _Use.PLAIN: unrecognised.without_fact,
-        _Use.UNKNOWN: [*unrecognised.unknown, *offsets(places_in((*read.skipped, *system.left_out)))],
-        _Use.WITHHOLDS: [span for span in unrecognised.unknown if read.words[slice(*span)] in unrecognised.words],
+        _WordUse.SMALL_TALK: offsets(reading.accounted - reading.explained - cues),
+        _WordUse.READ: offsets(name_tokens | (fact_tokens & (reading.accounted | system.accounted))),
+        _WordUse.RELEASE: offsets(releases),
+        _WordUse.PLAIN: unrecognised.without_fact,
+        _WordUse.UNKNOWN: [*unrecognised.unknown, *offsets(places_in((*reading.skipped, *system.left_out)))],
+        _WordUse.WITHHOLDS: [span for span in unrecognised.unknown if reading.words[slice(*span)] in unrecognised.words],
     }
-    uses = [_Use.EXCUSED] * len(read.words)
+    uses = [_WordUse.EXCUSED] * len(reading.words)
     for use, spans in layers.items():
         for start, end in spans:
             uses[start:end] = [use] * (end - start)
@@ -142,7 +142,7 @@ def _says_something(statement: Statement) -> bool:
     return bool(fields_of(statement)) or statement.denied
 
 
-def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], taken_out: Mapping[str, _Use]) -> Iterator[_Word]:
+def _trace_words(typed: str, rewritten: str, uses: Sequence[_WordUse], taken_out: Mapping[str, _WordUse]) -> Iterator[_Word]:
     """Yield the typed words, each with the use of what it was rewritten to."""
     before, after = list(_WORD.finditer(typed)), list(_WORD.finditer(rewritten))
     matcher = SequenceMatcher(None, [word[0] for word in before], [word[0] for word in after])
@@ -157,14 +157,14 @@ def _trace_words(typed: str, rewritten: str, uses: Sequence[_Use], taken_out: Ma
                 use = taken_out[word[0]]
             else:
                 # The run was removed, or rewritten to another number of words.
-                use = max(new_uses, default=_Use.HOST if is_host_name(word[0]) else _Use.DROPPED)
+                use = max(new_uses, default=_WordUse.HOST if is_host_name(word[0]) else _WordUse.DROPPED)
             yield _Word(text, word.start(), word.end(), use)
 
 
 def _split_clauses(typed: str) -> Iterator[_Clause]:
     """Yield the clauses, without the conjunctions and signs between them."""
     previous, is_asked = "", False
-    for start, end in pairwise([0, *(found.end() for found in _CLAUSE_END.finditer(typed)), len(typed)]):
+    for start, end in pairwise([0, *(match.end() for match in _CLAUSE_END.finditer(typed)), len(typed)]):
         opening = _OPENING.match(typed, start, end)
         assert opening is not None, "the pattern matches an empty text"
         conjunction = (opening[1] or "").casefold()
@@ -187,7 +187,7 @@ def _split_clauses(typed: str) -> Iterator[_Clause]:
 def _quote_clause(typed: str, clause: _Clause, words: Sequence[_Word]) -> Iterator[Quotation]:
     """Quote a side clause whole. Of the clause that names the system, and of stray words, quote only what was not read."""
     uses = {word.use for word in words}
-    gave_a_fact = not uses.isdisjoint((_Use.READ, _Use.RELEASE))
+    gave_a_fact = not uses.isdisjoint((_WordUse.READ, _WordUse.RELEASE))
     unread = _list_unread(words, is_asked=clause.is_asked, gave_a_fact=gave_a_fact)
     if not unread:
         return
@@ -196,26 +196,26 @@ def _quote_clause(typed: str, clause: _Clause, words: Sequence[_Word]) -> Iterat
         yield Quotation(text, clause.start, clause.end, withholds=False, is_asked=clause.is_asked, is_stray=True)
         return
     is_stray = (clause.is_asked or gave_a_fact) and _is_stray(unread, clause)
-    is_main = _Use.RELEASE in uses or (clause.is_asked and gave_a_fact)
+    is_main = _WordUse.RELEASE in uses or (clause.is_asked and gave_a_fact)
     spans = _join_neighbours(unread, words) if is_main or is_stray else [(clause.start, clause.end)]
     for start, end in spans:
-        withholds = any(word.use is _Use.WITHHOLDS and start <= word.start < end for word in unread)
+        withholds = any(word.use is _WordUse.WITHHOLDS and start <= word.start < end for word in unread)
         yield Quotation(typed[start:end], start, end, withholds, clause.is_asked, is_stray)
 
 
 def _list_unread(words: Sequence[_Word], *, is_asked: bool, gave_a_fact: bool) -> list[_Word]:
-    """Return the words of a clause that were not read, and that are no part of a question's frame."""
+    """Return the words of a clause that were not read, apart from the stock words with which questions are asked."""
     lists = ["frame"]
-    harmless = {_Use.DROPPED, _Use.READ, _Use.RELEASE}
+    harmless = {_WordUse.DROPPED, _WordUse.READ, _WordUse.RELEASE}
     if is_asked or gave_a_fact:
         lists += ["asking", "affirming"]
-        harmless.add(_Use.EXCUSED)
+        harmless.add(_WordUse.EXCUSED)
     texts = [word.text for word in words]
     framing = places_in(span for name in lists for span in find_expressions(texts, name))
     unread = []
-    for place, word in enumerate(words):
-        is_harmless = word.use in harmless or place in framing
-        if word.use is _Use.WITHHOLDS or not is_harmless:
+    for index, word in enumerate(words):
+        is_harmless = word.use in harmless or index in framing
+        if word.use is _WordUse.WITHHOLDS or not is_harmless:
             unread.append(word)
     return unread
 
@@ -223,20 +223,20 @@ def _list_unread(words: Sequence[_Word], *, is_asked: bool, gave_a_fact: bool) -
 def _is_courtesy(text: str, unread: Sequence[_Word]) -> bool:
     """Return whether a clause is only polite, as "Thanks for reading" is."""
     for word in unread:
-        if word.use is _Use.WITHHOLDS or is_part(word.text) or not is_everyday(word.text):
+        if word.use is _WordUse.WITHHOLDS or is_part(word.text) or not is_everyday(word.text):
             return False
     return _COURTESY.match(text) is not None and not may_tell_of_fault(text)
 
 
 def _is_stray(unread: Sequence[_Word], clause: _Clause) -> bool:
-    """Return whether the unread words are only host names or, in the asking itself, small talk and at most one plain word."""
-    others = [word for word in unread if word.use is not _Use.HOST]
+    """Return whether the unread words are only host names or, in the question proper, small talk and at most one plain word."""
+    others = [word for word in unread if word.use is not _WordUse.HOST]
     if not others:
         return True
     if not clause.is_asked or may_tell_of_fault(" ".join(word.text for word in others)):
         return False
-    serious_uses = [word.use for word in others if word.use is not _Use.SMALL_TALK]
-    return serious_uses in ([], [_Use.PLAIN])
+    serious_uses = [word.use for word in others if word.use is not _WordUse.SMALL_TALK]
+    return serious_uses in ([], [_WordUse.PLAIN])
 
 
 def _join_neighbours(unread: Sequence[_Word], words: Sequence[_Word]) -> list[Span]:
@@ -248,6 +248,6 @@ def _join_neighbours(unread: Sequence[_Word], words: Sequence[_Word]) -> list[Sp
         if word.start in starts:
             spans.append((spans.pop()[0] if is_open else word.start, word.end))
             is_open = True
-        elif word.use in (_Use.READ, _Use.RELEASE):
+        elif word.use in (_WordUse.READ, _WordUse.RELEASE):
             is_open = False
     return spans

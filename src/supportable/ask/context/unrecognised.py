@@ -2,7 +2,7 @@
 
 In "Is RHEL 9 on floppies supported? My boss is worried.", "floppies" prevents a "supported", and the boss does not.
 How strict we are depends on the sentence (`_choose_strictness`), and on whether the word is in a *remark*: a side clause about
-people, premises or routine. Spans in this file are character offsets, but those of `Statements` and `Resolved` count tokens.
+people, premises or routine. Spans in this file are character offsets, but those of `TextReading` and `SystemStatements` count tokens.
 """
 
 from __future__ import annotations
@@ -37,7 +37,7 @@ _BARE_VERSION = re.compile(r"\d\d?(?:\.\d\d?){1,2}")
 _BUILT = re.compile(r"(?i)\b(?:built|set up|installed|deployed)\b")
 _POINTS_BACK = re.compile(rf"(?i)\b(?:{POINTING_BACK})\b")
 _FOR_A_DATE = re.compile(r"(?i)\b(?:when (?:do|does|is|will)|until when|how long)\b")
-_WISH = re.compile(
+_STATES_A_PLAN = re.compile(
     r"(?i)\b(?:want\w*|like to|plan\w*|intend\w*|going to|will|would|try\w*|think\w*|consider\w*|idea|propos\w*|need to|möchten?|wollen)\b"
 )
 _NAMES_A_PART = re.compile(
@@ -55,7 +55,7 @@ class Unrecognised(NamedTuple):
     only_remarks: bool
     """Whether all unknown words are in remarks."""
     unknown: tuple[Span, ...]
-    """The offsets of both kinds."""
+    """The offsets of all unknown words, whether or not they prevent it."""
     without_fact: tuple[Span, ...]
     """The offsets of each word that gave no fact, even if it is plain."""
 
@@ -83,58 +83,58 @@ class _Question(NamedTuple):
     is_about_whole_system: bool
 
 
-def unrecognised_in(read: Statements, system: Resolved) -> Unrecognised:
-    """Return the words that gave no fact, neighbours together."""
-    doubtful = [read.text.offsets(*span) for span in (*read.doubtful, *system.doubtful)]
-    doubtful += find_complaints(read)
-    days = list(DAY.finditer(read.words))
-    doubtful += [day.span() for day in days if not _dates_the_system(day, read)]
-    blocking = [read.words[start:end] for start, end in doubtful]
-    passed = []
-    sentences = sentence_places(read.words)
-    question = _describe_question(read, system, sentences)
-    strictness_by_sentence = {sentence: _choose_strictness(read.words, sentence, question) for sentence in sentences}
-    remarks = find_remarks(read)
+def unrecognised_in(reading: Statements, system: Resolved) -> Unrecognised:
+    """Return the words that gave no fact. Adjacent words are joined into one entry."""
+    unrecognised_spans = [reading.text.offsets(*span) for span in (*reading.doubtful, *system.doubtful)]
+    unrecognised_spans += find_complaints(reading)
+    days = list(DAY.finditer(reading.words))
+    unrecognised_spans += [day.span() for day in days if not _dates_the_system(day, reading)]
+    blocking_words = [reading.words[start:end] for start, end in unrecognised_spans]
+    ignored_words = []
+    sentences = sentence_places(reading.words)
+    question = _describe_question(reading, system, sentences)
+    strictness_by_sentence = {sentence: _choose_strictness(reading.words, sentence, question) for sentence in sentences}
+    remarks = find_remarks(reading)
     only_remarks = True
-    unread_parts = _find_unread_parts(read, system, [*doubtful, *(day.span() for day in days)])
-    runs = _join_unknown_words(read.words, unread_parts)
+    unread_parts = _find_unread_parts(reading, system, [*unrecognised_spans, *(day.span() for day in days)])
+    runs = _join_unknown_words(reading.words, unread_parts)
     for start, end in runs:
         sentence = next(span for span in strictness_by_sentence if span[0] <= start <= span[1])
         strictness = strictness_by_sentence[sentence]
         remark = next((remark for remark in remarks if remark.start <= start < remark.end), None)
         if remark is None:
             only_remarks = False
-            parts = [read.words[start:end]]
+            parts = [reading.words[start:end]]
         else:
-            # Only what the harmless words leave of the run has to pass.
-            parts = re.findall(r"\w\S*(?: \w\S*)*", blanked(read.words, remark.harmless)[start:end])
+            # The remark's harmless words are blanked out, and only the rest is tested.
+            parts = re.findall(r"\w\S*(?: \w\S*)*", blanked(reading.words, remark.harmless)[start:end])
             if remark.is_apart and strictness is _Strictness.ALL:
                 strictness = _Strictness.RELEVANT
-        if all(_may_pass(words, read.words[slice(*sentence)], strictness) for words in parts):
-            passed.append(read.words[start:end])
+        if all(_can_ignore(words, reading.words[slice(*sentence)], strictness) for words in parts):
+            ignored_words.append(reading.words[start:end])
         else:
-            blocking.append(read.words[start:end])
-    passed = [words for words in passed if words not in blocking]
+            blocking_words.append(reading.words[start:end])
+    ignored_words = [words for words in ignored_words if words not in blocking_words]
     return Unrecognised(
-        words=tuple(dict.fromkeys(blocking)),
-        passed_over=tuple(dict.fromkeys(passed)),
+        words=tuple(dict.fromkeys(blocking_words)),
+        passed_over=tuple(dict.fromkeys(ignored_words)),
         only_remarks=only_remarks,
-        unknown=(*doubtful, *runs),
+        unknown=(*unrecognised_spans, *runs),
         without_fact=tuple(part for parts in unread_parts.values() for part in parts),
     )
 
 
-def _dates_the_system(day: re.Match[str], read: Statements) -> bool:
+def _dates_the_system(day: re.Match[str], reading: Statements) -> bool:
     """Return whether a year only says when something was built, in a sentence that neither asks nor states anything."""
-    start, end = next(span for span in sentence_places(read.words) if span[0] <= day.start() <= span[1])
-    sentence = read.words[start:end]
-    starts_of_facts = [read.text.tokens[statement.first].start for statement in read.found if statement.fields]
+    start, end = next(span for span in sentence_places(reading.words) if span[0] <= day.start() <= span[1])
+    sentence = reading.words[start:end]
+    starts_of_facts = [reading.text.tokens[statement.first].start for statement in reading.found if statement.fields]
     if asks(sentence) or any(start <= offset < end for offset in starts_of_facts):
         return False
-    return _BUILT.search(sentence) is not None and dates_an_event(read.words, day.start(2))
+    return _BUILT.search(sentence) is not None and dates_an_event(reading.words, day.start(2))
 
 
-def _may_pass(words: str, sentence: str, strictness: _Strictness) -> bool:
+def _can_ignore(words: str, sentence: str, strictness: _Strictness) -> bool:
     # A version without its product may be that of any part of the system.
     if _BARE_VERSION.fullmatch(words):
         return False
@@ -143,18 +143,18 @@ def _may_pass(words: str, sentence: str, strictness: _Strictness) -> bool:
     return (strictness is _Strictness.RELEVANT or is_everyday(words)) and not may_decide(words, sentence)
 
 
-def _find_unread_parts(read: Statements, system: Resolved, doubtful: list[Span]) -> dict[Span, list[Span]]:
+def _find_unread_parts(reading: Statements, system: Resolved, unrecognised_spans: list[Span]) -> dict[Span, list[Span]]:
     """Return each word with those of its parts that gave no fact."""
-    text = read.words
-    understood = [read.text.offsets(*statement.span) for statement in read.found]
-    values = [value for statement in read.found for value in statement.fields.values()]
+    text = reading.words
+    understood = [reading.text.offsets(*statement.span) for statement in reading.found]
+    values = [value for statement in reading.found for value in statement.fields.values()]
     numbers = {value for value in values if type(value) is int}
-    excused = [*doubtful, *redundant_spans(text, understood, numbers=numbers - {0, 1}), *makers_before_products(text)]
-    excused += read.text.list_offsets(read.accounted | system.accounted)
+    excused = [*unrecognised_spans, *redundant_spans(text, understood, numbers=numbers - {0, 1}), *makers_before_products(text)]
+    excused += reading.text.list_offsets(reading.accounted | system.accounted)
     words = list(re.finditer(r"\w+|[,;:.?!]", text))
     frames = find_expressions([word[0] for word in words], "frame")
     excused += [(words[first].start(), words[last - 1].end()) for first, last in frames if last - first > 1]
-    return {word.span(): list(_list_unread_parts(word, read, excused)) for word in _WORD.finditer(text)}
+    return {word.span(): list(_list_unread_parts(word, reading, excused)) for word in _WORD.finditer(text)}
 
 
 def _join_unknown_words(text: str, unread_parts: dict[Span, list[Span]]) -> list[Span]:
@@ -169,39 +169,39 @@ def _join_unknown_words(text: str, unread_parts: dict[Span, list[Span]]) -> list
     return runs
 
 
-def _list_unread_parts(word: re.Match[str], read: Statements, excused: list[Span]) -> Iterator[Span]:
+def _list_unread_parts(word: re.Match[str], reading: Statements, excused: list[Span]) -> Iterator[Span]:
     """Yield the parts of a word, between signs such as "-", that have a character which is neither read nor excused."""
     for part in re.finditer(r"[^-/:=_]+", word[0]):
         offsets = range(word.start() + part.start(), word.start() + part.end())
         for offset in offsets:
-            is_unread = any(start <= offset < end for start, end in read.unread)
+            is_unread = any(start <= offset < end for start, end in reading.unread)
             if is_unread and not any(start <= offset < end for start, end in excused):
                 yield offsets.start, offsets.stop
                 break
 
 
-def _describe_question(read: Statements, system: Resolved, sentences: list[Span]) -> _Question:
-    asking = [span for span in sentences if asks(read.words[slice(*span)])] or sentences
-    words = " ".join(read.words[slice(*span)] for span in asking)
+def _describe_question(reading: Statements, system: Resolved, sentences: list[Span]) -> _Question:
+    question_spans = [span for span in sentences if asks(reading.words[slice(*span)])] or sentences
+    words = " ".join(reading.words[slice(*span)] for span in question_spans)
     fields: set[str] = set()
     for statement in system.found:
-        offset = read.text.tokens[statement.first].start
-        if any(start <= offset < end for start, end in asking):
+        offset = reading.text.tokens[statement.first].start
+        if any(start <= offset < end for start, end in question_spans):
             fields.update(statement.fields)
     only_identifies = all(field in IDENTIFYING_FIELDS or field.endswith(("edition", "nodes", "hypervisor_version")) for field in fields)
     has_a_point = not only_identifies
     # With one fact alone, as in "Is this release supported?", the question may still refer to the whole text.
     fact_count = len(fields - {"workload.product", "nodes.virtual"})
-    is_one_enough = END_OF_SUPPORT in read.cues or re.search(r"(?i)\bit\b", words) is not None
-    sentence_before = next((span for span, following in pairwise(sentences) if following in asking), None)
+    is_one_enough = END_OF_SUPPORT in reading.cues or re.search(r"(?i)\bit\b", words) is not None
+    sentence_before = next((span for span, following in pairwise(sentences) if following in question_spans), None)
     return _Question(
-        sentences=asking,
+        sentences=question_spans,
         sentence_before=sentence_before,
         has_facts=bool(fields),
         has_a_point=has_a_point,
         points_back=_POINTS_BACK.search(words) is not None,
         names_own_system=fact_count > 1 or (fact_count == 1 and is_one_enough),
-        is_about_whole_system=_is_about_whole_system(read, words, has_a_point=has_a_point),
+        is_about_whole_system=_is_about_whole_system(reading, words, has_a_point=has_a_point),
     )
 
 
@@ -222,7 +222,7 @@ def _choose_strictness(text: str, sentence: Span, question: _Question) -> _Stric
         return _Strictness.ALL
 
     # A stated plan is part of the question.
-    states_a_plan = _WISH.search(text, *sentence)
+    states_a_plan = _STATES_A_PLAN.search(text, *sentence)
     if question.points_back:
         return _Strictness.ALL if states_a_plan or sentence == question.sentence_before else _Strictness.RELEVANT
     is_background = question.has_a_point or (question.names_own_system and not states_a_plan)
@@ -231,12 +231,12 @@ def _choose_strictness(text: str, sentence: Span, question: _Question) -> _Stric
     return _Strictness.ALL if states_a_plan else _Strictness.RELEVANT
 
 
-def _is_about_whole_system(read: Statements, question: str, *, has_a_point: bool) -> bool:
+def _is_about_whole_system(reading: Statements, question: str, *, has_a_point: bool) -> bool:
     """Return whether a short text asks about more than a date, one feature or a lone release."""
-    if len(read.words.split()) > LONG_POST_WORDS or _FOR_A_DATE.search(question):
+    if len(reading.words.split()) > LONG_POST_WORDS or _FOR_A_DATE.search(question):
         return False
-    products = [statement for statement in read.found if not statement.fields.keys().isdisjoint((PRODUCT, RELEASE, SYSTEM, HYPERVISOR))]
-    if len(products) < 2 and not is_clustered(read.found, read.cues, read.about):
+    products = [statement for statement in reading.found if not statement.fields.keys().isdisjoint((PRODUCT, RELEASE, SYSTEM, HYPERVISOR))]
+    if len(products) < 2 and not is_clustered(reading.found, reading.cues, reading.about):
         return False
-    has_release = any(name.has_release for name in read.text.names)
+    has_release = any(name.has_release for name in reading.text.names)
     return not has_a_point or (has_release and asks_if_supported(question))

@@ -3,13 +3,13 @@
 The three public functions run in this order:
 
 1. `find_origins`: "we moved here from Hyper-V". The caller cuts such a clause out, and reads the text again.
-2. `set_rejected_aside`: the NFS of "iSCSI rather than NFS".
-3. `with_grammar`, for each system: what is negated or removed ("snapshots removed"), describes something else ("backups to Azure"),
+2. `remove_rejected_alternatives`: the NFS of "iSCSI rather than NFS".
+3. `remove_unstated_facts`: what is negated or removed ("snapshots removed"), describes something else ("backups to Azure"),
    only begins a longer name ("Azure Files"), or is the state before a change (the iSCSI of "we move from iSCSI to SMB").
 
 A *statement* is a run of tokens with the facts that it gives. It is a *subject* if it only says which system is meant: products,
 releases and size. A *cue* is a word that the packs mark with a role, such as `UNDOES_NEXT` or `CHANGE`. A cue is *unread* if no phrase
-of a pack has taken its words. A *span* counts tokens, and `Statements.words` is the whole string.
+of a pack has taken its words. A *span* counts tokens.
 """
 
 from __future__ import annotations
@@ -28,16 +28,18 @@ from supportable.language.words import forms_of, is_part, is_plain, word_list
 
 _AUXILIARIES = frozenset({"is", "are", "can", "could", "do", "does", "should", "would", "will", "may", "why"})
 _DEMANDS = ("must", "should", "have to", "has to", "need to", "us to", "me to")
-_BEING = ("is", "are", "was", "were")
+_FORMS_OF_BE = ("is", "are", "was", "were")
 _REJECTING = ("rather than", "instead of", "opposed to", "place of")
 _CHOOSING = ("pick", "picked", "choose", "chose", "chosen", "prefer", "prefers", "preferred", "selected", "opted for", "went with")
 _PROTOCOLS = frozenset({"iscsi", "nfs", "smb", "cifs", "fc", "fcoe", "fibre", "fiber", "nas", "san", "das"})
 """None of these runs over another."""
 _NODES = ("node", "nodes", "replica", "replicas", "member", "members")
-_SOURCES = ("from", "off", "out of", "von")
+_WORDS_FOR_FROM = ("from", "off", "out of", "von")
 _REPLACING = frozenset({"with", "by", "for"})
 """As a `towards` cue, these introduce what takes the place of something."""
-_PLACING = frozenset({"to", "into", "onto", "in", "on", "at", "is", "are", "be", "run", "runs", "running", "use", "uses", "auf", "nach"})
+_LOCATION_WORDS = frozenset(
+    {"to", "into", "onto", "in", "on", "at", "is", "are", "be", "run", "runs", "running", "use", "uses", "auf", "nach"}
+)
 _ROLES = frozenset({"as", "for", "als", "für"})
 
 _PLATFORMS = frozenset({"nodes.hypervisor", "nodes.cloud", "cluster.service"})
@@ -59,13 +61,13 @@ class _Doubt(NamedTuple):
         return min(self.cause[0], self.statement.first), max(self.cause[1], self.statement.last)
 
 
-def set_rejected_aside(read: Statements) -> Statements:
+def set_rejected_aside(reading: Statements) -> Statements:
     """Return the statements without the alternatives that were not chosen: `A rather than B`, `we picked A over B`."""
-    clauses = Clauses(read, read.found)
+    clauses = Clauses(reading, reading.found)
     # Both are keyed by the first token of the statement that is set aside.
     rejected = {}
     unclear = {}
-    for statement in clauses.stating:
+    for statement in clauses.statements:
         # A preposition may come between: "on iSCSI rather than on NFS".
         has_preposition = clauses.follows(statement.first, ("on", "in", "using", "with"))
         first = statement.first - 1 if has_preposition else statement.first
@@ -75,7 +77,7 @@ def set_rejected_aside(read: Statements) -> Statements:
         elif first > 1 and clauses.follows(first, ("over",)):
             over = first - 1
             # In "we picked Zorblax over NFS", no statement ends before "over", so an empty one stands for the word there.
-            preferred = next((other for other in clauses.stating if other.last == over), Statement(over - 1, over, {}))
+            preferred = next((other for other in clauses.statements if other.last == over), Statement(over - 1, over, {}))
             is_choice = clauses.follows(preferred.first, _CHOOSING)
             are_rivals = _are_rivals(preferred, statement, clauses)
             if is_choice and are_rivals:
@@ -84,8 +86,8 @@ def set_rejected_aside(read: Statements) -> Statements:
             elif is_choice or (are_rivals and not is_subject(statement)):
                 # "NFS over iSCSI" may be a choice, or one may run on top of the other.
                 unclear[statement.first] = (preferred.first, statement.last)
-    found = tuple(statement for statement in read.found if statement.first not in (*rejected, *unclear))
-    return read._replace(found=found, rejected=tuple(rejected.values()), doubtful=(*read.doubtful, *unclear.values()))
+    statements = tuple(statement for statement in reading.found if statement.first not in (*rejected, *unclear))
+    return reading._replace(found=statements, rejected=tuple(rejected.values()), doubtful=(*reading.doubtful, *unclear.values()))
 
 
 def _are_rivals(one: Statement, other: Statement, clauses: Clauses) -> bool:
@@ -94,35 +96,35 @@ def _are_rivals(one: Statement, other: Statement, clauses: Clauses) -> bool:
     return are_protocols or any(other.fields.get(field, value) != value for field, value in one.fields.items())
 
 
-def find_origins(read: Statements) -> Iterator[Span]:
+def find_origins(reading: Statements) -> Iterator[Span]:
     """Yield the offsets of `we moved here from A`, where another clause names the system and this one says no more of it."""
-    if not _CAME_FROM.search(read.words):
+    if not _CAME_FROM.search(reading.words):
         return
-    clauses = Clauses(read, read.found)
+    clauses = Clauses(reading, reading.found)
     for first, last in map(clauses.trim, clauses.spans):
-        origin = next((name for name in read.text.names if first < name.first < last), None)
-        if origin is None or not _CAME_FROM.fullmatch(read.written(first, origin.first)):
+        origin = next((name for name in reading.text.names if first < name.first < last), None)
+        if origin is None or not _CAME_FROM.fullmatch(reading.written(first, origin.first)):
             continue
         if clauses.has(range(origin.last, last)[:1], JOINING) and clauses.has(range(origin.last, last), ("is", "are")):
             # "... from VMware and the boss is happy": with a verb of its own, what follows names no second origin.
             last = origin.last
-        states_more = any(statement.first < last and statement.last > origin.last for statement in clauses.stating)
+        states_more = any(statement.first < last and statement.last > origin.last for statement in clauses.statements)
         has_target = clauses.has(range(origin.last, last), ("to", "onto", "into"))
-        has_system = any(name.has_release and not first <= name.first < last for name in read.text.names)
+        has_system = any(name.has_release and not first <= name.first < last for name in reading.text.names)
         if has_system and not (states_more or has_target):
-            yield read.text.offsets(first, origin.last)
+            yield reading.text.offsets(first, origin.last)
 
 
-def with_grammar(read: Statements, system: Resolved) -> Resolved:
+def with_grammar(reading: Statements, system: Resolved) -> Resolved:
     """Return the system without the facts that the text does not state of it.
 
     What a change leaves behind is left out if the new state is recognised. Other words that are set aside count as unrecognised.
     """
-    grammar = _Grammar(read, system)
-    doubts = [*grammar.find_negated(), *grammar.find_about_other_things(), *grammar.find_longer_names()]
+    finder = _UnstatedFactFinder(reading, system)
+    doubts = [*finder.find_negated(), *finder.find_about_other_things(), *finder.find_longer_names()]
     former_states = []
     verbs_of_change: set[int] = set()
-    for doubt, has_target in grammar.find_left_behind():
+    for doubt, has_target in finder.find_left_behind():
         if has_target:
             # "switch from a cloud witness to a file share witness": the cloud witness is left out.
             former_states.append(doubt.statement)
@@ -136,17 +138,17 @@ def with_grammar(read: Statements, system: Resolved) -> Resolved:
     return system._replace(
         found=kept,
         accounted=system.accounted | verbs_of_change,
-        doubtful=(*system.doubtful, *_merge_overlapping(spans), *grammar.find_second_applications()),
+        doubtful=(*system.doubtful, *_merge_overlapping(spans), *finder.find_second_applications()),
         left_out=(*system.left_out, *(statement.span for statement in former_states)),
     )
 
 
-class _Grammar(Clauses):
+class _UnstatedFactFinder(Clauses):
     """The clauses of a text, with the statements and cues in them."""
 
-    def __init__(self, read: Statements, system: Resolved) -> None:
-        super().__init__(read, system.found)
-        self.explained = read.explained | system.accounted
+    def __init__(self, reading: Statements, system: Resolved) -> None:
+        super().__init__(reading, system.found)
+        self.explained = reading.explained | system.accounted
 
     def find_negated(self) -> Iterator[_Doubt]:
         """Yield the statements that a negation or a removal may apply to."""
@@ -168,7 +170,7 @@ class _Grammar(Clauses):
             if self.is_in_question(cue):
                 # Whoever asks about removing an unclear product must still say which it is.
                 objects = [statement for statement in objects if not statement.might]
-            elif not objects and self.follows(cue[0], _BEING):
+            elif not objects and self.follows(cue[0], _FORMS_OF_BE):
                 # `snapshots are not our habit`
                 objects = [statement for statement in self._list_before(cue) if not is_subject(statement)]
             yield from (_Doubt(statement, cue) for statement in objects)
@@ -186,11 +188,11 @@ class _Grammar(Clauses):
         for verb in self._unread_cues(CHANGE):
             after = [statement for statement in self.in_clause(verb) if statement.first >= verb[1]]
             for source in after:
-                if not self.follows(source.first, _SOURCES) or is_subject(source):
+                if not self.follows(source.first, _WORDS_FOR_FROM) or is_subject(source):
                     continue
                 # The target is a later statement that begins right after a word such as "to".
                 later = [statement for statement in after if statement.first > source.last]
-                target_places = {last for _, last in self.read.cues.get(TOWARDS, ())}
+                target_places = {last for _, last in self.reading.cues.get(TOWARDS, ())}
                 has_target = any(statement.first in target_places for statement in later)
                 for statement in self._with_listed_after(source):
                     yield _Doubt(statement, verb), has_target
@@ -198,11 +200,11 @@ class _Grammar(Clauses):
     def find_about_other_things(self) -> Iterator[_Doubt]:
         """Yield the statements about machines that describe a backup, a client, a witness or the like instead of the nodes."""
         unread_nouns = self._unread_cues(OTHER_THING)
-        for noun in self.read.cues.get(OTHER_THING, ()):
+        for noun in self.reading.cues.get(OTHER_THING, ()):
             noun_first, noun_last = noun
             is_unread = noun in unread_nouns
             for statement in filter(_describes_a_machine, self.in_clause(noun)):
-                if is_unread and statement.first >= noun_last and self._only_locates(noun_last, statement.first):
+                if is_unread and statement.first >= noun_last and self._only_says_where(noun_last, statement.first):
                     # The noun comes first: "backups go to Azure".
                     for listed in filter(_describes_a_machine, self._with_listed_after(statement)):
                         yield _Doubt(listed, noun)
@@ -214,7 +216,7 @@ class _Grammar(Clauses):
 
     def find_second_applications(self) -> Iterator[Span]:
         """Yield what shares the nodes with the application: another product's kind of cluster, or `a web server on the nodes`."""
-        yield from find_foreign_topologies(self.stating, self.read.text)
+        yield from find_foreign_topologies(self.statements, self.reading.text)
         for first, last in self._unread_cues(OTHER_THING):
             rest = range(last, self.clause_at(first)[1])
             if self.tokens[last - 1].stem == "server" and self.has(rest, ("on",)) and self.has(rest, _NODES):
@@ -222,7 +224,7 @@ class _Grammar(Clauses):
 
     def find_longer_names(self) -> Iterator[_Doubt]:
         """Yield the names of platforms that are only the start of another product's name, as a maker's name often is."""
-        for statement in self.stating:
+        for statement in self.statements:
             if statement.phrase is not None or statement.denied:
                 continue
             if statement.fields and statement.fields.keys() <= _PLATFORMS:
@@ -234,7 +236,7 @@ class _Grammar(Clauses):
         """Return the token after the words that continue a platform's name, as `Files` continues `Azure`."""
         last = platform.last
         while self._may_continue_name(last):
-            word = self.read.written(last, last + 1)
+            word = self.reading.written(last, last + 1)
             is_capitalised = word[0].isupper() and not word.isupper()
             if last > platform.last:
                 continues = is_capitalised
@@ -247,17 +249,17 @@ class _Grammar(Clauses):
             last += 1
         return last
 
-    def _may_continue_name(self, place: int) -> bool:
+    def _may_continue_name(self, index: int) -> bool:
         """Return whether a token follows after one space, has no meaning yet, and is no word for a machine."""
-        if place >= len(self.tokens) or self.gap_before(place) != " ":
+        if index >= len(self.tokens) or self.gap_before(index) != " ":
             return False
-        if place in self.explained or place in self.read.text.name_at:
+        if index in self.explained or index in self.reading.text.name_at:
             return False
-        return word_list("machines").isdisjoint(forms_of(self.read.written(place, place + 1)))
+        return word_list("machines").isdisjoint(forms_of(self.reading.written(index, index + 1)))
 
     def _unread_cues(self, cue: str) -> list[Span]:
-        """Return the places of a cue whose words no phrase has read."""
-        return [span for span in self.read.cues.get(cue, ()) if self.explained.isdisjoint(range(*span))]
+        """Return the spans of a cue whose words no phrase has read."""
+        return [span for span in self.reading.cues.get(cue, ()) if self.explained.isdisjoint(range(*span))]
 
     def _is_asked_or_demanded(self, cue: Span) -> bool:
         """Return whether a cue leaves the fact standing, as in `can't we use ...` and `we must remove ...`."""
@@ -270,7 +272,7 @@ class _Grammar(Clauses):
         """Yield the first thing that is said after a cue, and what is listed with it."""
         cue_end = cue[1]
         # What follows "with", "by" or "for" is the replacement, and stays.
-        replacements = [first for first, _ in self.read.cues.get(TOWARDS, ()) if self.words[first] in _REPLACING]
+        replacements = [first for first, _ in self.reading.cues.get(TOWARDS, ()) if self.words[first] in _REPLACING]
         end = min((first for first in replacements if first >= cue_end), default=len(self.tokens))
         before_end = [statement for statement in self.in_clause(cue) if statement.first < end]
         after = [statement for statement in before_end if statement.last > cue_end]
@@ -283,19 +285,19 @@ class _Grammar(Clauses):
     def _with_listed_after(self, first: Statement) -> Iterator[Statement]:
         """Yield a statement, and those of its kind that follow it directly or after "and", as in "snapshots and vMotion"."""
         yield first
-        for left, right in pairwise(self.stating[self.stating.index(first) :]):
+        for left, right in pairwise(self.statements[self.statements.index(first) :]):
             if not JOINING.issuperset(self.words[left.last : right.first]) or is_subject(right) != is_subject(first):
                 return
             yield right
 
-    def _only_locates(self, first: int, last: int) -> bool:
+    def _only_says_where(self, first: int, last: int) -> bool:
         """Return whether the words between a noun and a statement only say where the thing is, or what it runs."""
         # A phrase may begin with the verb.
-        end = last + 1 if self.words[last] in _PLACING else last
+        end = last + 1 if self.words[last] in _LOCATION_WORDS else last
         between = self.words[first:end]
-        if _PLACING.isdisjoint(between) or not JOINING.isdisjoint(between) or "with" in between:
+        if _LOCATION_WORDS.isdisjoint(between) or not JOINING.isdisjoint(between) or "with" in between:
             return False
-        other_words = set(between) - _PLACING - word_list("small") - {"target"}
+        other_words = set(between) - _LOCATION_WORDS - word_list("small") - {"target"}
         return all(map(is_part, other_words))
 
     def _gives_role(self, first: int, last: int) -> bool:

@@ -67,25 +67,25 @@ def demand_in(text: str) -> Demand | None:
 
 
 def _demand_of(sentence: str) -> Demand | None:
-    lists = lists_in(words_of(sentence))
-    withholds_help = "refuse" in lists or {"negation", "help"} <= lists
-    if "reproduce" in lists:
+    categories = lists_in(words_of(sentence))
+    withholds_help = "refuse" in categories or {"negation", "help"} <= categories
+    if "reproduce" in categories:
         return Demand.REPRODUCE
-    if "remove" in lists or TAKE_OFF.search(sentence):
-        return Demand.REMOVE_BEFORE_HELP if withholds_help or {"precondition", "help"} <= lists else Demand.REMOVE
-    if "refer" in lists:
+    if "remove" in categories or TAKE_OFF.search(sentence):
+        return Demand.REMOVE_BEFORE_HELP if withholds_help or {"precondition", "help"} <= categories else Demand.REMOVE
+    if "refer" in categories:
         return Demand.REFER
-    if "turn-to" in lists and _names_third_party(sentence, lists):
+    if "turn-to" in categories and _names_third_party(sentence, categories):
         return Demand.REFER
-    if "update" in lists and not withholds_help:
+    if "update" in categories and not withholds_help:
         return Demand.UPDATE
     if withholds_help:
-        return Demand.UPDATE if {"update", "precondition"} <= lists else Demand.REFUSE
+        return Demand.UPDATE if {"update", "precondition"} <= categories else Demand.REFUSE
     return None
 
 
-def _names_third_party(sentence: str, lists: set[str]) -> bool:
-    return "other-vendor" in lists or _is_followed_by_product(sentence) or _is_sent_to_maker(sentence)
+def _names_third_party(sentence: str, categories: set[str]) -> bool:
+    return "other-vendor" in categories or _is_followed_by_product(sentence) or _is_sent_to_maker(sentence)
 
 
 def _is_followed_by_product(sentence: str) -> bool:
@@ -110,8 +110,8 @@ def _is_sent_to_maker(sentence: str) -> bool:
 
 def is_only_about_disabling(text: str) -> bool:
     """Whether a text speaks of disabling a product, and not of removing it."""
-    verbs = [lists for lists in map(lists_with, words_of(text)) if "remove" in lists]
-    return bool(verbs) and all("disable" in lists for lists in verbs)
+    verbs = [categories for categories in map(lists_with, words_of(text)) if "remove" in categories]
+    return bool(verbs) and all("disable" in categories for categories in verbs)
 
 
 def denies(sentence: str) -> bool:
@@ -126,10 +126,10 @@ def points_back(demand: str) -> bool:
     [True, True, False]
     """
     words = words_of(demand)
-    for place, (word, following) in enumerate(pairwise(words)):
+    for index, (word, following) in enumerate(pairwise(words)):
         if not takes_product(word):
             continue
-        noun = "".join(words[place + 2 : place + 3]) if following in ("the", "this", "that") else ""
+        noun = "".join(words[index + 2 : index + 3]) if following in ("the", "this", "that") else ""
         if "pronoun" in lists_with(following) or lists_with(noun) & {"product", "other-vendor"}:
             return True
     return False

@@ -1,7 +1,7 @@
 """Finds the products that a text names, whatever it says about them.
 
 A mail from support denies and compares ("without the agent", "not on this hypervisor"), so only its names are taken as facts.
-`system_named` reduces it to a list of names that can be read as a description: "Windows Server 2022, Veeam, SQL Server 2019".
+`list_system_names` reduces it to a list of names that can be read as a description: "Windows Server 2022, Veeam, SQL Server 2019".
 A *component* is a product, or a kind of product, that is installed on the system.
 """
 
@@ -56,10 +56,10 @@ class _Mention(NamedTuple):
     product: Product
 
 
-def components_named(words: str) -> tuple[Component, ...]:
+def components_named(typed: str) -> tuple[Component, ...]:
     """Return the products that a text names and that may be a third party's, in its order; kinds, cluster services and hypervisors last."""
-    listed = [of_product(product).component for _, product in _find_mentions(words)]
-    described = components_of(deployment_of_words(system_named(words)))
+    listed = [of_product(product).component for _, product in _find_mentions(typed)]
+    described = components_of(deployment_of_words(system_named(typed)))
     exact = [component for component in described if not list_products_meant(component)]
     return tuple({component.id: component for component in (*listed, *exact)}.values())
 
@@ -75,10 +75,10 @@ def owners_of_drivers(words: str) -> tuple[Component, ...]:
     return tuple(dict.fromkeys(of_product(owner).component for owner in owners if owner))
 
 
-def _find_mentions(words: str) -> list[_Mention]:
+def _find_mentions(typed: str) -> list[_Mention]:
     """Return the products in a text. A maker's name beside one of its products is not a second product."""
-    mentions = [_Mention(_Span(start, end), product) for start, end, product in products_named(words, text_of(words))]
-    exact = [mention for mention in mentions if name_key(words[mention.span.start : mention.span.end]) != name_key(mention.product.maker)]
+    mentions = [_Mention(_Span(start, end), product) for start, end, product in products_named(typed, text_of(typed))]
+    exact = [mention for mention in mentions if name_key(typed[mention.span.start : mention.span.end]) != name_key(mention.product.maker)]
     makers = {mention.product.maker for mention in exact}
     kept = []
     for mention in mentions:
@@ -87,59 +87,59 @@ def _find_mentions(words: str) -> list[_Mention]:
     return kept
 
 
-def system_named(words: str) -> str:
+def system_named(typed: str) -> str:
     """Return the names in a text that describe one system. Of two names for the same part, the more exact or the earlier one counts.
 
     >>> system_named("SQL Server crashes. Try Windows Server 2022 without Veeam. You run SQL Server 2019, not SQL Server 2016.")
     'Windows Server 2022, Veeam, SQL Server 2019'
     """
-    words = _EAST_ASIAN.sub(" ; ", words)
-    text = text_of(words)
-    makers = [_Span(*text.offsets(*statement.span)) for statement in find_bare_makers(words, text, {})]
+    typed = _EAST_ASIAN.sub(" ; ", typed)
+    text = text_of(typed)
+    makers = [_Span(*text.offsets(*statement.span)) for statement in find_bare_makers(typed, text, {})]
     if makers:
-        return _name_with_makers(words, makers)
-    mentions = [mention for mention in _find_mentions(words) if not mention.product.fact]
+        return _name_with_makers(typed, makers)
+    mentions = [mention for mention in _find_mentions(typed) if not mention.product.fact]
     products = [mention.span for mention in mentions]
     first_mentions = {product.id: span for span, product in reversed(mentions)}
-    spans = [*first_mentions.values(), *_find_kinds(words, text, products), *_find_parts(words, text, products)]
-    names = [words[span.start : span.end] for span in sorted(spans) if not span.is_inside_any(spans)]
+    spans = [*first_mentions.values(), *_find_kinds(typed, text, products), *_find_parts(typed, text, products)]
+    names = [typed[span.start : span.end] for span in sorted(spans) if not span.is_inside_any(spans)]
     named = {mention.product.name for mention in mentions}
-    names += [owner.name for owner in owners_of_drivers(words) if owner.name not in named]
+    names += [owner.name for owner in owners_of_drivers(typed) if owner.name not in named]
     return ", ".join(dict.fromkeys(names))
 
 
-def _find_kinds(words: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
+def _find_kinds(typed: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
     """Find the kinds of product, such as "antivirus", that are not part of a product's name."""
-    kinds = (_Span(start, end) for start, end, _ in kinds_in(words, text))
+    kinds = (_Span(start, end) for start, end, _ in kinds_in(typed, text))
     return [kind for kind in kinds if not kind.overlaps_any(products)]
 
 
-def _find_parts(words: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
+def _find_parts(typed: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
     """Find the application, operating system, platform and cluster software, each with the release that is written beside it."""
-    chosen = _choose_names(words, text, products)
+    chosen = _choose_names(typed, text, products)
     names = (_Span(*text.offsets(name.first, name.last)) for name in text.names)
     outside_products = [name for name in names if not name.overlaps_any(products)]
     parts = []
-    for whole in _join_neighbours(outside_products, words):
+    for whole in _join_neighbours(outside_products, typed):
         if any(whole.start <= name.start < whole.end for name in chosen):
             parts.append(whole)
     return parts
 
 
-def _choose_names(words: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
+def _choose_names(typed: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
     """Choose the names that add a fact about the system and contradict no more exact name."""
     chosen = []
-    taken: dict[str, object] = {}
+    chosen_facts: dict[str, object] = {}
     most_exact_first = sorted(text.names, key=lambda name: (len(name.meanings) > 1, -len(name.meanings[0]) - len(name.implied)))
     for name in most_exact_first:
         span = _Span(*text.offsets(name.first, name.last))
         facts = {field: value for field, value in name.meanings[0].items() if field.startswith(_PARTS_OF_A_SYSTEM)}
-        adds_a_fact = bool(facts.keys() - taken.keys())
-        conflicts = any(taken.get(field, value) != value for field, value in facts.items())
+        adds_a_fact = bool(facts.keys() - chosen_facts.keys())
+        conflicts = any(chosen_facts.get(field, value) != value for field, value in facts.items())
         if not adds_a_fact or conflicts:
             continue
-        if not span.overlaps_any(products) and not _is_plain_word(words, *span):
-            taken |= {**name.implied, **facts}
+        if not span.overlaps_any(products) and not _is_plain_word(typed, *span):
+            chosen_facts |= {**name.implied, **facts}
             chosen.append(span)
     return chosen
 
@@ -147,8 +147,8 @@ def _choose_names(words: str, text: Text, products: Sequence[_Span]) -> list[_Sp
 def _name_with_makers(words: str, makers: Sequence[_Span]) -> str:
     """Return the system with its topology and the makers. Without the topology, a maker could be read as the cluster software."""
     system = system_named(blanked(words, makers))
-    read = statements_in(words)
-    topologies = [read.written(*statement.span) for statement in read.found if TOPOLOGY in statement.all_facts]
+    reading = statements_in(words)
+    topologies = [reading.written(*statement.span) for statement in reading.found if TOPOLOGY in statement.all_facts]
     missing = [name for name in topologies[:1] if name not in system]
     unclear = dict.fromkeys(words[start:end] for start, end in makers)
     return ", ".join(filter(None, (system, *missing, *unclear)))

@@ -1,7 +1,7 @@
-"""Reads which step of a support procedure a yes-or-no question asks about: "Will support help with it?" is `Point.HELPS`.
+"""Reads which step of a support procedure a yes-or-no question asks about: "Will support help with it?" is `ProcedureQuestion.HELPS`.
 
-The subject and its first verb decide. A question with a negation or a choice has no point, because "yes" could then mean either.
-Questions about a demand are read in `questions`. `lists_in` gives the names of the word lists (`language/demands.yaml`) of some words.
+The subject and its first verb decide. A question with a negation or a choice is not classified, because "yes" could then mean either.
+Questions about a demand are read in `questions`. A word's *categories* are the lists of `language/demands.yaml` that contain it.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ class Point(Enum):
 
 
 def point_asked(text: str) -> Point | None:
-    """Return the point of the question in a text.
+    """Return what the question in a text asks about support.
 
     >>> point_asked("Will support help with it?").name, point_asked("Will an update help?")
     ('HELPS', None)
@@ -60,7 +60,7 @@ def point_asked(text: str) -> Point | None:
 
 
 def _find_supports_point(predicate: Sequence[str], circumstances: Sequence[str]) -> Point | None:
-    """Return the point of a question about what support does. `circumstances` are the words outside its main clause."""
+    """Classify a question whose subject is support. `circumstances` are the words outside its main clause."""
     verb, rest = lists_in(predicate[:1]), lists_in(predicate[1:])
     is_later_stage = not lists_in(circumstances).isdisjoint(("cause", "cleared", "reproduce"))
     ends_something = "stop" in verb or ("refuse" in verb and is_later_stage)

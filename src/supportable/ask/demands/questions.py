@@ -1,7 +1,7 @@
 """Tells whether a text asks if a vendor's support may make a demand, or reports that it made one.
 
 "Can support make us remove it?" asks, and "They told us to update." reports. Words are looked up in the word lists of
-`language/demands.yaml`. `lists_in` and `lists_with` return the names of the lists, such as "tell", "remove" or "customer".
+`language/demands.yaml`. The names of a word's lists are its *categories*, such as "tell", "remove" or "customer".
 """
 
 from __future__ import annotations
@@ -65,7 +65,7 @@ def _precedes_verb(word: str) -> bool:
 
 
 def demand_required(text: str) -> Demand | None:
-    """Return the demand of which a text asks whether support has to make it.
+    """If a text asks whether support has to make a demand, return that demand.
 
     >>> str(demand_required("Is support obliged to refer us to the vendor?"))
     'refer'
@@ -79,7 +79,7 @@ def demand_required(text: str) -> Demand | None:
 
 
 def demand_asked(text: str) -> Demand | None:
-    """Return the demand of which a text asks whether support may make it.
+    """If a text asks whether support may make a demand, return that demand.
 
     >>> str(demand_asked("Can they refer us to the vendor if we refuse to remove it?"))
     'refer'
@@ -94,7 +94,7 @@ def _find_demand(text: str) -> Demand | None:
         return Demand.REMOVE_BEFORE_HELP
     if demand is None and _sends_us(question):
         return Demand.REFER if {"to", "away", "elsewhere"}.intersection(question) else None
-    # What a refusal depends on is the real demand.
+    # If support refuses help on a condition, that condition is the real demand.
     if circumstances and demand not in (None, Demand.REFUSE):
         return demand
     return demand_in(without_own_test(text))
@@ -105,7 +105,7 @@ def _sends_us(words: Sequence[str]) -> bool:
 
 
 def demand_reported(text: str) -> Demand | None:
-    """Guess the demand that a text asks about, or says that support made. Only `whole_text` is sure enough for a reply.
+    """Guess the demand that a text asks about, or says that support made. A reply needs the stricter `read_whole_demand`.
 
     >>> [str(demand_reported(text)) for text in ("Fencing is disabled. They told us to update.", "Fencing is disabled.")]
     ['update', 'None']
@@ -128,11 +128,11 @@ def without_own_test(text: str) -> str:
     'They said it and sent us away.'
     """
 
-    def shorten(found: Match[str]) -> str:
-        subject = words_of(text[: found.start()])[-2:]
-        is_support = any(is_support_at(subject, place) for place in range(len(subject))) or subject[-1:] == ["it"]
-        is_own = (is_support or found["passive"]) and "customer" not in lists_in(subject)
-        return f"said{found['issue']}" if is_own else found[0]
+    def shorten(match: Match[str]) -> str:
+        subject = words_of(text[: match.start()])[-2:]
+        is_support = any(is_support_at(subject, index) for index in range(len(subject))) or subject[-1:] == ["it"]
+        is_own = (is_support or match["passive"]) and "customer" not in lists_in(subject)
+        return f"said{match['issue']}" if is_own else match[0]
 
     return _OWN_TEST.sub(shorten, text)
 
@@ -140,7 +140,7 @@ def without_own_test(text: str) -> str:
 def is_suggestion(text: str) -> bool:
     """Whether a text suggests a removal, as "they suggest that we remove it" does."""
     words = words_of(text)
-    verbs = [place for place, word in enumerate(words) if "remove" in lists_with(word)]
+    verbs = [index for index, word in enumerate(words) if "remove" in lists_with(word)]
     return bool(verbs) and "suggest" in lists_in(words[max(verbs[0] - 4, 0) : verbs[0]])
 
 
@@ -149,9 +149,9 @@ def reports_demand(sentence: str) -> bool:
     words = words_of(sentence)
     if any(first in ("were", "been", "was") and verb in ("told", "asked", "referred") for first, verb in pairwise(words)):
         return True
-    lists = lists_in(words)
-    withholds_help = {"negation", "troubleshoot"} <= lists or {"negation", "help", "ticket", "precondition"} <= lists
-    withholds_help |= {"negation", "help", "precondition", "remove"} <= lists
+    categories = lists_in(words)
+    withholds_help = {"negation", "troubleshoot"} <= categories or {"negation", "help", "ticket", "precondition"} <= categories
+    withholds_help |= {"negation", "help", "precondition", "remove"} <= categories
     is_about_a_demand = withholds_help or is_suggestion(sentence) or without_own_test(sentence) != sentence
     return find_teller(words) is not None or (is_about_a_demand and mentions_support(sentence))
 
@@ -159,7 +159,7 @@ def reports_demand(sentence: str) -> bool:
 def mentions_support(text: str) -> bool:
     """Whether a text names a vendor or its support."""
     words = words_of(text)
-    return any(is_support_at(words, place) for place in range(len(words)))
+    return any(is_support_at(words, index) for index in range(len(words)))
 
 
 def asks_if_support_may(text: str) -> bool:
@@ -221,15 +221,15 @@ def _is_that_allowed(question: Sequence[str], *, was_told: bool) -> bool:
 
 def _asks_for_precondition(question: Sequence[str]) -> bool:
     """Whether a question speaks of a removal before help, or in order to get it."""
-    lists = lists_in(question)
+    categories = lists_in(question)
     # Full support is a status of the system, which may well need the removal.
-    if not {"remove", "help"} <= lists or "status" in lists:
+    if not {"remove", "help"} <= categories or "status" in categories:
         return False
-    for place, word in enumerate(question):
-        following = question[place + 1 : place + 4]
+    for index, word in enumerate(question):
+        following = question[index + 1 : index + 4]
         if "get" in lists_with(word) and "help" in lists_in(following):
             return True
-    return "precondition" in lists
+    return "precondition" in categories
 
 
 def split_question(text: str) -> tuple[list[str], list[str]]:

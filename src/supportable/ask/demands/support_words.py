@@ -1,7 +1,7 @@
 """Looks words up in the word lists of `language/demands.yaml`, and finds the words by which a text names a vendor's support.
 
-Each list has a name and words of one meaning: "uninstall" is in the list "remove". Support is named by its vendor ("Red Hat"),
-or by a word of the list "support", such as "they". An *issuer* is a vendor whose policies we have. A *place* is a word's index.
+Each list is a *category* of words of one meaning: "uninstall" is in "remove". Support is named by its vendor ("Red Hat"),
+or by a word of the list "support", such as "they". An *issuer* is a vendor whose policies we have.
 """
 
 from __future__ import annotations
@@ -30,11 +30,11 @@ def lists_with(word: str) -> frozenset[str]:
 
 @cache
 def _lists_by_word() -> dict[str, list[str]]:
-    lists: dict[str, list[str]] = {}
+    categories: dict[str, list[str]] = {}
     for _, name, words in lines("language/demands.yaml"):
         for word in words.split("; "):
-            lists.setdefault(word, []).append(name)
-    return lists
+            categories.setdefault(word, []).append(name)
+    return categories
 
 
 def vendor_in(text: str) -> str:
@@ -52,10 +52,10 @@ def vendor_in(text: str) -> str:
 def find_teller(words: Sequence[str]) -> str | None:
     """Return the vendor whose name stands before a word of telling: "" if it is only called support, `None` if nobody tells."""
     teller = None
-    for place, word in enumerate(words):
+    for index, word in enumerate(words):
         if "tell" not in lists_with(word):
             continue
-        for start in reversed(range(max(place - 4, 0), place)):
+        for start in reversed(range(max(index - 4, 0), index)):
             if vendor := find_vendor_at(words, start):
                 return vendor
             if is_support_at(words, start):
@@ -63,17 +63,17 @@ def find_teller(words: Sequence[str]) -> str | None:
     return teller
 
 
-def is_support_at(words: Sequence[str], place: int) -> bool:
-    """Whether a vendor's name or a word for its support begins at a place."""
-    if words[place : place + 1] == ["the"]:
-        place += 1
-    return bool(find_vendor_at(words, place)) or "support" in lists_in(words[place : place + 1])
+def is_support_at(words: Sequence[str], index: int) -> bool:
+    """Whether a vendor's name or a word for its support begins at an index."""
+    if words[index : index + 1] == ["the"]:
+        index += 1
+    return bool(find_vendor_at(words, index)) or "support" in lists_in(words[index : index + 1])
 
 
-def find_vendor_at(words: Sequence[str], place: int) -> str:
-    """Return the id of the vendor whose name begins at a place, or ""."""
+def find_vendor_at(words: Sequence[str], index: int) -> str:
+    """Return the id of the vendor whose name begins at an index, or ""."""
     for length in (3, 2, 1):
-        issuer = issuer_called(" ".join(words[place : place + length]))
+        issuer = issuer_called(" ".join(words[index : index + length]))
         if issuer in table()["issuer"]:
             return issuer
     return ""

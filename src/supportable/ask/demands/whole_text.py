@@ -74,7 +74,7 @@ _FORMS = {
 }
 _AUXILIARY = "(is | are | has | have | keep | keeps)?"
 _AFTER_OWN_TEST = f"(ASK that? it)? said {_ISSUE}? (and | so) they?"
-"""What `without_own_test` leaves of "could not reproduce it, and"."""
+"""What `remove_failed_reproduction` leaves of "could not reproduce it, and"."""
 
 _IGNORED = frozenset(("a", "an", "the", "our", "now", "just", "temporarily", "completely"))
 _REWRITES = (
@@ -84,7 +84,7 @@ _REWRITES = (
     (re.compile(r"(?i)\bwon['\u2019]?t\b"), "will not"),
     (TAKE_OFF, r"remove \1"),
 )
-_OF_A_CLOSING = frozenset(("may", "must", "is", "support", "customer", "that", "tell", "entitled", "filler"))
+_CLOSING_CATEGORIES = frozenset(("may", "must", "is", "support", "customer", "that", "tell", "entitled", "filler"))
 _CLAUSE_END = re.compile(r"[,;:] (?:and |but )?| (?:and|but) ")
 
 
@@ -96,26 +96,26 @@ class Report(NamedTuple):
 
 
 def split_report(text: str) -> Report:
-    """Tell the description of the system from the rest.
+    """Separate the description of the system from what support said.
 
-    >>> split_report("RHEL 9 with Veeam, and they told us to remove it.")
-    Report(system='RHEL 9 with Veeam', said='they told us to remove it.')
+    >>> tuple(split_report("RHEL 9 with Veeam, and they told us to remove it."))
+    ('RHEL 9 with Veeam', 'they told us to remove it.')
     """
     system: list[str] = []
-    said: list[str] = []
-    for place, sentence in enumerate(sentences_of(text)):
+    support_text: list[str] = []
+    for index, sentence in enumerate(sentences_of(text)):
         if reports_demand(sentence) or asks_if_support_may(sentence):
             opening, rest = _split_opening(sentence)
             if opening:
                 system.append(opening)
-            said.append(rest)
+            support_text.append(rest)
             continue
-        may_be_about_support = bool(said) or (place > 0 and mentions_support(sentence))
+        may_be_about_support = bool(support_text) or (index > 0 and mentions_support(sentence))
         if may_be_about_support and not _only_describes(sentence):
-            said.append(sentence)
+            support_text.append(sentence)
         else:
             system.append(sentence)
-    return Report(" ".join(system), " ".join(said))
+    return Report(" ".join(system), " ".join(support_text))
 
 
 def _split_opening(sentence: str) -> Report:
@@ -139,8 +139,8 @@ def read_whole_demand(text: str) -> Demand | None:
     >>> [str(read_whole_demand(f"They told us {words} remove Veeam.")) for words in ("to", "not to")]
     ['remove', 'None']
     """
-    system, said = split_report(text)
-    sentences = sentences_of(_without_closing(said))
+    system, support_text = split_report(text)
+    sentences = sentences_of(_without_closing(support_text))
     if len(sentences) != 1 or not all(map(_only_describes, sentences_of(system)[1:])):
         return None
     sentence = without_own_test(sentences[0])
@@ -173,14 +173,14 @@ def read_asked_demand(text: str) -> Demand | None:
     return read_whole_demand(text)
 
 
-def _without_closing(said: str) -> str:
+def _without_closing(support_text: str) -> str:
     """Return a text without a last question that only points back, such as "Is that allowed?"."""
-    *earlier, last = sentences_of(said)
+    *earlier, last = sentences_of(support_text)
     before, _, question = last.rpartition(",")
-    points_back = all(lists_with(word) & _OF_A_CLOSING or mentions_support(word) for word in words_of(question))
-    if points_back and asks_if_support_may(said) and not demand_in(question):
+    points_back = all(lists_with(word) & _CLOSING_CATEGORIES or mentions_support(word) for word in words_of(question))
+    if points_back and asks_if_support_may(support_text) and not demand_in(question):
         return " ".join((*earlier, before)).strip()
-    return said
+    return support_text
 
 
 def _find_names(system: str, sentence: str) -> dict[str, set[str]]:
@@ -210,13 +210,13 @@ def _find_names(system: str, sentence: str) -> dict[str, set[str]]:
 
 def _list_written_names(text: str, sentence: str, components: list[Component]) -> list[list[str]]:
     """Return the words of each name by which a third-party product may be called: as it is written, its own, and its maker's."""
-    written = [text[start:end] for start, end, _ in (*products_in(text), *kinds_in(text, text_of(text)))]
+    written_names = [text[start:end] for start, end, _ in (*products_in(text), *kinds_in(text, text_of(text)))]
     for word in words_of(sentence):
         if any(is_called(component, word) for component in components):
-            written.append(word)
+            written_names.append(word)
     for component in components:
-        written += [component.product, component.product.removeprefix(component.maker), component.maker]
-    return [words for words in map(words_of, written) if words]
+        written_names += [component.product, component.product.removeprefix(component.maker), component.maker]
+    return [words for words in map(words_of, written_names) if words]
 
 
 def _list_third_parties(text: str) -> list[Component]:
@@ -230,16 +230,16 @@ def _list_third_parties(text: str) -> list[Component]:
 
 def _list_roles(word: str, names: Mapping[str, set[str]]) -> list[str]:
     """Return all that a word can stand for in a form: itself, its word lists in capitals, and its further roles."""
-    lists = lists_with(word)
+    categories = lists_with(word)
     # A past form reports what was done: "they insist that we removed it".
     ending = "_ED" if word.endswith("ed") and not word.endswith("eed") else ""
-    roles = [word, *(name.upper().replace("-", "_") + ending for name in lists)]
+    roles = [word, *(name.upper().replace("-", "_") + ending for name in categories)]
     roles += [role for role, words in names.items() if word in words]
-    if lists & {"tell", "suggest"} and not lists & {"refuse", "refer", "turn-to"}:
+    if categories & {"tell", "suggest"} and not categories & {"refuse", "refer", "turn-to"}:
         roles.append("ASK")
-        if "state" not in lists:
+        if "state" not in categories:
             roles.append("URGE")
-    if lists & {"turn-to", "engage"} and word not in ("open", "raise", "send", "sent") and not ending:
+    if categories & {"turn-to", "engage"} and word not in ("open", "raise", "send", "sent") and not ending:
         roles.append("CONTACT")
     return roles
 

@@ -32,12 +32,12 @@ class OwnWords(NamedTuple):
 
 def find_own_words(text: str) -> list[OwnWords]:
     """Return the clauses of a text that an answer could have printed."""
-    found = []
+    conditions = []
     for clause in _CLAUSE.finditer(text):
         facts = _facts_by_words().get(_normalise(clause[1]))
         if facts is not None:
-            found.append(OwnWords(clause[1].strip(), clause.start(), clause.end(1), facts))
-    return found[:_CLAUSES_MAX]
+            conditions.append(OwnWords(clause[1].strip(), clause.start(), clause.end(1), facts))
+    return conditions[:_CLAUSES_MAX]
 
 
 def without(text: str, clauses: Sequence[OwnWords]) -> str:
@@ -60,8 +60,8 @@ def _facts_by_words() -> dict[str, Fields]:
             by_words.setdefault(_normalise(entry.says), []).append((entry, entry.values))
             by_words.setdefault(_normalise(entry.if_so), []).append((entry, [entry.subject]))
     by_words.pop("", None)
-    of_traps: dict[str, Fields] = {_normalise(trap.says): {} for trap in traps()}
-    return of_traps | {words: _agree_on_facts(entries) for words, entries in by_words.items()}
+    trap_wordings: dict[str, Fields] = {_normalise(trap.says): {} for trap in traps()}
+    return trap_wordings | {words: _agree_on_facts(entries) for words, entries in by_words.items()}
 
 
 def _agree_on_facts(entries: Sequence[tuple[Default, Iterable[str]]]) -> Fields:

@@ -30,20 +30,20 @@ _AT_THE_END = re.compile(r"(?i)(?: (?:supported|enough|allowed|ok|okay|fine))?(?
 
 
 class NodeCount(NamedTuple):
-    """The number of nodes and the statement that gives it. `unused` are the places of counts that contradict it or cannot be used."""
+    """The number of nodes and the statement that gives it. `unused` are the spans of counts that contradict it or cannot be used."""
 
     number: int | None = None
     statement: Statement | None = None
     unused: Sequence[Span] = ()
 
 
-def count_nodes(read: Statements, found: Sequence[Statement]) -> NodeCount:
-    """Count the nodes that the system has after any additions. `found` are the statements of the text about this system."""
+def count_nodes(reading: Statements, statements: Sequence[Statement]) -> NodeCount:
+    """Count the nodes that the system has after any additions. `statements` are those about this system."""
     # "We add 2 nodes" does not say whether the other counts include them.
-    joining = [statement for statement in found if NODES in statement.all_facts and _is_joining(read, statement)]
-    now = _find_numbers([statement for statement in _outside_mixes(found) if statement not in joining], NODES)
-    added = _find_numbers(found, NODES_ADDED)
-    final = _find_numbers(found, NODES_IN_THE_END)
+    joining = [statement for statement in statements if NODES in statement.all_facts and _is_joining(reading, statement)]
+    now = _find_numbers([statement for statement in _outside_mixes(statements) if statement not in joining], NODES)
+    added = _find_numbers(statements, NODES_ADDED)
+    final = _find_numbers(statements, NODES_IN_THE_END)
     unused = [statement.span for statement in joining]
     if final:
         total, statement = final[-1]
@@ -51,7 +51,7 @@ def count_nodes(read: Statements, found: Sequence[Statement]) -> NodeCount:
         present, statement = now[0]
         total = present + sum(number for number, _ in added)
         for number, other in now[1:]:
-            if number not in (present, total) or not _counts_again(read, other):
+            if number not in (present, total) or not _counts_again(reading, other):
                 unused.append(other.span)
     else:
         return NodeCount(unused=unused + [other.span for _, other in added])
@@ -60,40 +60,40 @@ def count_nodes(read: Statements, found: Sequence[Statement]) -> NodeCount:
     return NodeCount(total, statement, unused)
 
 
-def _is_joining(read: Statements, count: Statement) -> bool:
+def _is_joining(reading: Statements, count: Statement) -> bool:
     """Return whether a count is that of nodes which join the cluster."""
-    before, after = _words_around(read, count)
+    before, after = _words_around(reading, count)
     return bool(_AFTER_ADDING.search(before) or _BEFORE_ADDED.match(after))
 
 
-def _counts_again(read: Statements, count: Statement) -> bool:
+def _counts_again(reading: Statements, count: Statement) -> bool:
     """Return whether a repeated count is of the same nodes: "the 2 nodes" or "is it fine with 2 nodes?", but not "plus 2 nodes"."""
-    before, after = _words_around(read, count)
+    before, after = _words_around(reading, count)
     if _AFTER_A_DETERMINER.search(before) or _BEFORE_THE_WHOLE.match(after):
         return True
     return bool(_AFTER_HAVING.search(before) and _AT_THE_END.match(after))
 
 
-def _words_around(read: Statements, statement: Statement) -> tuple[str, str]:
+def _words_around(reading: Statements, statement: Statement) -> tuple[str, str]:
     """Return a few words before a statement, and a few after it."""
-    start, end = read.text.offsets(*statement.span)
-    return read.words[max(0, start - _NEARBY) : start], read.words[end : end + _NEARBY]
+    start, end = reading.text.offsets(*statement.span)
+    return reading.words[max(0, start - _NEARBY) : start], reading.words[end : end + _NEARBY]
 
 
-def _outside_mixes(found: Sequence[Statement]) -> list[Statement]:
+def _outside_mixes(statements: Sequence[Statement]) -> list[Statement]:
     """Leave out the statements between two kinds of node. In "one node A, two nodes B", the "two" does not count all nodes."""
-    mixes = [statement for statement in found if statement.differ and statement.phrase is None]
+    mixes = [statement for statement in statements if statement.differ and statement.phrase is None]
     outside = []
-    for statement in found:
+    for statement in statements:
         if not any(mix.first < statement.first < mix.last for mix in mixes):
             outside.append(statement)
     return outside
 
 
-def _find_numbers(found: Sequence[Statement], key: str) -> list[tuple[int, Statement]]:
+def _find_numbers(statements: Sequence[Statement], key: str) -> list[tuple[int, Statement]]:
     """Return the numbers that are stated for a key, or else the first that is implied."""
     stated, implied = [], []
-    for statement in found:
+    for statement in statements:
         if isinstance(number := statement.fields.get(key), int):
             stated.append((number, statement))
         if isinstance(number := statement.implied.get(key), int):

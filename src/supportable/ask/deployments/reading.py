@@ -55,9 +55,9 @@ from supportable.search.query import TEXT_MAX
 class Parsed(NamedTuple):
     """A parsed question, with one system for each alternative that it names.
 
-    `cues` are the marks of phrases that give no fact, such as `WHICH` or `END_OF_SUPPORT`. `passed_over` are surrounding words that need
-    not be recognised, and `left_out` words about another system. `remarks` explain the parsing to the user. `day` is the date that the
-    text asks about, if that is not today.
+    `cues` name the kinds of word that steer the reply but give no fact, such as `WHICH` or `END_OF_SUPPORT`. `ignored_words` were not
+    recognised but are harmless, and `other_system_words` are about another system. `explanations` tell the user how words were read.
+    `day` is the date that the text asks about, if that is not today.
     """
 
     text: str
@@ -75,7 +75,7 @@ class Parsed(NamedTuple):
     repeated: tuple[OwnWords, ...] = ()
     """The words of an answer that the question repeats. They are not in `text`, and ask for nothing."""
     only_remarks_unread: bool = False
-    """Whether all words that were `passed_over` are in remarks, which say nothing of the design."""
+    """Whether all ignored words are in side remarks, which say nothing of the design."""
     before_move: System | None = None
     """The system that a pending move starts from, or the older of two releases that run side by side."""
     has_asides: bool = False
@@ -102,36 +102,36 @@ class Parsed(NamedTuple):
         return question._replace(as_of=self.day, now="") if self.day else question
 
 
-def parse(words: str, today: str = "", *, unreleased: Collection[str] = (), about: Fields | None = None) -> Parsed:
+def parse(words: str, today: str = "", *, unreleased: Collection[str] = (), known_facts: Fields | None = None) -> Parsed:
     """Parse a question; without `today`, dates in it are not recognised. Nothing is inferred from releases that are `unreleased`.
 
-    `about` are facts of the system that are known from elsewhere. They decide what the words mean, and are not part of the result.
+    `known_facts` are already known of the system, for example from files. They decide what the words mean, and are not part of the result.
     """
     words = redact_typed(words)
-    read = partial(_parse_once, today=today, unreleased=frozenset(unreleased), about=tuple((about or {}).items()))
-    parsed = read(words)
+    parse_cached = partial(_parse_cached, today=today, unreleased=frozenset(unreleased), known_facts=tuple((known_facts or {}).items()))
+    parsed = parse_cached(words)
     # The text may repeat a condition of an earlier answer. If ordinary parsing gets that wrong, take it out and add its facts directly.
     misread = []
-    for own in find_own_words(words):
-        rest = read(without(words, [own]))
-        if not _was_read_correctly(own, parsed, rest):
-            misread.append(own)
+    for condition in find_own_words(words):
+        rest = parse_cached(without(words, [condition]))
+        if not _was_read_correctly(condition, parsed, rest):
+            misread.append(condition)
     if not misread:
         return parsed
-    parsed = _parse(without(words, misread), misread, today=today, unreleased=unreleased, about=about)
+    parsed = _parse(without(words, misread), misread, today=today, unreleased=unreleased, known_facts=known_facts)
     return parsed._replace(repeated=tuple(misread))
 
 
 @partial(per_catalogue, maxsize=8)
-def _parse_once(words: str, *, today: str, unreleased: frozenset[str], about: tuple[tuple[str, Value | Absence], ...]) -> Parsed:
+def _parse_cached(words: str, *, today: str, unreleased: frozenset[str], known_facts: tuple[tuple[str, Value | Absence], ...]) -> Parsed:
     """Keep the latest results: a reply reads its question again for each addition that it suggests."""
-    return _parse(words, (), today=today, unreleased=unreleased, about=dict(about))
+    return _parse(words, (), today=today, unreleased=unreleased, known_facts=dict(known_facts))
 
 
-def _was_read_correctly(own: OwnWords, parsed: Parsed, rest: Parsed) -> bool:
+def _was_read_correctly(condition: OwnWords, parsed: Parsed, rest: Parsed) -> bool:
     """Return whether ordinary parsing read a repeated condition as its facts, and as nothing else. `rest` is the text without it."""
     stated = stated_facts(parsed.deployment)
-    adds_facts = stated != stated_facts(rest.deployment) and own.facts.keys() <= stated.keys()
+    adds_facts = stated != stated_facts(rest.deployment) and condition.facts.keys() <= stated.keys()
     asks_more = not (parsed.cues - rest.cues).isdisjoint((END_OF_SUPPORT, WHICH))
     return adds_facts and not asks_more and reads_as_well(parsed, rest)
 
@@ -146,63 +146,65 @@ def reads_as_well(longer: Parsed, shorter: Parsed) -> bool:
     return len(longer.systems) <= len(shorter.systems) and unread(longer) <= unread(shorter)
 
 
-def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: Collection[str], about: Fields | None) -> Parsed:
+def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: Collection[str], known_facts: Fields | None) -> Parsed:
     typed = clean_post(words[:TEXT_MAX])
-    remarks = [Understood(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
-    remarks += [Understood(own.words, "an assumption that these words do not settle", {}) for own in repeated if not own.facts]
+    explanations = [Understood(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
+    explanations += [
+        Understood(condition.words, "an assumption that these words do not settle", {}) for condition in repeated if not condition.facts
+    ]
     text = correct_typos(typed)
     time = time_asked(text, today) if today else None
     if time:
         text = " ".join("".join(text.rsplit(time.words, 1)).split())
-        remarks.append(Understood(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
+        explanations.append(Understood(time.words, f"the date to check for, {day_in_words(time.day)}", {}))
     if today:
         text = _remove_present_dates(text, this_year=today[:4])
 
-    cut = (f"everything after {TEXT_MAX:,} characters",) if words[TEXT_MAX:].strip() else ()
+    truncation_note = (f"everything after {TEXT_MAX:,} characters",) if words[TEXT_MAX:].strip() else ()
     unreadable, dates_ahead = find_open_dates(text, today) if today else ([], [])
-    unread = (*cut, *unreadable, *dates_ahead)
+    unread = (*truncation_note, *unreadable, *dates_ahead)
 
-    text, added = separate_programs(text, about or {})
+    text, added = separate_programs(text, known_facts or {})
     text, programs = separate_subject(text)
     programs += added
-    read, asides = _read_without_asides(text, about)
-    resolver = _make_resolver(read)
-    resolved = [with_grammar(read, system) for system in resolver.systems()]
+    reading, asides = _read_without_asides(text, known_facts)
+    resolver = _make_resolver(reading)
+    resolved = [with_grammar(reading, system) for system in resolver.systems()]
     systems = []
     for system in resolved:
-        for narrowed, labelled in _split_by_family(read, system):
+        for narrowed, labelled in _split_by_family(reading, system):
             systems.append(build_system(narrowed, labelled, unread, unreleased, repeated, programs))
 
     # What is said about the text itself is taken from its first system.
     first = resolved[0]
     _, unrecognised = systems[0]
-    left_out = asides + [read.written(*span) for span in (*read.skipped, *first.left_out)]
+    left_out = asides + [reading.written(*span) for span in (*reading.skipped, *first.left_out)]
     passed_over = tuple(words for words in unrecognised.passed_over if words not in unread)
-    mixed = tuple(read.written(*statement.span) for statement in first.found if _is_inferred_mix(statement, read))
-    remarks += _explain_reading(read, first, left_out)
+    mixed = tuple(reading.written(*statement.span) for statement in first.found if _is_inferred_mix(statement, reading))
+    explanations += _explain_reading(reading, first, left_out)
     as_typed = " ".join(words[:TEXT_MAX].split())
-    quotations = find_quotations(as_typed, read, first, unrecognised, asides, programs)
+    quotations = find_quotations(as_typed, reading, first, unrecognised, asides, programs)
     unchecked = [redact(quotation.words) for quotation in quotations if not quotation.is_stray]
     before_move = None
-    if len(systems) == 1 and first.has_moved and not is_move_finished(read.words):
-        before = with_grammar(read, resolver.find_system_before(first))
-        before_move, _ = build_system(read, before, unread, unreleased, repeated, programs)
+    if len(systems) == 1 and first.has_moved and not is_move_finished(reading.words):
+        before = with_grammar(reading, resolver.find_system_before(first))
+        before_move, _ = build_system(reading, before, unread, unreleased, repeated, programs)
     day = time.day if time and time.day != today else ""
     return Parsed(
-        text=read.words,
+        text=reading.words,
         systems=tuple(system._replace(deployment=system.deployment.with_unchecked(unchecked)) for system, _ in systems),
-        cues=frozenset(read.cues),
+        cues=frozenset(reading.cues),
         passed_over=passed_over,
         left_out=tuple(left_out),
-        remarks=tuple(remarks),
+        remarks=tuple(explanations),
         day=day,
-        form=read.form,
+        form=reading.form,
         mixed=mixed,
         unreadable_dates=tuple(unreadable),
         only_remarks_unread=unrecognised.only_remarks,
         before_move=before_move,
         has_asides=bool(asides),
-        is_cut=bool(cut),
+        is_cut=bool(truncation_note),
         typed=as_typed,
         quotations=tuple(quotations),
     )
@@ -219,40 +221,40 @@ def _remove_present_dates(text: str, *, this_year: str) -> str:
     return DAY.sub(replace, text)
 
 
-def _make_resolver(read: Statements) -> Resolver:
+def _make_resolver(reading: Statements) -> Resolver:
     """Return the resolver that sorts statements into systems. It needs to know what they imply, and which sentences are questions."""
-    asking = [(start, end) for start, end in sentence_places(read.words) if asks(read.words[start:end])]
+    asking = [(start, end) for start, end in sentence_places(reading.words) if asks(reading.words[start:end])]
 
     def is_asked(position: int) -> bool:
-        return any(start <= read.text.tokens[position].start < end for start, end in asking)
+        return any(start <= reading.text.tokens[position].start < end for start, end in asking)
 
-    named = [facts for statement in read.found for facts in (statement.fields, statement.implied)]
-    entries = phrases_for("implied", read.text.stems)
-    clustered = is_clustered(read.found, read.cues, read.about)
-    implied = implied_by(read.text, [*named, read.about], read.families, entries=entries, clustered=clustered)
-    return Resolver(read, implied.context, phrases_for("pairs", read.text.stems), is_asked)
+    named_facts = [facts for statement in reading.found for facts in (statement.fields, statement.implied)]
+    entries = phrases_for("implied", reading.text.stems)
+    clustered = is_clustered(reading.found, reading.cues, reading.about)
+    implied = implied_by(reading.text, [*named_facts, reading.about], reading.families, entries=entries, clustered=clustered)
+    return Resolver(reading, implied.context, phrases_for("pairs", reading.text.stems), is_asked)
 
 
-def _explain_reading(read: Statements, system: Resolved, left_out: Sequence[str]) -> Iterator[Understood]:
+def _explain_reading(reading: Statements, system: Resolved, left_out: Sequence[str]) -> Iterator[Understood]:
     """Yield how the nodes were counted, and which words are about another system."""
-    count = count_nodes(read, system.found)
+    count = count_nodes(reading, system.found)
     if count.number and count.statement:
-        written = read.written(*count.statement.span)
+        count_text = reading.written(*count.statement.span)
         meant = counted(count.number, "node")
-        if written != meant:
-            yield Understood(written, meant, {})
+        if count_text != meant:
+            yield Understood(count_text, meant, {})
     for part in left_out:
         yield Understood(part, "about another system and was not checked", {})
 
 
-def _read_without_asides(text: str, about: Fields | None) -> tuple[Statements, list[str]]:
+def _read_without_asides(text: str, known_facts: Fields | None) -> tuple[Statements, list[str]]:
     """Return the statements about today's system, and the clauses that had to be left out for that."""
-    read = statements_in(text, about)
-    spans = sorted([*find_misleading(read), *find_origins(read)])
-    asides = [read.words[start:end] for start, end in spans]
+    reading = statements_in(text, known_facts)
+    spans = sorted([*find_misleading(reading), *find_origins(reading)])
+    asides = [reading.words[start:end] for start, end in spans]
     if spans:
-        read = statements_in(" ".join(blanked(read.words, spans).split()), about)
-    return separate_nodes(set_rejected_aside(read)), asides
+        reading = statements_in(" ".join(blanked(reading.words, spans).split()), known_facts)
+    return separate_nodes(set_rejected_aside(reading)), asides
 
 
 def deployment_of_words(words: str) -> Deployment:
@@ -260,25 +262,25 @@ def deployment_of_words(words: str) -> Deployment:
     return parse(words).deployment
 
 
-def _split_by_family(read: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
+def _split_by_family(reading: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
     """Yield the system once for each operating system that is named without a release: twice for "SQL Server 2022 on RHEL or SLES"."""
-    families = read.families.get(SYSTEM, ())
-    named = (facts for statement in system.found for facts in (statement.all_facts, *statement.differ))
-    if len(families) < 2 or any(SYSTEM in facts for facts in named):
-        yield read, system
+    families = reading.families.get(SYSTEM, ())
+    named_facts = (facts for statement in system.found for facts in (statement.all_facts, *statement.differ))
+    if len(families) < 2 or any(SYSTEM in facts for facts in named_facts):
+        yield reading, system
         return
     for family in families:
         label = (*system.label, family_name(SYSTEM, family_of(family[-1], SYSTEM)))
-        yield read._replace(families={**read.families, SYSTEM: (family,)}), system._replace(label=label)
+        yield reading._replace(families={**reading.families, SYSTEM: (family,)}), system._replace(label=label)
 
 
 def stated_facts(deployment: Deployment) -> Mapping[str, object]:
     """Return the facts that words gave a deployment."""
-    return {field: value for words in deployment.words for field, value in words.fields}
+    return {field: value for phrase in deployment.words for field, value in phrase.fields}
 
 
-def _is_inferred_mix(statement: Statement, read: Statements) -> bool:
+def _is_inferred_mix(statement: Statement, reading: Statements) -> bool:
     """Return whether a statement says that the nodes differ only because it has two values for one field."""
     # "From A to B" describes a move of one system, not two kinds of node.
-    is_move = any(statement.first < last < statement.last for _, last in read.cues.get(TOWARDS, ()))
+    is_move = any(statement.first < last < statement.last for _, last in reading.cues.get(TOWARDS, ()))
     return bool(statement.differ) and statement.phrase is None and not is_move

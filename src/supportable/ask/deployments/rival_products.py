@@ -1,7 +1,7 @@
-"""Finds words that would put another product in the place of a known system's own, although they are no correction.
+"""Finds a *rival*: a product that a text names beside a known system's own. Read as a correction, it would wrongly replace that.
 
-On a SQL Server 2016 cluster on Windows, "The wiki uses PostgreSQL 16" and "It also runs RHEL 8" are such words.
-"It runs SQL Server 2019" is not: it corrects the release.
+On a SQL Server 2016 cluster on Windows, "The wiki uses PostgreSQL 16" and "It also runs RHEL 8" name rivals.
+"It runs SQL Server 2019" does not: it corrects the release.
 """
 
 from __future__ import annotations
@@ -25,20 +25,20 @@ _ADDS = re.compile(
 
 
 def find_rival_product(deployment: Deployment, parsed: Parsed) -> Interpretation | None:
-    """Return the warning that stands for the first phrase which names a rival."""
+    """Return the first phrase that names a rival, with a warning in place of its facts."""
     views = [_list_named_products(deployment, view) for view in deployment.member_views()]
     for phrase in parsed.deployment.typed_phrases:
-        said = _list_said(phrase)
-        replaced = frozenset.intersection(*(restate(view, said).outdated for view in views))
+        phrase_facts = _list_phrase_facts(phrase)
+        replaced = frozenset.intersection(*(restate(view, phrase_facts).outdated for view in views))
         # A machine has one operating system and one hypervisor, so another of these is a correction unless the words add it.
         is_added = PRODUCT in replaced or _is_in_adding_clause(phrase.words, parsed.text)
-        fields = [field for field in (RELEASE, *OWNERS) if field in replaced and field in with_product(said)]
+        fields = [field for field in (RELEASE, *OWNERS) if field in replaced and field in with_product(phrase_facts)]
         if is_added and fields:
             return _make_warning(phrase, fields[0], views[0])
     return None
 
 
-def _list_said(phrase: Interpretation) -> Stated:
+def _list_phrase_facts(phrase: Interpretation) -> Stated:
     """Return the facts of a phrase, with the product that only its topology names, as in "RAC"."""
     topology = {field: fact_for(value) for field, value in phrase.fields if field == TOPOLOGY}
     product = derive(deployment_of("", topology)).values.get(PRODUCT) if topology else None
@@ -47,11 +47,11 @@ def _list_said(phrase: Interpretation) -> Stated:
 
 def _list_named_products(deployment: Deployment, view: Stated) -> Stated:
     """Return the products and releases that somebody named. `other`, `none` and what was only inferred give way to any name."""
-    named = {}
+    products = {}
     for field in (*OWNERS, RELEASE, NODE_RELEASE):
         if view.get(field, ABSENT) not in (ABSENT, OTHER) and deployment.fact(field).sources != (INFERRED,):
-            named[field] = view[field]
-    return with_product(named)
+            products[field] = view[field]
+    return with_product(products)
 
 
 def _is_in_adding_clause(words: str, text: str) -> bool:

@@ -44,8 +44,8 @@ _ReadItem = Observation | Listed | Interpretation | Unsettled
 class System(NamedTuple):
     """One system that a question is about. `label` tells it from the alternatives: "RHEL 8" in "SQL Server 2022 on RHEL 8 or RHEL 9".
 
-    `candidates` are the values to try for unstated fields, and `conditions` the implied facts that a "supported" answer must name. `alone`
-    is set if the question may be about one product by itself, and holds the ids of the rules for that product.
+    `candidates` are the values to try for unstated fields, and `conditions` the implied facts that a "supported" answer must name. With
+    `product_rule_ids`, the question may be about one product by itself, and these are the rules for that product.
     """
 
     deployment: Deployment
@@ -55,14 +55,14 @@ class System(NamedTuple):
     alone: tuple[str, ...] | None = None
 
 
-class _Sourced(NamedTuple):
+class _SourcedFacts(NamedTuple):
     """Facts with the words that state them, or with the reason why they are implied."""
 
     words: str
     facts: Fields
 
 
-class _Stated(NamedTuple):
+class _StatementFacts(NamedTuple):
     """A statement with those of its facts that no other statement overrides."""
 
     statement: Statement
@@ -70,7 +70,7 @@ class _Stated(NamedTuple):
 
 
 def build_system(
-    read: Statements,
+    reading: Statements,
     system: Resolved,
     unread: tuple[str, ...],
     unreleased: Collection[str],
@@ -79,87 +79,88 @@ def build_system(
 ) -> tuple[System, Unrecognised]:
     """Return the system that some statements describe, and the words that they leave unrecognised.
 
-    `read` has the whole text, and `system.found` its statements about this system. A `span` is a range of tokens, and `read.written`
-    returns it as typed. `unread` are words that are already known to be unread, and `repeated` the words of an earlier answer that the
-    question repeats. `programs` were taken out of the text.
+    `reading` covers the whole text, and `system` has its statements about this system. `unread` are words that are already known to
+    be unread, and `repeated` the conditions of an earlier answer that the question repeats. `programs` were taken out of the text.
     """
-    count = count_nodes(read, system.found)
+    count = count_nodes(reading, system.found)
     mixes = [statement for statement in system.found if statement.differ]
-    stated = list(_list_stated(system.found, read.about))
-    confirmed = [_Sourced(own.words, own.facts) for own in repeated if own.facts]
-    named = [entry.facts for entry in stated]
-    named += [kind for statement in mixes for kind in statement.differ]
-    named += [entry.facts for entry in confirmed]
+    stated = list(_list_stated(system.found, reading.about))
+    confirmed = [
+        _SourcedFacts(repeated_condition.words, repeated_condition.facts) for repeated_condition in repeated if repeated_condition.facts
+    ]
+    named_facts = [entry.facts for entry in stated]
+    named_facts += [kind for statement in mixes for kind in statement.differ]
+    named_facts += [entry.facts for entry in confirmed]
 
-    implied = _infer(read, system, named, count, unreleased)
-    inferred = _list_implied_facts(implied, names_a_system=bool(any(named) or implied.candidates or count.number))
-    nodes = _name_nodes(count, mixes, named + [entry.facts for entry in inferred])
-    if read.form is not Form.QUESTION:
+    implied = _infer(reading, system, named_facts, count, unreleased)
+    inferred = _list_implied_facts(implied, names_a_system=bool(any(named_facts) or implied.candidates or count.number))
+    nodes = _name_nodes(count, mixes, named_facts + [entry.facts for entry in inferred])
+    if reading.form is not Form.QUESTION:
         # In a description, as in a file, a program's facts follow from its being listed, and raise no question of their own.
         stated = [entry for entry in stated if not entry.statement.component]
-    sourced = [_Sourced(read.written(*statement.span), facts) for statement, facts in stated]
-    sourced += confirmed + inferred
+    sourced_facts = [_SourcedFacts(reading.written(*statement.span), facts) for statement, facts in stated]
+    sourced_facts += confirmed + inferred
 
-    read_items: list[_ReadItem] = list(_list_nodes(read, nodes, count, sourced))
-    for entry in sourced:
+    read_items: list[_ReadItem] = list(_list_nodes(reading, nodes, count, sourced_facts))
+    for entry in sourced_facts:
         read_items += _observe(entry.words, entry.facts, nodes, implied=entry in inferred)
     for statement in mixes:
-        read_items += _observe_kinds(read.written(*statement.span), statement.differ, nodes)
-    read_items = _with_components(read_items, read, system.found)
+        read_items += _observe_kinds(reading.written(*statement.span), statement.differ, nodes)
+    read_items = _with_components(read_items, reading, system.found)
 
-    unrecognised = _find_unrecognised(read, system, implied, count)
-    read_items += _record_unrecognised(read, [*unread, *unrecognised.words], named)
-    read_items += _list_doubts(read, system, sourced, confirmed)
+    unrecognised = _find_unrecognised(reading, system, implied, count)
+    read_items += _record_unrecognised(reading, [*unread, *unrecognised.words], named_facts)
+    read_items += _list_doubts(reading, system, sourced_facts, confirmed)
 
     clauses_alone = [entry.alone for entry, _ in implied.entries if entry.alone is not None]
-    described = System(
+    built_system = System(
         deployment=assemble(QUESTION, [*read_items, *programs])._replace(from_question=True),
         label=_join_label(system.label),
         candidates=implied.candidates,
         conditions=(*_assume_implied_version(stated), *_assume_provisos(implied)),
         alone=tuple(chain.from_iterable(clauses_alone)) if clauses_alone else None,
     )
-    return described, unrecognised
+    return built_system, unrecognised
 
 
-def _list_stated(found: Sequence[Statement], about: Fields) -> Iterator[_Stated]:
+def _list_stated(statements: Sequence[Statement], known_facts: Fields) -> Iterator[_StatementFacts]:
     """Yield each statement with the facts that it is the first to give. Phrases of the vocabulary come before other statements.
 
     What a statement only implies is dropped if any statement gives that field explicitly. Node counts are left to `count_nodes`.
     """
-    explicit = set(about)
-    for statement in found:
+    explicit = set(known_facts)
+    for statement in statements:
         explicit.update(statement.fields, *statement.differ)
     given_fields = set(COUNTS)
-    for statement in sorted(found, key=lambda statement: statement.phrase is None):
+    for statement in sorted(statements, key=lambda statement: statement.phrase is None):
         facts = {field: value for field, value in statement.implied.items() if field not in explicit}
         facts.update(statement.fields)
         new = {field: value for field, value in facts.items() if field not in given_fields}
         if new:
             given_fields |= new.keys() - {ORDINARY_PARTS}
-            yield _Stated(statement, new)
+            yield _StatementFacts(statement, new)
 
 
-def _infer(read: Statements, system: Resolved, named: Sequence[Fields], count: NodeCount, unreleased: Collection[str]) -> Implied:
+def _infer(reading: Statements, system: Resolved, named_facts: Sequence[Fields], count: NodeCount, unreleased: Collection[str]) -> Implied:
     """Return what the vocabulary infers from the named facts, such as Pacemaker for a cluster on RHEL."""
-    named_fields = {field for facts in named for field in facts}
-    open_families = {field: families for field, families in read.families.items() if field not in named_fields}
+    named_fields = {field for facts in named_facts for field in facts}
+    open_families = {field: families for field, families in reading.families.items() if field not in named_fields}
     nodes = count.number
-    if nodes is None and MOST_NODES in read.cues:
+    if nodes is None and MOST_NODES in reading.cues:
         nodes = 2
     return implied_by(
-        read.text,
-        [*named, read.about],
+        reading.text,
+        [*named_facts, reading.about],
         open_families,
-        entries=phrases_for("implied", read.text.stems),
-        clustered=is_clustered(system.found, read.cues, read.about),
+        entries=phrases_for("implied", reading.text.stems),
+        clustered=is_clustered(system.found, reading.cues, reading.about),
         nodes=nodes,
         unreleased=unreleased,
     )
 
 
-def _list_implied_facts(implied: Implied, *, names_a_system: bool) -> list[_Sourced]:
-    added = [_Sourced(entry.because, facts) for entry, facts in implied.entries if facts]
+def _list_implied_facts(implied: Implied, *, names_a_system: bool) -> list[_SourcedFacts]:
+    added = [_SourcedFacts(entry.because, facts) for entry, facts in implied.entries if facts]
     values = [value for _, facts in added for value in facts.values()]
     if not names_a_system and all(value is ABSENT for value in values):
         # Words that name no system do not say what it lacks.
@@ -180,12 +181,12 @@ def _name_nodes(count: NodeCount, mixes: Sequence[Statement], facts: Sequence[Fi
     return tuple(f"node {number}" for number in range(1, size + 1))
 
 
-def _list_nodes(read: Statements, nodes: tuple[str, ...], count: NodeCount, sourced: Sequence[_Sourced]) -> Iterator[Listed]:
+def _list_nodes(reading: Statements, nodes: tuple[str, ...], count: NodeCount, sourced_facts: Sequence[_SourcedFacts]) -> Iterator[Listed]:
     """Yield the nodes as a complete list if the words count them, or say that there is no cluster."""
     if count.statement:
-        words = read.written(*count.statement.span)
+        words = reading.written(*count.statement.span)
     elif len(nodes) == 1:
-        words = next((words for words, facts in sourced if says_no_cluster(facts)), "")
+        words = next((words for words, facts in sourced_facts if says_no_cluster(facts)), "")
     else:
         return
     yield Listed("nodes", nodes, Source(USER_INPUT, place=words))
@@ -217,9 +218,9 @@ def _list_owners(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
     return (f"{listing.removesuffix('s')} 1",)
 
 
-def _with_components(read_items: Sequence[_ReadItem], read: Statements, found: Sequence[Statement]) -> list[_ReadItem]:
+def _with_components(read_items: Sequence[_ReadItem], reading: Statements, statements: Sequence[Statement]) -> list[_ReadItem]:
     """Add the third-party components to the observations, described by their kind instead of the facts they imply."""
-    components = {read.written(*statement.span): statement.component for statement in found if statement.component}
+    components = {reading.written(*statement.span): statement.component for statement in statements if statement.component}
     kept: list[_ReadItem] = []
     for item in read_items:
         is_replaced = isinstance(item, Interpretation) and item.words in components
@@ -231,19 +232,19 @@ def _with_components(read_items: Sequence[_ReadItem], read: Statements, found: S
     return kept
 
 
-def _find_unrecognised(read: Statements, system: Resolved, implied: Implied, count: NodeCount) -> Unrecognised:
+def _find_unrecognised(reading: Statements, system: Resolved, implied: Implied, count: NodeCount) -> Unrecognised:
     """Return the words that no statement or inference accounts for, and the node counts that were not used."""
     accounted = system.accounted.union(*(implied.context.accounted_for(entry) for entry, _ in implied.entries))
     doubtful = (*system.doubtful, *count.unused)
-    return unrecognised_in(read, system._replace(accounted=accounted, doubtful=doubtful))
+    return unrecognised_in(reading, system._replace(accounted=accounted, doubtful=doubtful))
 
 
-def _record_unrecognised(read: Statements, unrecognised: Sequence[str], named: Sequence[Fields]) -> list[Interpretation]:
+def _record_unrecognised(reading: Statements, unrecognised: Sequence[str], named_facts: Sequence[Fields]) -> list[Interpretation]:
     """Return an interpretation without facts for each unrecognised phrase, and one for operating systems that conflict."""
-    if not _are_of_one_family(read, named):
+    if not _are_of_one_family(reading, named_facts):
         unrecognised = [*unrecognised, "two operating systems"]
-    whole_text = Source(USER_INPUT, place=redact(read.words))
-    has_system = SYSTEM in read.families or any(SYSTEM in facts for facts in named)
+    whole_text = Source(USER_INPUT, place=redact(reading.words))
+    has_system = SYSTEM in reading.families or any(SYSTEM in facts for facts in named_facts)
     records = []
     for words in dict.fromkeys(unrecognised):
         choices = "" if has_system else _describe_possible_releases(words)
@@ -260,24 +261,26 @@ def _describe_possible_releases(words: str) -> str:
     return describe_choices(meanings) if SYSTEM in meanings[0] and is_secondary(meanings[0]) else ""
 
 
-def _are_of_one_family(read: Statements, named: Sequence[Fields]) -> bool:
+def _are_of_one_family(reading: Statements, named_facts: Sequence[Fields]) -> bool:
     """Return whether each family named without a release agrees with the releases that are named."""
-    for field, families in read.families.items():
-        stated = {family_of(facts[field], field) for facts in named if field in facts}
+    for field, families in reading.families.items():
+        stated = {family_of(facts[field], field) for facts in named_facts if field in facts}
         if stated and not stated >= {family_of(family[-1], field) for family in families}:
             return False
     return True
 
 
-def _list_doubts(read: Statements, system: Resolved, sourced: Sequence[_Sourced], confirmed: Sequence[_Sourced]) -> Iterator[Unsettled]:
-    """Yield a doubt for words that were only half read, with the facts that they `might` state, unless one of these is confirmed."""
+def _list_doubts(
+    reading: Statements, system: Resolved, sourced_facts: Sequence[_SourcedFacts], confirmed: Sequence[_SourcedFacts]
+) -> Iterator[Unsettled]:
+    """Yield a doubt for words that were only half read, with the facts that they might state, unless one of these is confirmed."""
     confirmed_fields = {field for entry in confirmed for field in entry.facts}
-    for span, might, reason in find_half_read(read, system.found):
-        if confirmed_fields.isdisjoint(might):
-            quoted = redact(read.written(*span))
+    for span, possible_facts, reason in find_half_read(reading, system.found):
+        if confirmed_fields.isdisjoint(possible_facts):
+            quoted = redact(reading.written(*span))
             # The doubt gets the same source as the fact that these words did give: a fact from any other source would settle it.
-            place = next((words for words, facts in sourced if not facts.keys().isdisjoint(might)), quoted)
-            yield Unsettled(tuple(might), reason, Source(USER_INPUT, None, place), tuple(might.items()), quoted)
+            place = next((words for words, facts in sourced_facts if not facts.keys().isdisjoint(possible_facts)), quoted)
+            yield Unsettled(tuple(possible_facts), reason, Source(USER_INPUT, None, place), tuple(possible_facts.items()), quoted)
 
 
 def _join_label(parts: Sequence[str]) -> str:
@@ -286,7 +289,7 @@ def _join_label(parts: Sequence[str]) -> str:
     return f"{parts[0]} ({', '.join(parts[1:])})"
 
 
-def _assume_implied_version(stated: Sequence[_Stated]) -> Iterator[Assumption]:
+def _assume_implied_version(stated: Sequence[_StatementFacts]) -> Iterator[Assumption]:
     """Yield the hosts' version as a condition if a phrase only suggests it: "vCenter 8" gives "the hosts also run version 8"."""
     for statement, facts in stated:
         if HYPERVISOR_VERSION in facts and HYPERVISOR_VERSION not in statement.fields:

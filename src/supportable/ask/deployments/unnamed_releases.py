@@ -29,7 +29,7 @@ def choose_release(field: str, text: str) -> Assumption:
 
 
 def join_releases(names: Sequence[str]) -> str:
-    """Return releases of one family as a choice.
+    """Join releases of one family with "or".
 
     >>> join_releases(["Acme 8", "Acme 9"])
     'Acme 8 or 9'

@@ -76,7 +76,7 @@ def _is_fully_read(parsed: Parsed) -> bool:
     """Return whether a text is one system on the day of asking, and all its words gave facts."""
     if parsed.day or parsed.left_out or parsed.passed_over or parsed.deployment.programs:
         return False
-    return len(parsed.systems) == 1 and all(words.fields for words in parsed.deployment.words)
+    return len(parsed.systems) == 1 and all(phrase.fields for phrase in parsed.deployment.words)
 
 
 def view_of(parsed: Parsed) -> Values:
@@ -89,16 +89,16 @@ def _propose_targets(before: Parsed, levels: tuple[str, ...], target: str) -> It
 
     The target may lack the first words of the release, so more and more of them are kept: "SP7", "SLES SP7", "SLES 15 SP7".
     """
-    places = []
+    matches = []
     for phrase in before.deployment.typed_phrases:
         if dict(phrase.fields).keys().isdisjoint(levels):
             continue
-        found = re.search(rf"(?<!\w){re.escape(phrase.words)}(?!\w)", before.text)
-        if found:
-            places.append(found)
-    if not places:
+        release_match = re.search(rf"(?<!\w){re.escape(phrase.words)}(?!\w)", before.text)
+        if release_match:
+            matches.append(release_match)
+    if not matches:
         return
-    start, end = min(place.start() for place in places), max(place.end() for place in places)
+    start, end = min(match.start() for match in matches), max(match.end() for match in matches)
     # "RHEL8" is two words, and "SP5" is one.
     words = re.split(r" |(?<=[a-zA-Z]{3})(?=\d)", before.text[start:end])
     for kept in range(len(words) + 1):

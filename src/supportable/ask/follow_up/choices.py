@@ -15,8 +15,8 @@ from supportable.facts.scopes import Known, fits
 from supportable.facts.short_term import long_term_only
 from supportable.policy.tables.choices import Choice, choices_of
 
-_OF_APPLICATION = (RELEASE, NODE_RELEASE)
-_NEWEST = 4
+_APPLICATION_RELEASE_FIELDS = (RELEASE, NODE_RELEASE)
+_NEWEST_COUNT = 4
 """This many releases of each family are offered before the older ones."""
 
 
@@ -80,9 +80,9 @@ def _list_values(field: str, family_names: Sequence[str], known: Known) -> list[
     """Return the values of the families that fit, the newest first."""
     families = _choose_families(field, family_names, known)
     values: list[str] = []
-    if field == SYSTEM or field in _OF_APPLICATION:
+    if field == SYSTEM or field in _APPLICATION_RELEASE_FIELDS:
         for family in families:
-            values += reversed(long_term_only(field, family)[-_NEWEST:])
+            values += reversed(long_term_only(field, family)[-_NEWEST_COUNT:])
     for family in families:
         values += reversed(family) if FIELDS[field].ordered else family
     return list(dict.fromkeys(values))
@@ -93,7 +93,7 @@ def _choose_families(field: str, names: Sequence[str], known: Known) -> Sequence
     entry = FIELDS[field]
     if names:
         return [entry.family(name) for name in names]
-    if field not in _OF_APPLICATION:
+    if field not in _APPLICATION_RELEASE_FIELDS:
         return entry.families
     if PRODUCT in known:
         return [entry.family(str(known[PRODUCT]))]

@@ -71,7 +71,7 @@ class NextQuestion(NamedTuple):
     why: str = ""
     known: Mapping[str, Value | Absence] = {}
     vocabularies: tuple[Vocabulary, ...] | None = None
-    """Those of the advisor's own packs, whose names a reply may use."""
+    """The vocabularies of the advisor's packs. A reply may use their names."""
     takes_several: bool = False
     """Whether the choices are faults, of which a reply may name several by number, followed by one that denies them all."""
 
@@ -99,35 +99,35 @@ class NextQuestion(NamedTuple):
 
     def _read(self, said: Value | None, any_application: bool) -> dict[str, Value | None]:
         """Try in this order: "don't know", a choice, output of several lines, words, output of one line."""
-        unanswered: dict[str, Value | None] = dict.fromkeys(self.fields)
+        initial: dict[str, Value | None] = dict.fromkeys(self.fields)
         if isinstance(said, bool):
             said = "yes" if said else "no"
         text = "" if said is None else str(said).strip()
         if text.casefold() in DONT_KNOW:
-            return unanswered
+            return initial
         if self.takes_several:
-            return unanswered | {field: value for choice in pick_choices(text, self.choices) for field, value in choice.facts.items()}
+            return initial | {field: value for choice in pick_choices(text, self.choices) for field, value in choice.facts.items()}
         chosen = self._choose(text.casefold())
         if chosen is not None:
-            return {**unanswered, **chosen.facts}
+            return {**initial, **chosen.facts}
         if "\n" in text and (shown := read_output(str(said), self.field, self.how).require_answers()):
-            return {**unanswered, **shown}
+            return {**initial, **shown}
         try:
             return self._read_words(text, any_application)
         except UsageError:
             if shown := read_output(str(said), self.field, self.how).require_answers():
-                return {**unanswered, **shown}
+                return {**initial, **shown}
             raise
 
     def _read_words(self, text: str, any_application: bool) -> dict[str, Value | None]:
         """Try in this order: a node count ("3"), a minor release ("9.4"), names ("RHEL 9"), a sentence, an unknown application."""
-        unanswered: dict[str, Value | None] = dict.fromkeys(self.fields)
+        initial: dict[str, Value | None] = dict.fromkeys(self.fields)
         known_values = {name: value for name, value in self.known.items() if not isinstance(value, Absence)}
         understood = understand(text, field=self.field if self.field in FIELDS else None, known=known_values)
         if understood.questions:
-            raise UsageError(f"`{text}` may mean {describe_choices(understood.questions[0].meanings)}", None, "specify which one")
+            raise UsageError(f"`{text}` may mean {describe_choices(understood.questions[0].meanings)}", hint="specify which one")
         if self.field == "nodes" and text.isdecimal():
-            return {**unanswered, "nodes": int(text)}
+            return {**initial, "nodes": int(text)}
         major, _, minor = text.partition(".")
         if self.field == MINOR and str(self.known.get(SYSTEM)).endswith(f"-{major}") and minor.isdecimal():
             return {MINOR: int(minor)}
@@ -135,24 +135,24 @@ class NextQuestion(NamedTuple):
             runs_hypervisor = self.field in (PRODUCT, SYSTEM, SERVICE) and HYPERVISOR in understood.fields
             if runs_hypervisor and _names_hosts({**self.known, **understood.fields}):
                 return {**_as_answers(understood.fields), **AS_HOSTS}
-            return {**unanswered, **_as_answers(understood.fields)}
+            return {**initial, **_as_answers(understood.fields)}
         if stated := _read_sentence(text, known_values):
             # A sentence about other facts leaves the question open.
-            return {**unanswered, **stated} if self.field in stated else stated
+            return {**initial, **stated} if self.field in stated else stated
         is_name = _NAME.fullmatch(text) is not None and text.casefold() not in _YES_OR_NO
         takes_any_name = any_application and self.field == PRODUCT
         if takes_any_name and is_name and not understood.fields:
-            return {**unanswered, PRODUCT: text}
-        raise UsageError(f"`{text}` was not recognised", None, self._hint())
+            return {**initial, PRODUCT: text}
+        raise UsageError(f"`{text}` was not recognised", hint=self._hint())
 
     def _choose(self, text: str) -> Choice | None:
         """Return the choice that has these words, the only one with this year, or the one that affirms a question on several facts."""
-        meant = [choice for choice in self.choices if choice.text.casefold() == text]
-        if not meant and _YEAR.fullmatch(text):
-            meant = [choice for choice in self.choices if choice.text.casefold().endswith(f" {text}")]
-        if not meant and text in _YES and len(self.fields) > 1:
-            meant = [choice for choice in self.choices if all(map(choice.facts.get, self.fields))]
-        return meant[0] if len(meant) == 1 else None
+        matching = [choice for choice in self.choices if choice.text.casefold() == text]
+        if not matching and _YEAR.fullmatch(text):
+            matching = [choice for choice in self.choices if choice.text.casefold().endswith(f" {text}")]
+        if not matching and text in _YES and len(self.fields) > 1:
+            matching = [choice for choice in self.choices if all(map(choice.facts.get, self.fields))]
+        return matching[0] if len(matching) == 1 else None
 
     def _hint(self) -> str:
         usual = ", ".join(choice.text for choice in self.choices[:6])
@@ -172,7 +172,7 @@ def _read_sentence(text: str, known: Mapping[str, Value]) -> dict[str, Value | N
     # Imported lazily for fast startup: most replies are choices.
     from supportable.ask.deployments.reading import parse
 
-    parsed = parse(text, about=known)
+    parsed = parse(text, known_facts=known)
     deployment = parsed.deployment
     if parsed.passed_over or parsed.left_out or len(parsed.systems) > 1 or deployment.programs:
         return {}
@@ -201,7 +201,7 @@ def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> It
 
     for field in filter(is_new, _list_unread_fields(answer, judgement)):
         yield _ask_for_field(field, known, answer, judgement)
-    yield from (question for question in _ask_about_exceptions(known, answer, judgement) if is_new(question.field))
+    yield from (question for question in _ask_about_single_node_doubts(known, answer, judgement) if is_new(question.field))
     for question, field in remaining:
         yield _complete_question(question, field, known, answer, judgement)
 
@@ -229,7 +229,7 @@ def _names_hosts(values: Mapping[str, Value | Absence]) -> bool:
 
 
 def _ask_about_design(known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
-    """Yield the questions that no rule waits for, but that select the traps."""
+    """Yield the questions that no rule needs, but whose replies decide which traps are offered."""
     for entry in asked_last():
         if entry.field not in known and fits(entry.when, known):
             question = _complete_question(OpenQuestion(entry.text, (entry.field,), ""), entry.field, known, answer, judgement)
@@ -248,15 +248,15 @@ def _list_unread_fields(answer: Answer, judgement: Judgement) -> list[str]:
         return []
     deployment = judgement.deployment
     fields = []
-    for words in deployment.words:
-        if words.fields or can_accept(words, deployment):
+    for phrase in deployment.words:
+        if phrase.fields or can_accept(phrase, deployment):
             continue
-        if words.field in FIELDS and FIELDS[words.field].listing in (None, NODES):
-            fields.append(words.field)
+        if phrase.field in FIELDS and FIELDS[phrase.field].listing in (None, NODES):
+            fields.append(phrase.field)
     return list(dict.fromkeys(fields))
 
 
-def _ask_about_exceptions(known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
+def _ask_about_single_node_doubts(known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
     """Yield a question for each field that is in doubt on one node. The reply replaces the doubtful words, for all nodes."""
     if answer.status != OPEN:
         return
@@ -277,7 +277,7 @@ def _depends_on_node_count(answer: Answer, judgement: Judgement) -> bool:
         if requirement is not None and Count(NODES, "at_most", 2) in walk(requirement):
             applies, requires = Explainer(with_third, finding.pack.matrices).evaluate_clause(finding.clause)
             # With a third node, the edition is the next question.
-            may_apply = applies.truth is TRUE or {read.field for read in applies.missing} == {EDITION}
+            may_apply = applies.truth is TRUE or {fact_used.field for fact_used in applies.missing} == {EDITION}
             if may_apply and requires.truth is not TRUE:
                 return True
     return False
@@ -350,7 +350,7 @@ def _list_undecided_rules(judgement: Judgement, issuers: Collection[str]) -> lis
 
 
 def _missing_fields(finding: Finding) -> set[str]:
-    return {read.field for read in finding.missing}
+    return {fact_used.field for fact_used in finding.missing}
 
 
 def _complete_question(

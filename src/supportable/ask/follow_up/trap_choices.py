@@ -1,6 +1,6 @@
 """The choices of the question "Is any of these true?", and how a reply such as "1 and 3" picks several of them.
 
-A trap is a common way to lose support, which an answer assumes to be absent. Its fault is a choice with the facts that would spring it.
+A trap is a common way to lose support, which an answer assumes to be absent. A *fault* is the choice that offers a trap, with its facts.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""Puts first what a "supported" answer says about the point of a question.
+"""Moves the advice or condition on the feature that was asked about to the headline of a "supported" answer.
 
 The point is what a question states besides its products and platform: BitLocker in "Does Exchange SE support BitLocker?". If the vendor
 advises against it, or allows it only under a condition, the headline must say that before anything else.

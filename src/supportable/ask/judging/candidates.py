@@ -1,8 +1,8 @@
 """Combines the decisions on several tried values into one, for a question that leaves a release or a product open.
 
 "Is SQL Server 2022 supported on RHEL?" is decided for each release of RHEL (its "family") that is in support. The combined decision is
-"supported, if it runs on RHEL 8 or 9". A decision's `findings` are its problems, and `assumed` holds its conditions.
-`REFUSED` are the statuses "limited" and "not supported". `keep_shared` takes one decision as the spokesman for several, and drops
+"supported, if it runs on RHEL 8 or 9". A decision's `assumed` holds its conditions.
+`REFUSED` are the statuses "limited" and "not supported". `keep_shared` lets one decision stand for several, and drops
 the table rows and end dates that they do not all have.
 """
 
@@ -35,32 +35,32 @@ def name_families(decision: Decision, releases: Sequence[str]) -> Decision:
     return decision._replace(assumed=(_release_assumption(SYSTEM, names, _example_in(decision, SYSTEM)), *decision.assumed))
 
 
-def combine_values(field: str, by_name: Mapping[str, Decision], unanswered: Decision, *, values: Mapping[str, str]) -> Decision:
+def combine_values(field: str, by_name: Mapping[str, Decision], initial: Decision, *, values: Mapping[str, str]) -> Decision:
     """Combine the decisions for the usual values of an unstated field. "Supported" names the values that it holds for.
 
     `by_name` has a decision for each value or family, by its name, and `values` the value behind each name that is not a family's.
-    `unanswered` is the decision without any value.
+    `initial` is the decision from before any value was tried.
     """
     if any(decision.status in REFUSED for decision in by_name.values()):
         # "Is a cluster without fencing supported?" fails with Red Hat and with SUSE.
         combined = one_of(by_name)
         if combined.status == OPEN:
-            return combined._replace(questions=unanswered.questions)
+            return combined._replace(questions=initial.questions)
         # Nobody named these values, so the first problem says more than a comparison of them.
         return combined._replace(point=None)
     supported = {name: decision for name, decision in by_name.items() if decision.status == SUPPORTED}
     if not supported:
         doubts = [doubt for decision in by_name.values() for doubt in decision.doubts]
-        return unanswered._replace(doubts=tuple(dict.fromkeys(doubts)))
+        return initial._replace(doubts=tuple(dict.fromkeys(doubts)))
     combined = one_of(supported)
     # If the only supported family already has a condition on its releases, add no second one.
     has_condition = any(assumed.ask and field in assumed.fields for assumed in combined.assumed)
     if len(supported) == 1 and has_condition:
-        return combined._replace(questions=unanswered.questions)
+        return combined._replace(questions=initial.questions)
     names = joined([_with_article(name) for name in supported], "or")
     name, first = next(iter(supported.items()))
     example = values.get(name) or _example_in(first, field)
-    return combined._replace(assumed=(_release_assumption(field, names, example), *combined.assumed), questions=unanswered.questions)
+    return combined._replace(assumed=(_release_assumption(field, names, example), *combined.assumed), questions=initial.questions)
 
 
 def combine_releases(field: str, by_release: Mapping[str, Decision], *, in_support: int, may_have_ended: bool) -> Decision:
@@ -107,7 +107,7 @@ def _choose_commonest_problem(field: str, by_release: Mapping[str, Decision], *,
     """Return the decision for the newest release whose first problem most releases share."""
     releases_with_problem: Counter[str] = Counter()
     for decision in by_release.values():
-        releases_with_problem.update({finding.clause for finding in decision.findings})
+        releases_with_problem.update({problem.clause for problem in decision.findings})
     sharing = {release: releases_with_problem[decision.findings[0].clause] for release, decision in by_release.items()}
     release = max(reversed(sharing), key=lambda release: sharing[release])
     combined = keep_shared(by_release[release], list(by_release.values()))
@@ -161,7 +161,7 @@ def _example_in(decision: Decision, field: str) -> Value | None:
 def _widen_to_family(decision: Decision, field: str, release: str) -> Decision:
     """Write "RHEL" for "RHEL 9" in the problems and gaps. This is for a decision that all releases share."""
     name, family = name_of(field, release), family_name(field, family_of(release, field))
-    findings = tuple(finding._replace(text=finding.text.replace(name, family)) for finding in decision.findings)
+    problems = tuple(problem._replace(text=problem.text.replace(name, family)) for problem in decision.findings)
     gaps = tuple(gap.replace(name, family) for gap in decision.gaps)
     unchecked = tuple(row._replace(product=family) if row.product == name else row for row in decision.unchecked)
-    return decision._replace(findings=findings, gaps=gaps, unchecked=unchecked)
+    return decision._replace(findings=problems, gaps=gaps, unchecked=unchecked)

@@ -30,7 +30,7 @@ from supportable.policy.engine.clauses import matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, UNKNOWN_BUT_HARMLESS, Compiled
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts
 
-_OF_A_PAIR = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
+_PAIR_FIELD_ENDINGS = ("product", "release", "service_pack", "cumulative_update", "workload.version", "topology", "cluster.service")
 """The endings of the fields that describe a pair."""
 _QUESTION_SOURCE = Source("(asked)")
 
@@ -44,11 +44,11 @@ def compatible_releases(
     """
     product = deployment.values.get(PRODUCT)
     release = deployment.values.get(RELEASE)
-    system = next((node.values[SYSTEM] for node in deployment.nodes if SYSTEM in node.values), None)
-    if product not in FIELDS[RELEASE].family_names or (release is None and system is None):
+    os_release = next((node.values[SYSTEM] for node in deployment.nodes if SYSTEM in node.values), None)
+    if product not in FIELDS[RELEASE].family_names or (release is None and os_release is None):
         return None
     rows = _list_rows(deployment, packs)
-    if release and system and not rows:
+    if release and os_release and not rows:
         return None
     if not _states_only_a_pair(deployment, may_state_edition=bool(rows)):
         return None
@@ -56,27 +56,27 @@ def compatible_releases(
     asked_field = RELEASE if release is None else SYSTEM
     if release is None:
         to_try = list(long_term_only(RELEASE, FIELDS[RELEASE].family(str(product))))
-    elif release and system:
+    elif release and os_release:
         # Only the edition or the service pack is left to ask for.
-        to_try = [str(system)]
+        to_try = [str(os_release)]
     else:
         families = systems or FIELDS[SYSTEM].families
         to_try = [value for family in families for value in long_term_only(SYSTEM, family)]
     named_half = {PRODUCT: str(product)}
-    if system:
-        named_half[SYSTEM] = str(system)
+    if os_release:
+        named_half[SYSTEM] = str(os_release)
     candidates = {value: _on_one_node(deployment, {asked_field: value, **named_half}) for value in to_try}
     by_release, editions = _judge_pairs(asked_field, candidates, packs)
 
     listed = [value for value, outcome in by_release.items() if outcome.code == CODE_TRUE]
     ended = {value for value in listed if _has_ended(asked_field, _on_one_node(deployment, {asked_field: value}), packs)}
-    beside = name_of(RELEASE, release) if release else name_of(SYSTEM, system or "")
-    return _decide(asked_field, beside, by_release, ended=ended, editions={} if rows else editions, rows=rows, as_of=as_of)
+    given_name = name_of(RELEASE, release) if release else name_of(SYSTEM, os_release or "")
+    return _decide(asked_field, given_name, by_release, ended=ended, editions={} if rows else editions, rows=rows, as_of=as_of)
 
 
 def _states_only_a_pair(deployment: Deployment, *, may_state_edition: bool) -> bool:
     """Return whether all typed words describe the pair. With more facts, each release needs a full check."""
-    endings = (*_OF_A_PAIR, "edition") if may_state_edition else _OF_A_PAIR
+    endings = (*_PAIR_FIELD_ENDINGS, "edition") if may_state_edition else _PAIR_FIELD_ENDINGS
     is_all_read = all(phrase.fields for phrase in deployment.typed_phrases)
     return is_all_read and all(field.endswith(endings) for field in deployment.typed_facts)
 
@@ -121,15 +121,15 @@ def _find_deciding_rule(deployment: Deployment, packs: Iterable[Compiled]) -> Cl
     for outcome in context.run(deployment):
         if outcome.code == CODE_FALSE and _is_about_pairs(outcome):
             return outcome
-    settled = apply_defaults(context)
-    about_pairs = list(filter(_is_about_pairs, settled.judged))
-    if any(predates_a_release(outcome, settled.deployment) for outcome in about_pairs if outcome.code != CODE_TRUE):
+    with_defaults = apply_defaults(context)
+    about_pairs = list(filter(_is_about_pairs, with_defaults.judged))
+    if any(predates_a_release(outcome, with_defaults.deployment) for outcome in about_pairs if outcome.code != CODE_TRUE):
         return None
     # A rule that merely reads both releases does not outweigh a table that may rule them out.
     tables = [outcome for outcome in about_pairs if matrices_read(outcome.clause) or product_on_system().id in outcome.clause.answers]
     for outcome in tables or about_pairs:
         # If only an unstated update is undecided, the table still lists the pair.
-        if outcome.code == CODE_TRUE or _waits_for_update(outcome, settled):
+        if outcome.code == CODE_TRUE or _waits_for_update(outcome, with_defaults):
             return outcome._replace(code=CODE_TRUE)
     return None
 
@@ -138,18 +138,18 @@ def _is_about_pairs(outcome: ClauseOutcome) -> bool:
     return would_answer(product_on_system(), outcome)
 
 
-def _waits_for_update(judged: ClauseOutcome, settled: WithDefaults) -> bool:
+def _waits_for_update(pair_outcome: ClauseOutcome, with_defaults: WithDefaults) -> bool:
     """Return whether a rule is undecided for lack of a fact, and not because its table is silent."""
-    if judged.code != UNKNOWN_BUT_HARMLESS:
+    if pair_outcome.code != UNKNOWN_BUT_HARMLESS:
         return False
-    return any(isinstance(read.fact, Unknown) for result in settled.evaluator.at(judged) for read in result.reads)
+    return any(isinstance(fact_used.fact, Unknown) for result in with_defaults.evaluator.at(pair_outcome) for fact_used in result.reads)
 
 
 def _judge_editions(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, ClauseOutcome]:
-    """Return the editions of the system in which a pair is listed, where the tables wait for an edition because none is usual."""
+    """If the tables need the operating system's edition and there is no default, return the editions in which the pair is listed."""
     context = _context_for(deployment, packs)
     waiting = (missing for outcome, missing in apply_defaults(context).undecided() if _is_about_pairs(outcome))
-    if all(read.field != SYSTEM_EDITION for missing in waiting for read in missing):
+    if all(fact_used.field != SYSTEM_EDITION for missing in waiting for fact_used in missing):
         return {}
     by_edition = {}
     for edition in FIELDS[SYSTEM_EDITION].values:
@@ -172,29 +172,29 @@ def _has_ended(field: str, deployment: Deployment, packs: Iterable[Compiled]) ->
 
 def _decide(
     field: str,
-    beside: str,
-    found: Mapping[str, ClauseOutcome],
+    given_name: str,
+    outcome_by_release: Mapping[str, ClauseOutcome],
     *,
     ended: set[str],
     editions: Mapping[str, tuple[str, ...]],
     rows: tuple[str, ...],
     as_of: str,
 ) -> Decision:
-    """Return the list of releases as a decision. `beside` is the name of the half of the pair that the question gave.
+    """Return the list of releases as a decision. `given_name` is the half of the pair that the question named.
 
     A release that is ruled out is mentioned only if another of its family is listed.
     """
-    families = {family_of(value, field) for value, judged in found.items() if judged.code == CODE_TRUE}
+    families = {family_of(value, field) for value, pair_outcome in outcome_by_release.items() if pair_outcome.code == CODE_TRUE}
     listed, ruled_out, passed = [], [], []
-    for value, rule in found.items():
+    for value, rule in outcome_by_release.items():
         name = name_of(field, value)
         if rule.code == CODE_TRUE:
             listed.append(ListedRelease(name, editions.get(value, ()), has_ended=value in ended))
             passed.append(PassedCheck(rule.pack.issuer, rule.clause.id, f"{name}: listed in {rule.document.title}."))
         elif rule.code == CODE_FALSE and family_of(value, field) in families:
             ruled_out.append(name)
-    point = Pairings(beside, tuple(listed), tuple(ruled_out), rows)
+    point = Pairings(given_name, tuple(listed), tuple(ruled_out), rows)
     if not listed:
-        return Decision(NOT_COVERED, as_of, gaps=(f"Which releases are supported with {beside}?",), about=POINT, point=point)
-    issuers = tuple(dict.fromkeys(judged.pack.issuer for judged in found.values()))
+        return Decision(NOT_COVERED, as_of, gaps=(f"Which releases are supported with {given_name}?",), about=POINT, point=point)
+    issuers = tuple(dict.fromkeys(pair_outcome.pack.issuer for pair_outcome in outcome_by_release.values()))
     return Decision(SUPPORTED, as_of, involved=issuers, fine=tuple(passed), about=POINT, point=point)

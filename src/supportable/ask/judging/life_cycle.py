@@ -1,7 +1,7 @@
 """Answers a question about the end of one release: "When does RHEL 9 end?" gets "RHEL 9 is in support until 31 May 2032".
 
-The system is judged as by `check`, and that decision (called `whole` here) is narrowed to the life-cycle rules of the release. Its
-`findings` are the rules that fail. A life cycle has phases: regular support, and then others, which may be paid offers. A minor
+The system is judged as by `check`, and that full decision is narrowed to the life-cycle rules of the release.
+A life cycle has phases: regular support, and then others, which may be paid offers. A minor
 release such as RHEL 9.4 has update streams of its own, which end before its major release does.
 """
 
@@ -50,7 +50,7 @@ _PRODUCTS = {PRODUCT, SYSTEM, HYPERVISOR, SERVICE}
 _UPDATES = ("workload.version", MINOR)
 # Endings of field names: those that hold a release, those that describe a plain release, and those that may change its dates.
 _RELEASES = ("release", "version")
-_OF_A_RELEASE = (*_RELEASES, "service_pack", "virtual", *_PRODUCTS)
+_RELEASE_FIELD_ENDINGS = (*_RELEASES, "service_pack", "virtual", *_PRODUCTS)
 _VARIANTS = ("edition", "cumulative_update", "build", "server_core", "extended_support")
 _WORD_FOR_FIXES = re.compile(r"(?i)\b(?:support|fix|patch|errata|until)")
 
@@ -66,7 +66,7 @@ def asks_for_end(parsed: Parsed, engine: Engine) -> bool:
 
 def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
     """Return the yes to "Is ESXi 8 supported?": a plain release that is named alone and is certainly in support."""
-    if MINOR in stated_facts(deployment) or not _find_lone_release(deployment, _OF_A_RELEASE):
+    if MINOR in stated_facts(deployment) or not _find_lone_release(deployment, _RELEASE_FIELD_ENDINGS):
         return None
     decision = decide_life_cycle(deployment, "", engine)
     if decision is None or decision.status != SUPPORTED or not isinstance(decision.point, LifeCycle):
@@ -81,32 +81,32 @@ def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
 
 def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> Decision | None:
     """Return the dates of the one named release; `None` if the question names more, or something else is wrong."""
-    named = _find_lone_release(deployment, (*_OF_A_RELEASE, *_VARIANTS))
-    if named is None:
+    release_phrase = _find_lone_release(deployment, (*_RELEASE_FIELD_ENDINGS, *_VARIANTS))
+    if release_phrase is None:
         return None
     judgement = engine.judged(deployment)
     assessment = engine.assess(judgement)
-    whole = add_details(decide(assessment, as_of=judgement.as_of), assessment, judgement)
+    full_decision = add_details(decide(assessment, as_of=judgement.as_of), assessment, judgement)
     rules = _find_life_cycles(assessment)
     unjudged_topics = set(topics_of(deployment)).difference(*(rule.fields for rule in rules))
-    has_unclear_words = whole.doubts or whole.words.not_understood
-    if has_unclear_words or whole.newer or unjudged_topics:
+    has_unclear_words = full_decision.doubts or full_decision.words.not_understood
+    if has_unclear_words or full_decision.newer or unjudged_topics:
         return None
-    if whole.findings and whole.findings[0].clause not in {rule.clause.id for rule in rules}:
+    if full_decision.findings and full_decision.findings[0].clause not in {rule.clause.id for rule in rules}:
         return None
 
-    of_release = [rule for rule in rules if _is_about_whole_release(rule)]
-    if not of_release:
+    release_rules = [rule for rule in rules if _is_about_whole_release(rule)]
+    if not release_rules:
         # Other rules may still say whether it is supported.
-        if whole.findings or asks_if_supported(question):
+        if full_decision.findings or asks_if_supported(question):
             return None
         # "No end of support is known for Pacemaker 2.1".
-        return Decision(OPEN, whole.as_of, involved=whole.involved, about=POINT, point=LifeCycle(named.words))
-    cycle = _describe_major_release(of_release, assessment, whole)
-    if len(_list_releases(dict(named.fields))) > 1:
+        return Decision(OPEN, full_decision.as_of, involved=full_decision.involved, about=POINT, point=LifeCycle(release_phrase.words))
+    cycle = _describe_major_release(release_rules, assessment, full_decision)
+    if len(_list_releases(dict(release_phrase.fields))) > 1:
         # "VCF 5.2" stands for several releases, and gets the dates of the vSphere that it contains.
-        cycle = cycle._replace(part_of=named.words)
-    decision = _narrow_to_life_cycles(whole, rules, assessment)
+        cycle = cycle._replace(part_of=release_phrase.words)
+    decision = _narrow_to_life_cycles(full_decision, rules, assessment)
     streams = find_streams(assessment.context.known.node_views()[0], assessment.context.packs)
     if streams and streams.is_final:
         # "RHEL 8.10" is the last minor release, and ends with RHEL 8.
@@ -118,7 +118,7 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     if decision.status != SUPPORTED:
         return decision._replace(point=cycle)
     clause = decision.expiry.clause if decision.expiry else rules[0].clause.id
-    passed = PassedCheck(decision.involved[0], clause, f"{describe_end(cycle, whole.as_of)}.", in_stack=True)
+    passed = PassedCheck(decision.involved[0], clause, f"{describe_end(cycle, full_decision.as_of)}.", in_stack=True)
     return decision._replace(point=cycle, supporting=decision.involved, fine=(passed,))
 
 
@@ -134,22 +134,22 @@ def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | No
     assessment, condition = engine.assess(judgement), ""
     if assessment.sorted_programs.doubtful:
         # Without an operating system, the question is about the vendor's release.
-        of_vendor = [program._replace(name=f"{program.name} (vendor's package)") for program in deployment.programs]
-        assessment = engine.assess(engine.judged(deployment.with_programs(of_vendor)))
+        vendor_packages = [program._replace(name=f"{program.name} (vendor's package)") for program in deployment.programs]
+        assessment = engine.assess(engine.judged(deployment.with_programs(vendor_packages)))
         condition = "; a Linux distribution may maintain its own package for longer"
     if not assessment.dated_programs:
         return None
-    program, whole = assessment.dated_programs[0], decide(assessment, as_of=judgement.as_of)
+    program, full_decision = assessment.dated_programs[0], decide(assessment, as_of=judgement.as_of)
     last_day = program.row.ended if program.has_ended else program.row.until
     phases = [Phase("support", last_day)]
     # The fix of an ended release names its paid support.
     if program.end.extended and not program.has_ended:
         phases.append(Phase("extended support", program.end.extended, is_paid=True))
     cycle = LifeCycle(program.support.release, tuple(phases), condition, source=program.end.source)
-    decision = whole._replace(about=POINT, point=cycle, questions=(), assumed=(), gaps=())
+    decision = full_decision._replace(about=POINT, point=cycle, questions=(), assumed=(), gaps=())
     if program.has_ended:
         return decision
-    return decision._replace(status=SUPPORTED, supporting=program.issuers, expiry=next(iter(whole.ends), None))
+    return decision._replace(status=SUPPORTED, supporting=program.issuers, expiry=next(iter(full_decision.ends), None))
 
 
 def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> Interpretation | None:
@@ -162,14 +162,14 @@ def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> Inte
     if deployment.programs or not releases or not all(field.endswith(allowed) for field in fields):
         return None
     # One phrase must give all the releases, and all nodes must be alike.
-    named = next((phrase for phrase in typed if releases <= dict(phrase.fields).keys()), None)
-    if named is None or any(node != deployment.node_views()[0] for node in deployment.node_views()):
+    release_phrase = next((phrase for phrase in typed if releases <= dict(phrase.fields).keys()), None)
+    if release_phrase is None or any(node != deployment.node_views()[0] for node in deployment.node_views()):
         return None
     products = {field for field, value in stated_facts(deployment).items() if value is not ABSENT} & _PRODUCTS
     if SYSTEM in products:
         # An application that ships with the operating system ends with it, so it is no second product.
         products -= {PRODUCT}.intersection(shipped_with_system(derive(deployment, for_answer=True)))
-    return named if len(products) <= 1 else None
+    return release_phrase if len(products) <= 1 else None
 
 
 def _list_releases(fields: Iterable[str]) -> set[str]:
@@ -191,41 +191,41 @@ def _find_end(rules: Sequence[ClauseOutcome], assessment: Assessment) -> EndDate
     return first_end([end for end in assessment.end_dates if end.ends_support], rules, None)
 
 
-def _narrow_to_life_cycles(whole: Decision, rules: Sequence[ClauseOutcome], assessment: Assessment) -> Decision:
+def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcome], assessment: Assessment) -> Decision:
     """Keep what the life cycles decide, without the questions and assumptions about a system."""
     end = _find_end(rules, assessment)
     clauses = {rule.clause.id for rule in rules}
     # The stack is the answer's table, with a row for each product.
-    rows = [row for row in whole.stack if clauses.intersection(row.clauses)]
-    if not whole.findings:
+    rows = [row for row in full_decision.stack if clauses.intersection(row.clauses)]
+    if not full_decision.findings:
         rows = [row for row in rows if row.status is RowStatus.SUPPORTED]
     # Prefer the product's own row to the rows of what ships with it.
     own_rows = [row for row in rows if row.product == end.product] if end else []
     # The worst end, and that of a phase which the question names.
-    findings = (*whole.findings[:1], *(problem for problem in whole.findings[1:] if problem.part_of))
-    expiry = end.as_end() if end and not whole.findings else whole.expiry
+    problems = (*full_decision.findings[:1], *(problem for problem in full_decision.findings[1:] if problem.part_of))
+    expiry = end.as_end() if end and not full_decision.findings else full_decision.expiry
     # Only the dates were used, so the age of the other rules does not matter.
-    knowledge = whole.knowledge._replace(read_on="") if whole.knowledge.dates_as_of else whole.knowledge
-    status = whole.status if whole.findings else SUPPORTED
+    knowledge = full_decision.knowledge._replace(read_on="") if full_decision.knowledge.dates_as_of else full_decision.knowledge
+    status = full_decision.status if full_decision.findings else SUPPORTED
     return Decision(
         status=status,
-        as_of=whole.as_of,
+        as_of=full_decision.as_of,
         involved=(rules[0].pack.issuer,),
         stack=tuple(own_rows or rows[-1:]),
-        findings=findings,
+        findings=problems,
         ends=(end.as_end(),) if end else (),
         expiry=expiry,
-        caveats=Caveats(superseded_update=whole.caveats.superseded_update),
+        caveats=Caveats(superseded_update=full_decision.caveats.superseded_update),
         knowledge=knowledge,
         about=POINT,
     )
 
 
-def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: Assessment, whole: Decision) -> LifeCycle:
+def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: Assessment, full_decision: Decision) -> LifeCycle:
     """Return the life cycle of a major release: its phases, the condition on them, and a successor that lasts longer."""
     deployment = assessment.context.known
     rules_by_id = {rule.clause.id: rule for rule in rules}
-    past_ends = [problem for problem in whole.findings if problem.clause in rules_by_id]
+    past_ends = [problem for problem in full_decision.findings if problem.clause in rules_by_id]
     past_end = min(past_ends, key=lambda problem: problem.last_day, default=None)
     coming_end = _find_end(rules, assessment)
     if past_end:
@@ -240,12 +240,12 @@ def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: Assessme
 
     # The coming end may be that of a later phase, whose rule no offer lifts.
     rule_with_offers = rule if past_end or _is_bought(coming_end) else rules[0]
-    listed_phases = list(list_phases(table_rows, rule_with_offers, deployment, as_of=whole.as_of))
+    listed_phases = list(list_phases(table_rows, rule_with_offers, deployment, as_of=full_decision.as_of))
     regular = _correct_regular_phase(listed_phases, past_end, coming_end)
     phases = [regular, *(phase for phase in listed_phases[1:] if phase.until != regular.until)]
     # The headline is about the first phase. For "RHEL 7 with ELS", that must be Extended Life Cycle Support.
     is_in_paid_phase = _is_bought(coming_end) or (not past_end and _ends_paid_phase(coming_end, listed_phases))
-    if is_in_paid_phase or _has_outlived_named_offer(node, phases, whole.as_of):
+    if is_in_paid_phase or _has_outlived_named_offer(node, phases, full_decision.as_of):
         phases.sort(key=lambda phase: not phase.is_paid)
 
     service_pack_field = SERVICE_PACK_OF.get(field, "")
@@ -261,7 +261,7 @@ def _describe_major_release(rules: Sequence[ClauseOutcome], assessment: Assessme
         # "SQL Server 2016 RTM" ended years before SQL Server 2016 did, so the name must tell them apart.
         name = point_release_name(node) or f"{name} (no service pack)"
     source = find_release_page(rule, deployment, [None]) or rule.document.address
-    later = longest_lasting(field, node, whole.as_of)
+    later = longest_lasting(field, node, full_decision.as_of)
     successor = ""
     if later and regular.until and later.until > regular.until:
         successor = later.name

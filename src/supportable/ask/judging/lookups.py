@@ -1,7 +1,7 @@
 """Answers two kinds of question that are not about a whole system.
 
-`most_nodes` answers "How many nodes can a RHEL 9 cluster have?" with "Up to 32 nodes". `product_alone` gives a vendor's position on
-its product where the question names no operating system. A clause is one rule of a vendor; its outcome is true, false or unknown.
+`decide_node_limit` answers "How many nodes can a RHEL 9 cluster have?" with "Up to 32 nodes". `decide_product_alone` gives a vendor's
+position on its product where the question names no operating system. A clause is one rule; its outcome is true, false or unknown.
 """
 
 from __future__ import annotations
@@ -33,8 +33,10 @@ from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.engine.topics import topics_of
 
-_REST = Assumption("the operating system and the rest are supported; they were not checked", (), None, ask=False, why="None was specified.")
-_OF_RELEASES = ("workload.version", "cluster.version", "nodes.hypervisor_version", "workload.edition")
+_REST_IS_SUPPORTED = Assumption(
+    "the operating system and the rest are supported; they were not checked", (), None, ask=False, why="None was specified."
+)
+_VERSION_FIELDS = ("workload.version", "cluster.version", "nodes.hypervisor_version", "workload.edition")
 
 
 def most_nodes(system: System, engine: Engine) -> Decision | None:
@@ -43,22 +45,22 @@ def most_nodes(system: System, engine: Engine) -> Decision | None:
     bounds = _list_upper_bounds(clauses.values())
 
     @cache
-    def of_size(nodes: int) -> Decision:
+    def decide_size(nodes: int) -> Decision:
         return engine.decide_as_meant(_with_nodes(system.deployment, nodes), system.candidates)
 
     # Find the smallest bound at which one more node is no longer supported.
-    place = bisect_left(bounds, True, key=lambda bound: of_size(bound + 1).status != SUPPORTED)
-    if place == len(bounds):
+    index = bisect_left(bounds, True, key=lambda bound: decide_size(bound + 1).status != SUPPORTED)
+    if index == len(bounds):
         return None
-    within, beyond = of_size(bounds[place]), of_size(bounds[place] + 1)
+    within, beyond = decide_size(bounds[index]), decide_size(bounds[index] + 1)
     if (within.status, beyond.status) == (SUPPORTED, NOT_COVERED):
         # No rule forbids more nodes, but no document covers them either.
-        return beyond._replace(point=NodeLimit(bounds[place], is_stated=False), fine=within.fine, stack=(), about=POINT)
+        return beyond._replace(point=NodeLimit(bounds[index], is_stated=False), fine=within.fine, stack=(), about=POINT)
     if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.findings[0].clause not in clauses:
         return None
     rule = beyond.findings[0]
     limit = PassedCheck(rule.issuer, rule.clause, f"{clauses[rule.clause].says} ({rule.document})")
-    return within._replace(point=NodeLimit(bounds[place], is_stated=True), fine=(limit, *within.fine), about=POINT)
+    return within._replace(point=NodeLimit(bounds[index], is_stated=True), fine=(limit, *within.fine), about=POINT)
 
 
 def _list_upper_bounds(clauses: Iterable[Clause]) -> list[int]:
@@ -80,49 +82,49 @@ def _with_nodes(deployment: Deployment, count: int) -> Deployment:
     return resized.with_facts({"workload.possible_owners": owners._replace(value=count)}) if isinstance(owners, Known) else resized
 
 
-def product_alone(system: System, unanswered: Decision, engine: Engine) -> Decision | None:
+def product_alone(system: System, initial: Decision, engine: Engine) -> Decision | None:
     """Return "supported" for a question about one product; `None` unless its clauses read and allow everything stated.
 
-    `unanswered` is the ordinary decision, which is open because it lacks the platform.
+    `initial` is the ordinary decision, which is open because it lacks the platform.
     """
     judgement = engine.judged(system.deployment)
     context = context_of(judgement)
-    settled = apply_defaults(context)
+    with_defaults = apply_defaults(context)
     packs = tuple(pack for pack in judgement.packs if pack.skipped is None)
-    outcomes = Context(known=settled.deployment, involved=(), packs=packs, waived={}).run(settled.deployment)
+    outcomes = Context(known=with_defaults.deployment, involved=(), packs=packs, waived={}).run(with_defaults.deployment)
     # A clause that is `part_of` another is the rule for one topic, such as BitLocker. These come first.
     product_clauses = system.alone or ()
     applicable = [outcome for outcome in outcomes if outcome.clause.part_of or outcome.clause.id in product_clauses]
-    holding = [outcome for outcome in applicable if outcome.code == CODE_TRUE]
-    holding.sort(key=lambda outcome: not outcome.clause.part_of)
-    if not holding or unanswered.words.not_understood or system.deployment.programs:
+    met_rules = [outcome for outcome in applicable if outcome.code == CODE_TRUE]
+    met_rules.sort(key=lambda outcome: not outcome.clause.part_of)
+    if not met_rules or initial.words.not_understood or system.deployment.programs:
         return None
-    if product_clauses and not any(outcome.clause.id in product_clauses for outcome in holding):
+    if product_clauses and not any(outcome.clause.id in product_clauses for outcome in met_rules):
         return None
 
-    passed = holding + [outcome for outcome in settled.judged if outcome.code == CODE_TRUE]
+    passed = met_rules + [outcome for outcome in with_defaults.judged if outcome.code == CODE_TRUE]
     checked = {field for outcome in passed for field in outcome.fields}
     present = [field for field, value in stated_facts(system.deployment).items() if value is not ABSENT]
     stated = {field for field in present if not field.startswith(USES)}
     stated |= topics_of(system.deployment)
-    if not stated <= {*checked, *IDENTIFYING_FIELDS, *_OF_RELEASES}:
+    if not stated <= {*checked, *IDENTIFYING_FIELDS, *_VERSION_FIELDS}:
         return None
-    if any(_rules_out(outcome, stated) for outcome in (*applicable, *settled.judged)):
+    if any(_rules_out(outcome, stated) for outcome in (*applicable, *with_defaults.judged)):
         return None
 
     issuers = tuple(sorted({outcome.pack.issuer for outcome in passed}))
     return Decision(
         status=SUPPORTED,
-        as_of=unanswered.as_of,
+        as_of=initial.as_of,
         involved=issuers,
         supporting=issuers,
-        stack=tuple(row for row in unanswered.stack if row.status is RowStatus.SUPPORTED),
-        fine=tuple(map(passed_check_of, holding)),
-        ends=unanswered.ends,
-        expiry=next(iter(unanswered.ends), None),
-        assumed=(*conditions_of(holding, context.known), _REST),
-        words=unanswered.words,
-        knowledge=unanswered.knowledge,
+        stack=tuple(row for row in initial.stack if row.status is RowStatus.SUPPORTED),
+        fine=tuple(map(passed_check_of, met_rules)),
+        ends=initial.ends,
+        expiry=next(iter(initial.ends), None),
+        assumed=(*conditions_of(met_rules, context.known), _REST_IS_SUPPORTED),
+        words=initial.words,
+        knowledge=initial.knowledge,
         about=POINT,
         asks_about_condition=True,
     )
@@ -136,5 +138,5 @@ def _rules_out(outcome: ClauseOutcome, stated: set[str]) -> bool:
         return False
     if outcome.code != CODE_UNKNOWN:
         return outcome.code == CODE_FALSE
-    read = stated.intersection(outcome.fields)
-    return outcome.clause.life_cycle and any(field.endswith(("release", "version")) for field in read)
+    fields_read = stated.intersection(outcome.fields)
+    return outcome.clause.life_cycle and any(field.endswith(("release", "version")) for field in fields_read)

@@ -1,15 +1,15 @@
 """Decides on one system of a question, trying the possible values of whatever the question leaves out.
 
-"May a cluster run on domain controllers?" means any supported release, at any cluster size. `Engine.decide_as_meant` fills one gap
-with each possible value, calls itself for the remaining gaps, and combines the decisions. It takes the gaps in this order:
+"May a cluster run on domain controllers?" means any supported release, at any cluster size. `QuestionEngine.decide_trying_values`
+fills one gap with each possible value, calls itself for the remaining gaps, and combines the decisions. The order is:
 
 1. the application's release;
 2. the application: if an ordinary one already fails, that is the answer;
 3. a field with `candidates`, which are the values that the words suggest, such as the releases of RHEL for "on RHEL";
 4. the number of nodes.
 
-A decision's `findings` are its problems, and `fine` its passed checks. A family is all releases of one product, oldest first.
-`REFUSED` are the statuses "limited" and "not supported". `unanswered` is always the decision from before a gap was filled.
+A family is all releases of one product, oldest first.
+`REFUSED` are the statuses "limited" and "not supported". `initial` is always the decision from before a gap was filled.
 """
 
 from __future__ import annotations
@@ -107,38 +107,38 @@ class Engine:
 
     def decide_as_meant(self, deployment: Deployment, candidates: Candidates) -> Decision:
         """Return the decision for a deployment; if that is open, combine those for everything it may mean."""
-        unanswered = self.decide(deployment)
-        if unanswered.findings:
-            return unanswered
+        initial = self.decide(deployment)
+        if initial.findings:
+            return initial
 
         # "Is SQL Server supported on RHEL 9?" depends on the release of SQL Server.
         product = str(derive(deployment, for_answer=True).values.get(PRODUCT))
         if RELEASE not in deployment.values and len(releases := FIELDS[RELEASE].family(product)) > 2:
             tried = self._try_releases(deployment, RELEASE, releases, candidates)
-            return tried if _says_more(tried, unanswered) else unanswered
-        if unanswered.status == SUPPORTED:
-            return unanswered
+            return tried if _is_more_informative(tried, initial) else initial
+        if initial.status == SUPPORTED:
+            return initial
 
         # "Can I use dynamic disks in a Windows 2022 failover cluster?" gets its no without a question about the application.
-        asked_fields = {field for question in unanswered.questions for field in question.fields}
-        if unanswered.status == OPEN and PRODUCT in asked_fields and PRODUCT not in deployment.facts:
+        asked_fields = {field for question in initial.questions for field in question.fields}
+        if initial.status == OPEN and PRODUCT in asked_fields and PRODUCT not in deployment.facts:
             tried = self._try_value(deployment, PRODUCT, ANY_APPLICATION, candidates)
             if tried.status in REFUSED:
                 return tried._replace(assumed=(*tried.assumed, NO_APPLICATION))
 
         # "Is SQL Server 2022 supported on RHEL?" has the releases of RHEL as candidates.
         fields_to_try = [field for field in candidates if field in asked_fields and not is_known(field, deployment)]
-        if unanswered.status == OPEN and fields_to_try:
-            return self._try_usual_values(deployment, fields_to_try[0], candidates, unanswered)
+        if initial.status == OPEN and fields_to_try:
+            return self._try_usual_values(deployment, fields_to_try[0], candidates, initial)
 
         if "nodes" in asked_fields:
-            return self._try_sizes(deployment, unanswered)
-        return unanswered
+            return self._try_sizes(deployment, initial)
+        return initial
 
     def _try_value(self, deployment: Deployment, field: str, value: str, candidates: Candidates) -> Decision:
         return self.decide_as_meant(supposing(deployment, {field: value}, source=TRIED), candidates)
 
-    def _try_usual_values(self, deployment: Deployment, field: str, candidates: Candidates, unanswered: Decision) -> Decision:
+    def _try_usual_values(self, deployment: Deployment, field: str, candidates: Candidates, initial: Decision) -> Decision:
         """Return one decision for the candidates of a field, each of which is one value or a family of releases."""
         others = {other: groups for other, groups in candidates.items() if other != field}
         groups = candidates[field]
@@ -155,10 +155,10 @@ class Engine:
         # The end of a release that nobody named is no problem of this system.
         by_name = {name: decision for name, decision in by_name.items() if not self._has_ended(field, decision)}
         value_by_name = {name_of(field, values[0]): values[0] for values in groups if len(values) == 1}
-        return combine_values(field, by_name, unanswered, values=value_by_name)
+        return combine_values(field, by_name, initial, values=value_by_name)
 
     def _has_ended(self, field: str, decision: Decision) -> bool:
-        return any(field in self.life_cycles.get(finding.clause, ()) for finding in decision.findings)
+        return any(field in self.life_cycles.get(problem.clause, ()) for problem in decision.findings)
 
     def _try_releases(self, deployment: Deployment, field: str, releases: Sequence[str], candidates: Candidates) -> Decision:
         """Return one decision for the releases in support, or for those current during the product's lifetime."""
@@ -175,17 +175,19 @@ class Engine:
         older = releases[: releases.index(oldest_tried)]
         is_supported = any(decision.status == SUPPORTED for decision in by_release.values())
         may_have_ended = is_supported and self._fits_ended_application(deployment, field, older)
-        whole = combine_releases(field, compatible or by_release, in_support=len(by_release), may_have_ended=may_have_ended)
+        combined = combine_releases(field, compatible or by_release, in_support=len(by_release), may_have_ended=may_have_ended)
 
         is_paired = any(check.clause in self.pairings for decision in by_release.values() for check in decision.fine)
         lacks_pairing = field == SYSTEM and RELEASE in deployment.values and not is_paired
-        if whole.status == NOT_COVERED and lacks_pairing:
+        if combined.status == NOT_COVERED and lacks_pairing:
             # No document lists the application on the operating systems that were tried. Nobody named these, so ask which it is.
-            whole = whole._replace(questions=(OpenQuestion(question_of(field), (field,), ""),))
+            combined = combined._replace(questions=(OpenQuestion(question_of(field), (field,), ""),))
         if len(by_release) > 1:
             # That one of the tried releases is still in support says nothing about the user's.
-            whole = whole._replace(fine=tuple(check for check in whole.fine if field not in self.life_cycles.get(check.clause, ())))
-        return whole
+            combined = combined._replace(
+                fine=tuple(check for check in combined.fine if field not in self.life_cycles.get(check.clause, ()))
+            )
+        return combined
 
     def _fits_ended_application(self, deployment: Deployment, field: str, releases: Sequence[str]) -> bool:
         """Return whether the user may be running a release of the application that has ended.
@@ -225,32 +227,32 @@ class Engine:
 
     def unreleased(self, deployment: Deployment, field: str, releases: Sequence[str]) -> list[str]:
         """Return the releases of a family that were not yet available on the date. The oldest is never among them."""
-        not_out = []
+        unreleased_values = []
         for release in reversed(releases[1:]):
             tried = try_value(deployment, field, release, lambda supposed: context_of(self.judged(supposed)))
             if field not in find_early_fields(tried.strict):
                 break
-            not_out.append(release)
-        return not_out
+            unreleased_values.append(release)
+        return unreleased_values
 
-    def _try_sizes(self, deployment: Deployment, unanswered: Decision) -> Decision:
+    def _try_sizes(self, deployment: Deployment, initial: Decision) -> Decision:
         """For a cluster of unknown size, return the problems that it has at every size, if any."""
         nodes = deployment.node_list
         is_cluster = deployment.values.get("cluster.service", ABSENT) is not ABSENT
         if not is_cluster or not nodes.items or nodes.complete:
-            return unanswered
+            return initial
         by_size: list[Decision] = []
         for size in SIZES:
             by_size.append(self.decide(_with_size(deployment, size)))
             # "Windows Server 2022 cluster without a witness" fails only with two nodes, so the reply asks for their number.
             if by_size[-1].status not in REFUSED:
-                return unanswered
+                return initial
         certain_by_size = map(_list_certain_problems, by_size)
         shared = set.intersection(*certain_by_size)
         if by_size[0].findings[0].clause not in shared:
-            return unanswered
-        findings = tuple(finding for finding in by_size[0].findings if finding.clause in shared)
-        return keep_shared(by_size[0], by_size)._replace(findings=findings)
+            return initial
+        problems = tuple(problem for problem in by_size[0].findings if problem.clause in shared)
+        return keep_shared(by_size[0], by_size)._replace(findings=problems)
 
     def compare_sizes(self, deployment: Deployment, candidates: Candidates) -> Comparison | None:
         """Return the decisions for the sizes that are tried, if a cluster is supported at one and not at another.
@@ -265,7 +267,7 @@ class Engine:
 
 
 def _list_certain_problems(decision: Decision) -> set[str]:
-    return {finding.clause for finding in decision.findings if finding.unless is None}
+    return {problem.clause for problem in decision.findings if problem.unless is None}
 
 
 def _list_dated_fields(clause: Clause, pack: Pack) -> list[str]:
@@ -277,7 +279,7 @@ def _list_dated_fields(clause: Clause, pack: Pack) -> list[str]:
 
 def _with_size(deployment: Deployment, size: int) -> Deployment:
     nodes = deployment.node_list.items
-    return deployment.with_all_nodes(nodes[place % len(nodes)]._replace(name=f"node {place + 1}") for place in range(size))
+    return deployment.with_all_nodes(nodes[index % len(nodes)]._replace(name=f"node {index + 1}") for index in range(size))
 
 
 def without_special_application(deployment: Deployment) -> Deployment:
@@ -286,7 +288,7 @@ def without_special_application(deployment: Deployment) -> Deployment:
     return supposing(deployment, {PRODUCT: ANY_APPLICATION}, source=TRIED)._replace(words=(*deployment.words, implied))
 
 
-def _says_more(tried: Decision, unanswered: Decision) -> bool:
+def _is_more_informative(tried: Decision, initial: Decision) -> bool:
     """Return whether the decision for all releases says more than that without a release."""
     if tried.status not in (OPEN, NOT_COVERED) or tried.findings:
         return True
@@ -294,7 +296,7 @@ def _says_more(tried: Decision, unanswered: Decision) -> bool:
         return False
     if tried.point is not None:
         return True  # Such as the comparison in "It depends on the product's release: ...".
-    return tried.status != unanswered.status or not _asks_for_release(unanswered)
+    return tried.status != initial.status or not _asks_for_release(initial)
 
 
 def _asks_for_release(decision: Decision) -> bool:

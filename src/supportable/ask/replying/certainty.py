@@ -1,16 +1,17 @@
-"""Decides whether the engine's answer addresses what a text asks, and which findings remain valid if it does not.
+"""Decides whether the engine's answer addresses what a text asks, and which problems remain valid if it does not.
 
 The engine judges whatever system it can read in a text. For "How do I install a RHEL 9 cluster?" it finds a supported cluster, but that
-is not what was asked: `doubt_about` returns `Doubt.OTHER_POINT`, and the user gets the closest rules instead of a verdict.
+is not what was asked: `find_reason_to_withhold` returns `OTHER_POINT`, and the user gets the closest rules instead of a verdict.
 
-The closest rules are the best hits of a full-text search for the same text; they show what the text is about. In a decision, `findings`
-are the problems, `fine` the passed checks, and `stack` the table of products with their end dates. Unread words are those that gave no
-fact. A system's identity is its operating system and cluster software. A topic is something that it uses, such as BitLocker.
-A phrase is a run of words with the facts that it gives; `deployment.words` lists them. A text's point is what it states besides
-products and releases.
+The closest rules are the best hits of a full-text search for the same text; they show what the text is about. A decision's `stack` is
+its table of products and end dates. These words are used below:
 
-`reply_kinds` calls `doubt_about` first. With a doubt, `trusted_findings`, `has_valid_rows` and `is_about_system` say what can still be
-shown. For a verdict, `unused_rule_asked` finds a rule to quote below it.
+- *Unread* words gave no fact. A *phrase* is a run of words with the facts that it gives.
+- A system's *identity* is its operating system and cluster software. A *topic* is something that it uses, such as BitLocker.
+- A text's *point* is what it states besides products and releases.
+
+If the verdict is withheld, `list_trusted_problems`, `has_valid_rows` and `is_about_system` say what can still be shown.
+If it is not, `find_unused_rule_asked` finds a rule to quote below it.
 """
 
 from __future__ import annotations
@@ -133,8 +134,8 @@ def is_about_system(asked: Asked) -> bool:
     withholding = [quotation for quotation in parsed.quotations if quotation.withholds]
     if not any(quotation.is_asked for quotation in withholding):
         return bool(withholding)
-    asking = parsed.asking_sentences or [parsed.text]
-    return all(map(asks_if_supported, asking)) and not _is_unread_the_point(asked)
+    questions_asked = parsed.asking_sentences or [parsed.text]
+    return all(map(asks_if_supported, questions_asked)) and not _is_unread_the_point(asked)
 
 
 def _is_unread_the_point(asked: Asked) -> bool:
@@ -150,8 +151,8 @@ def _is_unread_the_point(asked: Asked) -> bool:
 
 def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
     """Return whether a rule has most of those unread words that occur in any rule."""
-    searched = (*asked.found.query.words, *asked.found.query.name_words)
-    unread_words = [word for word in words_of(" ".join(unread)) if word in searched]
+    search_result = (*asked.found.query.words, *asked.found.query.name_words)
+    unread_words = [word for word in words_of(" ".join(unread)) if word in search_result]
     rules_by_term = []
     for word in unread_words:
         if word in NUMBERS or word.isdigit():
@@ -175,7 +176,7 @@ def _has_other_point(asked: Asked) -> bool:
     describes_a_system = typed_phrases or decision.findings or decision.fine
     if not describes_a_system:
         return True
-    if any(_is_misread(finding, asked) for finding in decision.findings):
+    if any(_is_misread(problem, asked) for problem in decision.findings):
         return True
     if decision.status == SUPPORTED and _yes_misses_the_question(decision, parsed):
         return True  # "How do I install a RHEL 9 cluster?"
@@ -185,8 +186,8 @@ def _has_other_point(asked: Asked) -> bool:
     # In a long post, "Is that supported?" may refer to any word of the surrounding text, so none may have been ignored.
     # A question that itself names a part of the system is safe.
     has_ignored_words = is_long_post and bool(parsed.passed_over) and not parsed.only_remarks_unread
-    asking = parsed.asking_sentences
-    return has_ignored_words and not any(_occurs_in(phrase, asking) for phrase in typed_phrases)
+    questions_asked = parsed.asking_sentences
+    return has_ignored_words and not any(_occurs_in(phrase, questions_asked) for phrase in typed_phrases)
 
 
 def _asks_for_end_without_release(decision: Decision, parsed: Parsed) -> bool:
@@ -205,26 +206,26 @@ def _is_identity_beside_the_point(asked: Asked) -> bool:
     decision, parsed = asked.decision, asked.parsed
     if asked.found.query.is_long_post or (parsed.passed_over and not decision.stack):
         return True
-    asking = parsed.asking_sentences
+    questions_asked = parsed.asking_sentences
     # An end of support answers a question that names nothing but the release.
-    asks_for_support = END_OF_SUPPORT in parsed.cues or all(map(asks_if_supported, asking))
+    asks_for_support = END_OF_SUPPORT in parsed.cues or all(map(asks_if_supported, questions_asked))
     is_answered = asks_for_support and decision.depends_on_purchase and not point_of(parsed.deployment)
-    return bool(asking) and not is_answered
+    return bool(questions_asked) and not is_answered
 
 
 def _yes_misses_the_question(decision: Decision, parsed: Parsed) -> bool:
     """Return whether a text asks something that "supported" does not answer, or asks about another system."""
-    asking = parsed.asking_sentences
-    questions = asking or list(filter(opens_a_question, sentences_of(parsed.text)))
+    questions_asked = parsed.asking_sentences
+    questions = questions_asked or list(filter(opens_a_question, sentences_of(parsed.text)))
     if questions and decision.about != POINT:
         has_point = bool(point_of(parsed.deployment))
         if all(asks_something_else(sentence, has_point=has_point) for sentence in questions):
             return True
-    is_one_sentence = asking == [parsed.text]
+    is_one_sentence = questions_asked == [parsed.text]
     if is_one_sentence:
         return False
     # In a text of several sentences, what was set aside as another system may be the very one that is asked about.
-    return any(_occurs_in(part, asking) for part in parsed.left_out)
+    return any(_occurs_in(part, questions_asked) for part in parsed.left_out)
 
 
 def _occurs_in(words: str, sentences: Sequence[str]) -> bool:
@@ -313,34 +314,34 @@ def _checked_fields(decision: Decision, judgement: Judgement) -> set[str]:
 
 def unused_rule_asked(asked: Asked) -> Rule | None:
     """Return the closest rule if the engine did not use it, and it was found mostly through words that gave no fact."""
-    decision, parsed, searched, index = asked.decision, asked.parsed, asked.found, asked.rule_index
+    decision, parsed, search_result, index = asked.decision, asked.parsed, asked.found, asked.rule_index
     if isinstance(decision.point, LifeCycle):
         # The words that gave no fact asked for the date.
         return None
     # A first match that only confirms the products is shown as a passed check anyway.
     in_stack = {check.clause for check in decision.fine if check.in_stack}
-    if searched.hits and searched.hits[0].rule.clause in in_stack:
-        searched = searched._replace(hits=searched.hits[1:])
-    best = _best_for_the_products(searched)
+    if search_result.hits and search_result.hits[0].rule.clause in in_stack:
+        search_result = search_result._replace(hits=search_result.hits[1:])
+    best = _best_for_the_products(search_result)
     if best is None or best.rule.clause in _rules_used(decision) or not parsed.asking_sentences:
         return None
     # Score the rule again, with only the words that neither describe the system nor ask for a verdict, as "supported" does.
     system_text = " ".join(phrase.words for phrase in parsed.deployment.words)
     accounted = set(words_of(system_text)) | word_list("verdict")
     unaccounted = set(words_of(parsed.text)) - accounted
-    other_words = [word for word in searched.query.words if word in unaccounted]
+    other_words = [word for word in search_result.query.words if word in unaccounted]
     score_of_other_words = index.scores(other_words).get(best.number, 0.0)
     return best.rule if score_of_other_words > UNREAD_SHARE * best.score else None
 
 
-def is_end_of_support(finding: Problem, compiled: Sequence[Compiled]) -> bool:
+def is_end_of_support(problem: Problem, compiled: Sequence[Compiled]) -> bool:
     """Return whether a problem is that a life cycle has ended."""
-    return any(clause.id == finding.clause and clause.life_cycle for clause in _clauses_of(compiled))
+    return any(clause.id == problem.clause and clause.life_cycle for clause in _clauses_of(compiled))
 
 
 def _rules_used(decision: Decision) -> set[str]:
     """Return the rules that an answer fails or passes, and those that they are part of."""
-    used = {finding.rule for finding in decision.findings}
+    used = {problem.rule for problem in decision.findings}
     for check in decision.fine:
         parent = check.clause.rpartition(".")[0]
         used.update((check.clause, parent))
@@ -356,36 +357,36 @@ def _best_for_the_products(found: Found) -> Hit | None:
 
 
 def trusted_findings(asked: Asked) -> tuple[Problem, ...]:
-    """Return the findings that remain valid although the text was only partly recognised.
+    """Return the problems that remain valid although the text was only partly recognised.
 
     In a short text they do, unless a noun was misread. A long post must state their facts about the writer's own system.
     """
-    parsed, searched = asked.parsed, asked.found
+    parsed, search_result = asked.parsed, asked.found
     if any(_occurs_in(day, parsed.asking_sentences) for day in parsed.unreadable_dates):
         return ()
     clauses = {clause.id: (clause, pack.pack) for pack in asked.compiled for clause in pack.pack.clauses}
     unread = set(words_of(" ".join((*asked.decision.words.not_understood, *parsed.passed_over))))
     trusted = []
-    for finding in asked.decision.findings:
-        if finding.clause not in clauses or _may_be_of_two_things(finding, asked):
+    for problem in asked.decision.findings:
+        if problem.clause not in clauses or _may_be_of_two_things(problem, asked):
             continue
-        clause, pack = clauses[finding.clause]
-        if any(program.name == finding.application for program in parsed.deployment.programs):
+        clause, pack = clauses[problem.clause]
+        if any(program.name == problem.application for program in parsed.deployment.programs):
             is_trusted = True  # Only plain words add a program.
-        elif searched.query.is_long_post:
-            is_trusted = _is_stated_of_own_system(finding, clause, pack, parsed, searched.query, unread)
+        elif search_result.query.is_long_post:
+            is_trusted = _is_stated_of_own_system(problem, clause, pack, parsed, search_result.query, unread)
         else:
-            is_trusted = clause.life_cycle or not _is_misread(finding, asked)
+            is_trusted = clause.life_cycle or not _is_misread(problem, asked)
         if is_trusted:
-            trusted.append(finding)
+            trusted.append(problem)
     return tuple(trusted)
 
 
-def _may_be_of_two_things(finding: Problem, asked: Asked) -> bool:
-    """Return whether a finding rests on nodes that differ, although one of the two values may belong to words that were not read."""
+def _may_be_of_two_things(problem: Problem, asked: Asked) -> bool:
+    """Return whether a problem rests on nodes that differ, although one of the two values may belong to words that were not read."""
     text = asked.parsed.text
-    for cited in _list_cited_words(finding):
-        # `mixed` has the phrases that give one field two values, from which it was inferred that the nodes differ.
+    for cited in _list_cited_words(problem):
+        # Only phrases that give one field two values count: from them, it was inferred that the nodes differ.
         if cited not in asked.parsed.mixed:
             continue
         text_before = text.partition(cited)[0]
@@ -395,44 +396,44 @@ def _may_be_of_two_things(finding: Problem, asked: Asked) -> bool:
     return False
 
 
-def _list_cited_words(finding: Problem) -> list[str]:
-    """Return the phrases that gave the facts on which a finding rests."""
-    return [place.words for place in finding.where if place.words]
+def _list_cited_words(problem: Problem) -> list[str]:
+    """Return the phrases that gave the facts on which a problem rests."""
+    return [location.words for location in problem.where if location.words]
 
 
-def _is_stated_of_own_system(finding: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: Query, unread: set[str]) -> bool:
+def _is_stated_of_own_system(problem: Problem, clause: Clause, pack: Pack, parsed: Parsed, query: Query, unread: set[str]) -> bool:
     """Return whether a long post states the failing facts about the writer's own system. A mentioned topic is not a fact."""
     decisive_fields = fields_required(clause, pack) or fields_in(clause.applies, pack.matrices)
     is_about_topic = bool(clause.part_of)
     if clause.kind != "requirement" or is_about_topic or not all(map(query.is_certain, decisive_fields)):
         return False
-    # Every phrase behind the finding must be in a sentence that describes the system. A question does so only for an end of support.
-    describing = []
+    # Every phrase behind the problem must be in a sentence that describes the system. A question does so only for an end of support.
+    describing_sentences = []
     for sentence in sentences_of(parsed.text):
         if asks(sentence) and not clause.life_cycle:
             continue
         is_fully_read = unread.isdisjoint(words_of(sentence))
         is_about_own_system = not word_list("own").isdisjoint(words_of(sentence))
         if is_fully_read or is_about_own_system:
-            describing.append(sentence)
-    written = [words for words in _list_cited_words(finding) if words in parsed.text]
-    return bool(written) and all(_occurs_in(words, describing) for words in written)
+            describing_sentences.append(sentence)
+    cited_words = [words for words in _list_cited_words(problem) if words in parsed.text]
+    return bool(cited_words) and all(_occurs_in(words, describing_sentences) for words in cited_words)
 
 
-def _is_misread(finding: Problem, asked: Asked) -> bool:
-    """Return whether a finding depends on a noun that refers to something else: a NAS for the witness holds no databases.
+def _is_misread(problem: Problem, asked: Asked) -> bool:
+    """Return whether a problem depends on a noun that refers to something else: a NAS for the witness holds no databases.
 
-    This is assumed if the closest rules all share a subject that the finding's rule lacks, and one of the top two also contains that noun.
+    This is assumed if the closest rules all share a subject that the problem's rule lacks, and one of the top two also contains that noun.
     """
     query, closest = asked.found.query, asked.found.hits[:CLOSEST]
-    noun = _find_only_cause(finding, asked.parsed)
+    noun = _find_only_cause(problem, asked.parsed)
     if noun is None or noun not in (*query.words, *query.name_words):
         return False
-    if not asked.parsed.asking_sentences or any(hit.rule.clause == finding.rule for hit in closest):
+    if not asked.parsed.asking_sentences or any(hit.rule.clause == problem.rule for hit in closest):
         return False
     terms = {*query.words, *query.name_words, *query.synonyms} - word_list("verdict")
     rules_by_term = {term: asked.rule_index.scores((term,)).keys() for term in terms}
-    finding_rules = asked.rule_index.numbers((finding.rule,))
+    finding_rules = asked.rule_index.numbers((problem.rule,))
     closest_rules = {hit.number for hit in closest}
     # Some term of the question occurs in all the closest rules, but not in the rule that failed.
     share_other_subject = any(rules >= closest_rules and rules.isdisjoint(finding_rules) for rules in rules_by_term.values())
@@ -442,10 +443,10 @@ def _is_misread(finding: Problem, asked: Asked) -> bool:
     return any(hit.rule.applies and hit.number in rules_with_noun for hit in closest[:2])
 
 
-def _find_only_cause(finding: Problem, parsed: Parsed) -> str | None:
-    """Return the word on which a finding rests, if there is only one besides the names of products."""
+def _find_only_cause(problem: Problem, parsed: Parsed) -> str | None:
+    """Return the word on which a problem rests, if there is only one besides the names of products."""
     product_names = {phrase.words for phrase in parsed.deployment.words if not dict(phrase.fields).keys().isdisjoint(IDENTIFYING_FIELDS)}
-    cited = [words for words in _list_cited_words(finding) if words not in product_names]
+    cited = [words for words in _list_cited_words(problem) if words not in product_names]
     causes = set(words_of(" ".join(cited))) - word_list("stop")
     if len(causes) != 1:
         return None

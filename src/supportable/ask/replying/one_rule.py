@@ -3,7 +3,7 @@
 A rule's id (its clause) and the question go in; out comes a reply such as "Your system meets this rule of Microsoft; other rules were
 not checked". The only assumption is that all nodes are alike. For a rule without a condition, the result is only whether it applies.
 
-`with_asked_rule` serves an ordinary verdict instead: it moves the rule that is closest to the question to the top of the passed checks.
+`put_asked_rule_first` serves an ordinary verdict instead: it moves the rule closest to the question to the top of the passed checks.
 """
 
 from __future__ import annotations
@@ -43,7 +43,7 @@ from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOW
 from supportable.policy.engine.evaluate import evaluate
 from supportable.search.query import Query
 
-_ONLY_THIS = Assumption("the other rules are met; they were not checked", (), None, ask=False, why="Only one rule was selected.")
+_OTHER_RULES_ARE_MET = Assumption("the other rules are met; they were not checked", (), None, ask=False, why="Only one rule was selected.")
 _IDENTICAL_NODES = Assumption("all nodes are configured alike", ("nodes",), None, ask=False, why="Nodes are not asked about one by one.")
 _QUESTIONS = {question.field: question.question for question in IDENTITY if not written_question(question.field)}
 
@@ -59,14 +59,14 @@ def judge_rule(clause_id: str, asked: Asked, kind: ReplyKind, *, passages: tuple
     stated = with_answers(_keep_stated_facts(asked.parsed, query), given)
     counts_nodes = any(isinstance(part, Count) and part.listing == NODES for part in conditions_read(clause, pack.pack.matrices))
     deployment = stated if counts_nodes else _with_all_nodes(stated)
-    judged = Context(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
-    outcome = next((outcome for outcome in judged if outcome.clause is clause), None)
-    decision, headline = _decide_rule(outcome, deployment, judged, as_of=question.as_of)
+    outcomes_of_pack = Context(known=deployment, involved=(), packs=(pack,), waived={}).run(deployment)
+    outcome = next((outcome for outcome in outcomes_of_pack if outcome.clause is clause), None)
+    decision, headline = _decide_rule(outcome, deployment, outcomes_of_pack, as_of=question.as_of)
 
-    read = set(fields_read(clause, pack.pack.matrices))
-    from_the_text = read.difference(given)
+    rule_fields = set(fields_read(clause, pack.pack.matrices))
+    from_the_text = rule_fields.difference(given)
     understood = tuple(part for part in asked.decision.words.understood if not from_the_text.isdisjoint(part.fields))
-    assumed = (_ONLY_THIS, _IDENTICAL_NODES) if NODES in read else (_ONLY_THIS,)
+    assumed = (_OTHER_RULES_ARE_MET, _IDENTICAL_NODES) if NODES in rule_fields else (_OTHER_RULES_ARE_MET,)
     decision = decision._replace(
         involved=(pack.pack.issuer,),
         words=TypedWords(understood),
@@ -82,22 +82,22 @@ def with_asked_rule(verdict: Reply) -> Reply:
     judgement, decision, frame = verdict
     if isinstance(decision.point, LifeCycle):
         return verdict
-    if not frame.passages or any(finding.rule == frame.passages[0].clause for finding in decision.findings):
+    if not frame.passages or any(problem.rule == frame.passages[0].clause for problem in decision.findings):
         return verdict
     rule = frame.passages[0]
     passed = _list_passed_checks(rule, verdict)
     if not passed:
         return verdict
-    # Without findings, the passed checks come first anyway.
+    # Without problems, the passed checks come first anyway.
     asked_about = rule.clause if decision.findings else None
-    fine = tuple(dict.fromkeys((*passed, *decision.fine)))
-    return Reply(judgement, decision._replace(fine=fine), frame._replace(asked_about=asked_about))
+    passed_checks = tuple(dict.fromkeys((*passed, *decision.fine)))
+    return Reply(judgement, decision._replace(fine=passed_checks), frame._replace(asked_about=asked_about))
 
 
 def _list_passed_checks(rule: Rule, verdict: Reply) -> list[PassedCheck]:
     """Return the passed checks to show for the closest rule. The rule is run again where the decision does not settle that."""
     judgement, decision = verdict.judgement, verdict.decision
-    stated = {field for words in judgement.deployment.words for field, _ in words.fields}.difference(IDENTIFYING_FIELDS)
+    stated = {field for phrase in judgement.deployment.words for field, _ in phrase.fields}.difference(IDENTIFYING_FIELDS)
     passed = [check for check in decision.fine if check.clause == rule.clause]
     may_be_missing = stated and not passed
     would_precede_problems = passed and decision.findings
@@ -121,9 +121,9 @@ def _find_clause(clause_id: str, compiled: Sequence[Compiled], passages: Sequenc
     if clause_id in clauses:
         return clauses[clause_id]
     if passages:
-        raise UsageError(f"the rule `{clause_id}` is not in effect on {as_of}, or its vendor was not selected", None, "choose another rule")
+        raise UsageError(f"the rule `{clause_id}` is not in effect on {as_of}, or its vendor was not selected", hint="choose another rule")
     near = nearest(clause_id, clauses)
-    raise UsageError(f"unknown rule `{clause_id}`", None, f"did you mean `{near}`?" if near else "give its number in the reply, or its id")
+    raise UsageError(f"unknown rule `{clause_id}`", hint=f"did you mean `{near}`?" if near else "give its number in the reply, or its id")
 
 
 def _keep_stated_facts(parsed: Parsed, query: Query | None) -> Deployment:
@@ -154,7 +154,7 @@ def _with_all_nodes(deployment: Deployment) -> Deployment:
 
 
 def _decide_rule(
-    outcome: ClauseOutcome | None, deployment: Deployment, judged: Sequence[ClauseOutcome], *, as_of: str
+    outcome: ClauseOutcome | None, deployment: Deployment, outcomes_of_pack: Sequence[ClauseOutcome], *, as_of: str
 ) -> tuple[Decision, str]:
     """Return the decision on a rule with its headline; a failure has the ordinary one."""
     if outcome is None:
@@ -177,16 +177,16 @@ def _decide_rule(
     if not outcome.can_lower_status:
         remark = describe_failure(clause, pack, deployment).removesuffix(".")
         return Decision(SUPPORTED, as_of), f"This rule does not lower the support of your system: {remark}"
-    (failure,) = failures(deployment, [outcome], judged)
+    (failure,) = failures(deployment, [outcome], outcomes_of_pack)
     if failure.bought and failure.offer is not None:
         return Decision(SUPPORTED, as_of), f"Your system meets this rule through {failure.offer.name}; other rules were not checked"
-    finding = problem_of(failure, Evaluator(deployment))
-    return Decision(finding.status if failure.is_certain else OPEN, as_of, findings=(finding,)), ""
+    problem = problem_of(failure, Evaluator(deployment))
+    return Decision(problem.status if failure.is_certain else OPEN, as_of, findings=(problem,)), ""
 
 
 def _list_questions(outcome: ClauseOutcome, deployment: Deployment) -> tuple[OpenQuestion, ...]:
     """Return the questions for the facts that a rule still lacks."""
     matrices = matrices_of(outcome)
     conditions = (part for part in (outcome.clause.applies, outcome.clause.requires) if part is not None)
-    fields = list(dict.fromkeys(read.field for part in conditions for read in evaluate(part, deployment, matrices).missing))
+    fields = list(dict.fromkeys(fact_used.field for part in conditions for fact_used in evaluate(part, deployment, matrices).missing))
     return tuple(open_question(_QUESTIONS.get(field) or question_of(field), (field,), deployment) for field in fields[:QUESTIONS_MAX])

@@ -1,4 +1,4 @@
-"""Keeps the verdict on a pending upgrade apart from the system that runs today.
+"""Adds a note on today's system to the verdict on an upgrade that is still to come.
 
 A text that describes a move is judged as the system after it. That alone can mislead: the target may be supported while today's release
 has ended, or a mere proposal may fail while today's system is fine. The reply then gets a note on today's system.
@@ -48,17 +48,17 @@ def add_present_system(verdict: Reply, text: str, present: Decision) -> Reply:
 
 
 def asks_about_partner(text: str, deployment: Deployment) -> bool:
-    """Return whether a text asks if another release can send data to the system. Log shipping is how people leave an ended one."""
+    """Return whether a text asks if a partner, another release, can send data to the system, as log shipping does in a migration."""
     names_partner = any(FIELDS[field].runs_on and FIELDS[field].like == RELEASE for field in deployment.values)
     return names_partner and is_general_question(text)
 
 
-def add_end_of_partner(reply: Reply, whole: Decision) -> Reply:
-    """Add to the reply to such a question that the other release has ended. `whole` is the decision with that release."""
-    ends = [problem.text for problem in whole.findings if problem.application and problem not in reply.decision.findings]
+def add_end_of_partner(reply: Reply, full_decision: Decision) -> Reply:
+    """Add to the reply to such a question that the other release has ended. `full_decision` is the decision with that release."""
+    ends = [problem.text for problem in full_decision.findings if problem.application and problem not in reply.decision.findings]
     if not ends:
         return reply
-    decision = reply.decision._replace(about=POINT, present_group=whole.group)
+    decision = reply.decision._replace(about=POINT, present_group=full_decision.group)
     return Reply(reply.judgement, decision, reply.frame._replace(notes=(*reply.frame.notes, ends[0])))
 
 

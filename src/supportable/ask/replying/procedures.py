@@ -64,25 +64,25 @@ def describe_unknown_names(asked: Asked) -> tuple[str, ...]:
 def procedure_asked(asked: Asked, *, recognised: bool) -> str | None:
     """Return the id of the document whose support procedure a question is about; `None` if it is about something else.
 
-    `recognised` says that the engine has an answer to the question, so that it takes more to show a procedure instead.
+    `recognised` says that the engine has an answer to the question. A procedure then needs stronger search hits to replace it.
     """
-    found, hits = asked.found, asked.found.hits
-    in_named_documents = [hit for hit in hits if hit.entry.document in found.documents]
-    named = [hit.entry.document for hit in in_named_documents if hit.rule.stance == PROCESS]
-    if len(named) > 1 and hits[0].entry.document == named[0] and not found.query.is_long_post:
-        return named[0]
+    search_result, hits = asked.found, asked.found.hits
+    in_named_documents = [hit for hit in hits if hit.entry.document in search_result.documents]
+    named_documents = [hit.entry.document for hit in in_named_documents if hit.rule.stance == PROCESS]
+    if len(named_documents) > 1 and hits[0].entry.document == named_documents[0] and not search_result.query.is_long_post:
+        return named_documents[0]
 
-    leading = [hit for hit in hits[:LEADING] if hit.rule.stance == PROCESS]
-    if not leading or not _mentions_support(asked, recognised=recognised):
+    procedure_hits = [hit for hit in hits[:LEADING] if hit.rule.stance == PROCESS]
+    if not procedure_hits or not _mentions_support(asked, recognised=recognised):
         return None
     # Whether an unknown product is supported is no question about a procedure.
     unknown = set(words_of(" ".join(find_unknown_names(asked))))
-    if unknown and unknown.issuperset(found.query.subject):
+    if unknown and unknown.issuperset(search_result.query.subject):
         return None
-    is_best_a_procedure = hits[0] in leading
-    if len(leading) < 2 and not (is_best_a_procedure and _is_one_hit_enough(found, recognised=recognised)):
+    is_best_a_procedure = hits[0] in procedure_hits
+    if len(procedure_hits) < 2 and not (is_best_a_procedure and _is_one_hit_enough(search_result, recognised=recognised)):
         return None
-    document = _choose_document(leading, found)
+    document = _choose_document(procedure_hits, search_result)
     return document if is_best_a_procedure or hits[0].entry.document == document else None
 
 
@@ -96,22 +96,22 @@ def _mentions_support(asked: Asked, *, recognised: bool) -> bool:
     return not cues.isdisjoint(words_of(asked.found.query.text))
 
 
-def _is_one_hit_enough(found: Found, *, recognised: bool) -> bool:
+def _is_one_hit_enough(search_result: Found, *, recognised: bool) -> bool:
     """Return whether the best hit alone shows that a text is about a procedure."""
     # Where the engine has an answer, or the text is a long story, one good match is usually too little.
-    if not recognised and not found.query.is_long_post:
+    if not recognised and not search_result.query.is_long_post:
         return True
-    has_clear_lead = len(found.hits) < 2 or found.hits[0].score > CLEAR_LEAD * found.hits[1].score
-    return has_clear_lead or point_asked(found.query.text) is not None
+    has_clear_lead = len(search_result.hits) < 2 or search_result.hits[0].score > CLEAR_LEAD * search_result.hits[1].score
+    return has_clear_lead or point_asked(search_result.query.text) is not None
 
 
-def _choose_document(leading: Sequence[Hit], found: Found) -> str:
+def _choose_document(procedure_hits: Sequence[Hit], search_result: Found) -> str:
     """Return the best document among the leading hits, preferring those of the vendor that is asked about."""
-    vendor = vendor_asked(found.query.text)
-    candidates = [hit for hit in leading if hit.rule.issuer == vendor] or leading
+    vendor = vendor_asked(search_result.query.text)
+    candidates = [hit for hit in procedure_hits if hit.rule.issuer == vendor] or procedure_hits
     scores = dict.fromkeys((hit.entry.document for hit in candidates), 0.0)
     earlier_hits: Counter[str] = Counter()
-    for hit in found.hits:
+    for hit in search_result.hits:
         document = hit.entry.document
         if document in scores:
             # Further hits count less and less, but several good matches still beat a single slightly better one.

@@ -48,7 +48,7 @@ class Reply(NamedTuple):
 
 def withhold_verdict(decision: Decision, failures: Sequence[Problem]) -> Decision:
     """Return what may be shown of a decision: how the words were read, and the `failures` that hold anyway."""
-    certain = {finding.status for finding in failures if finding.unless is None}
+    certain = {problem.status for problem in failures if problem.unless is None}
     return Decision(
         status=next((status for status in (NOT_SUPPORTED, LIMITED) if status in certain), OPEN),
         as_of=decision.as_of,

@@ -48,10 +48,10 @@ def leave_out_unread(parsed: Parsed, today: str) -> str:
         return ""
     for quotation in reversed(withholding):
         text = _cut(text, quotation)
-    text = ", ".join([text.strip(" ,;:"), *(own.words for own in parsed.repeated)])
+    text = ", ".join([text.strip(" ,;:"), *(condition.words for condition in parsed.repeated)])
     shorter = parse(text, today)
-    is_read = all(words.fields for words in shorter.deployment.words)
-    return text if is_read and _describe(shorter) == _describe(parsed) else ""
+    is_read = all(phrase.fields for phrase in shorter.deployment.words)
+    return text if is_read and _summarise_meaning(shorter) == _summarise_meaning(parsed) else ""
 
 
 def must_stay(words: str) -> bool:
@@ -82,6 +82,6 @@ def _cut(text: str, quotation: Quotation) -> str:
     return before.rstrip(" ,;:-") + after
 
 
-def _describe(parsed: Parsed) -> object:
+def _summarise_meaning(parsed: Parsed) -> object:
     """Return what must be the same in both questions: the day, and each system's facts and number of nodes."""
     return parsed.day, [(stated_facts(system.deployment), len(system.deployment.nodes)) for system in parsed.systems]

@@ -1,6 +1,6 @@
-"""Answers a question about an upgrade with the way between its two releases, and the status of the system afterwards.
+"""Answers a question about an upgrade with the upgrade path between its two releases, and the status of the system afterwards.
 
-"Can I upgrade RHEL 8 to 9?" gets "Yes. RHEL 8 to RHEL 9: in place. Afterwards: RHEL 9 is in support until 31 May 2032". The way comes
+"Can I upgrade RHEL 8 to 9?" gets "Yes. RHEL 8 to RHEL 9: in place. Afterwards: RHEL 9 is in support until 31 May 2032". The path comes
 from the packs' procedures, and may lead `through` other releases, which are its stops. A `node` here is the values of one machine.
 """
 
@@ -29,7 +29,7 @@ from supportable.upgrades.way import may_skip_too_much, view_after, way_between
 
 
 def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
-    """Return the reply to the question `text`. It is "supported" only if the new system is, and its vendor describes the way."""
+    """Return the reply to the question `text`. It is "supported" only if the new system is, and its vendor describes the path."""
     verdict = judge_question(asked.after, engine, {})
     decision = confirm_release(asked.after.deployment, engine) or verdict.decision
     if decision.newer:
@@ -58,7 +58,7 @@ def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
 
 
 def find_route(node: Known, change: Known) -> Route:
-    """Return the way of one node to a release."""
+    """Return the upgrade path of one node to a release."""
     way = way_between([node], change, any_source=True)
     stops, reached = [], node
     for hop in way.through:
@@ -69,7 +69,7 @@ def find_route(node: Known, change: Known) -> Route:
 
 
 def _find_route_of_cluster(asked: AskedUpgrade) -> tuple[str, Route] | None:
-    """Return the way of the product's usual cluster, or else of a named kind. Many packs have procedures only for clusters."""
+    """Return the upgrade path of the product's usual cluster, or else of a named kind. Many packs have procedures only for clusters."""
     cluster = view_of(parse(f"{asked.before.text} cluster"))
     kinds = {name_of(TOPOLOGY, topology): {**cluster, TOPOLOGY: topology} for topology in FIELDS[TOPOLOGY].values}
     for kind, node in {"": cluster, **kinds}.items():

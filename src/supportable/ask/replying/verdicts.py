@@ -6,8 +6,8 @@ Each system of the question is decided in the first of these ways that fits:
 2. the ordinary check, which tries the values that the question leaves out: "Is SQL Server 2022 supported on RHEL?";
 3. if that only asks for the operating system or cluster software (the "identity"), a decision on the product or release alone.
 
-The decisions on several systems are then combined. In a decision, `findings` are the problems, `fine` the passed checks, `involved`
-the vendors whose rules count, and `stack` the table of products.
+The decisions on several systems are then combined. In a decision, `involved` are the vendors whose rules count,
+and `stack` is the table of products.
 """
 
 from __future__ import annotations
@@ -111,29 +111,29 @@ def _list_systems(parsed: Parsed, given: Answers) -> list[System]:
     return [system._replace(deployment=with_answers(system.deployment, given)) for system in parsed.systems]
 
 
-def _ask_the_named_vendor(of_all: Decision, systems: Sequence[System], parsed: Parsed, engine: Engine) -> tuple[Decision, list[str]]:
+def _ask_the_named_vendor(overall: Decision, systems: Sequence[System], parsed: Parsed, engine: Engine) -> tuple[Decision, list[str]]:
     """Return the decision of the vendor that a question addresses, with a note, where that of all vendors would mislead."""
 
     def decide_for(vendor: str) -> Decision:
         return _decide_systems(systems, parsed, Engine(of_issuers(engine.packs, (vendor,)), engine.question))
 
-    has_shared_gap = of_all.status == NOT_COVERED and len(of_all.involved) > 1
-    if has_shared_gap and (vendor := _find_addressed_vendor(parsed.text, of_all.involved)):
+    has_shared_gap = overall.status == NOT_COVERED and len(overall.involved) > 1
+    if has_shared_gap and (vendor := _find_addressed_vendor(parsed.text, overall.involved)):
         # "Does Broadcom support a RHEL 9 cluster with physical RDMs on vSphere 9.0?" gets Broadcom's yes.
         # The gap may be another vendor's only. A failure by that vendor would already have counted.
-        of_vendor = decide_for(vendor)
-        if of_vendor.status in REFUSED or (of_vendor.status == SUPPORTED and _affirms_the_software(of_vendor)):
-            note = f"Not covered by the other vendors' documents: {describe_gaps(of_all)[0]}"
-            return of_vendor._replace(about=POINT, stack=()), [note]
-    others_accept = of_all.status in (SUPPORTED, OPEN) and not of_all.findings and bool(of_all.involved)
-    if others_accept and (vendor := _find_uninvolved_vendor(parsed.text, of_all, engine.packs)):
+        vendor_decision = decide_for(vendor)
+        if vendor_decision.status in REFUSED or (vendor_decision.status == SUPPORTED and _affirms_the_software(vendor_decision)):
+            note = f"Not covered by the other vendors' documents: {describe_gaps(overall)[0]}"
+            return vendor_decision._replace(about=POINT, stack=()), [note]
+    others_accept = overall.status in (SUPPORTED, OPEN) and not overall.findings and bool(overall.involved)
+    if others_accept and (vendor := _find_uninvolved_vendor(parsed.text, overall, engine.packs)):
         # The other vendors' yes must not pass for that of the vendor who was asked.
-        of_vendor = decide_for(vendor)
-        if of_vendor.status == NOT_COVERED:
-            others = joined([issuer_name(issuer) for issuer in of_all.involved])
+        vendor_decision = decide_for(vendor)
+        if vendor_decision.status == NOT_COVERED:
+            others = joined([issuer_name(issuer) for issuer in overall.involved])
             note = f"No rule of {issuer_name(vendor)} is known to apply. Ask without naming a vendor to get the answer of {others}."
-            return of_vendor._replace(about=POINT, stack=(), questions=(), assumed=(), words=of_all.words), [note]
-    return of_all, []
+            return vendor_decision._replace(about=POINT, stack=(), questions=(), assumed=(), words=overall.words), [note]
+    return overall, []
 
 
 def _find_uninvolved_vendor(text: str, decision: Decision, packs: Sequence[Compiled]) -> str | None:
@@ -144,20 +144,20 @@ def _find_uninvolved_vendor(text: str, decision: Decision, packs: Sequence[Compi
 
 def _affirms_the_software(decision: Decision) -> bool:
     """Return whether one vendor's yes covers the application and cluster software, apart from what the system's vendor makes."""
-    of_system = {row.vendor for row in decision.stack if row.layer is Layer.OPERATING_SYSTEM}
+    os_vendors = {row.vendor for row in decision.stack if row.layer is Layer.OPERATING_SYSTEM}
     essential = [row for row in decision.stack if row.layer.is_essential]
     unchecked = [row for row in essential if row.status is RowStatus.NOT_CHECKED]
-    return all(row.layer is not Layer.APPLICATION and row.vendor in of_system for row in unchecked)
+    return all(row.layer is not Layer.APPLICATION and row.vendor in os_vendors for row in unchecked)
 
 
 def unreleased_systems(parsed: Parsed, packs: Sequence[Compiled], question: PolicyQuery) -> set[str]:
     """Return the operating systems to try that did not exist on the date, if a condition may have been inferred from one."""
     engine = Engine(packs, question)
-    not_out: set[str] = set()
+    unreleased: set[str] = set()
     for system in (system for system in parsed.systems if system.conditions):
         for family in system.candidates.get(SYSTEM, ()):
-            not_out.update(engine.unreleased(system.deployment, SYSTEM, family))
-    return not_out
+            unreleased.update(engine.unreleased(system.deployment, SYSTEM, family))
+    return unreleased
 
 
 def _find_addressed_vendor(text: str, vendors: Iterable[str]) -> str | None:
@@ -173,16 +173,16 @@ def _decide_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -
     statuses = {decision.status for decision in by_label.values()}
     # A verdict that all listed systems get is one on all of them. Otherwise it depends on which one is meant.
     has_one_verdict = len(statuses) == 1 and statuses.isdisjoint((OPEN, NOT_COVERED))
-    whole = all_of(by_label) if has_one_verdict else one_of(by_label)
+    combined = all_of(by_label) if has_one_verdict else one_of(by_label)
     # In "on RHEL or SLES", each system has one family of operating systems to try. Its newest release stands for it.
     families_by_system = [system.candidates.get(SYSTEM, ()) for system in systems]
     newest = [families[0][-1] for families in families_by_system if len(families) == 1]
-    return name_families(whole, list(dict.fromkeys(newest)))
+    return name_families(combined, list(dict.fromkeys(newest)))
 
 
 def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
-    if of_program := decide_lone_program(system.deployment, engine):
-        return of_program
+    if program_decision := decide_lone_program(system.deployment, engine):
+        return program_decision
     if looked_up := _look_up(system, parsed, engine):
         return looked_up
     decision = engine.decide_as_meant(system.deployment, system.candidates)
@@ -201,14 +201,14 @@ def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
     return decision._replace(assumed=(*system.conditions, *decision.assumed), point=None)
 
 
-def _decide_without_platform(unanswered: Decision, system: System, parsed: Parsed, engine: Engine) -> Decision:
+def _decide_without_platform(initial: Decision, system: System, parsed: Parsed, engine: Engine) -> Decision:
     """Decide on the product alone, or on its life cycle: "Is ESXi 8 supported?". If neither works, the decision stays open."""
-    if system.alone is not None and (of_product := product_alone(system, unanswered, engine)):
+    if system.alone is not None and (product_decision := product_alone(system, initial, engine)):
         release_conditions = assume_current_release(system.deployment, engine.question.as_of)
-        return of_product._replace(assumed=(*release_conditions, *of_product.assumed))
+        return product_decision._replace(assumed=(*release_conditions, *product_decision.assumed))
     if "?" in parsed.text or opens_a_question(parsed.text):
-        return confirm_release(system.deployment, engine) or unanswered
-    return unanswered
+        return confirm_release(system.deployment, engine) or initial
+    return initial
 
 
 def _waits_for_size(decision: Decision) -> bool:
@@ -219,11 +219,11 @@ def _waits_for_size(decision: Decision) -> bool:
 def _look_up(system: System, parsed: Parsed, engine: Engine) -> Decision | None:
     """Return the decision on the single point that the words ask for, if there is one."""
     if WHICH in parsed.cues:
-        named = statements_in(parsed.text).families.get(SYSTEM, ())
-        if found := compatible_releases(system.deployment, engine.packs, as_of=engine.question.as_of, systems=named):
-            return found
-    if asks_for_end(parsed, engine) and (found := decide_life_cycle(system.deployment, parsed.typed, engine)):
-        return found
+        os_families = statements_in(parsed.text).families.get(SYSTEM, ())
+        if decision := compatible_releases(system.deployment, engine.packs, as_of=engine.question.as_of, systems=os_families):
+            return decision
+    if asks_for_end(parsed, engine) and (decision := decide_life_cycle(system.deployment, parsed.typed, engine)):
+        return decision
     return most_nodes(system, engine) if MOST_NODES in parsed.cues else None
 
 
@@ -238,8 +238,8 @@ def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
         return decision  # The notes on the upgrade say that.
     if decision.doubts or field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *IDENTITY_FIELDS):
         return decision
-    # Rules wait only once a release is known, so if none waits for the system as stated, suppose the last two releases of its
-    # operating system. The newest comes last: products often do not run on it yet.
+    # A rule asks for a fact only once the release is known. So if none does for the system as stated, try the last two releases
+    # of its operating system. The newest comes last: products often do not run on it yet.
     families = system.candidates.get(SYSTEM, ())
     releases = families[0][-2:] if families else ()
     on_releases = (supposing(system.deployment, {SYSTEM: release}, source=TRIED) for release in releases)

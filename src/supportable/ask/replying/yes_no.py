@@ -4,7 +4,7 @@ A reply goes in, and comes out with that first word, but only where a rule decid
 is not supported by Microsoft: ...". A question about a need has been judged as its opposite, the system that lacks the thing. So
 "is fencing required on sles 15 sp7" gets "Yes. Without it, the system is not supported by SUSE".
 
-In a decision, `findings` are the problems, and `stack` is the table with a row for each product.
+A decision's `stack` is the table with a row for each product.
 """
 
 from __future__ import annotations
@@ -61,7 +61,7 @@ _OPPOSITES = {"without": Opposite.WITHOUT, "different": Opposite.DIFFERENT}
 _START = r"(?:^|[,;:-] )"
 _IS = rf"{_START}(?:is|are) .*\b"
 _DOES = rf"{_START}(?:do|does|will|would) .*\b"
-_FINE = r"(?:supported|allowed|permitted|possible|ok|okay|fine|compatible|certified|in support)"
+_WORDS_FOR_ALLOWED = r"(?:supported|allowed|permitted|possible|ok|okay|fine|compatible|certified|in support)"
 _FORMS = (
     # "is fencing optional on rhel 9"
     (Asks.OPTIONAL, re.compile(rf"{_IS}optional\b")),
@@ -73,7 +73,7 @@ _FORMS = (
     # "can i use gfs2 without fencing", but not "can you help"
     (Asks.ALLOWED, re.compile(rf"{_START}(?:can|could|may) (?!you\b)")),
     # "is esxi 8 supported", "esxi 8 supported?"
-    (Asks.ALLOWED, re.compile(rf"{_START}(?:is|are|am) .*\b{_FINE}\b|\b{_FINE} ?\?$")),
+    (Asks.ALLOWED, re.compile(rf"{_START}(?:is|are|am) .*\b{_WORDS_FOR_ALLOWED}\b|\b{_WORDS_FOR_ALLOWED} ?\?$")),
     # "does exchange 2019 support windows server 2025"
     (Asks.ALLOWED, re.compile(rf"{_DOES}(?:support|supported|allow|run|work)\b")),
 )
@@ -116,21 +116,21 @@ def find_what_is_asked(text: str) -> Asks | None:
 def add_yes_or_no(verdict: Reply, asked: Asked) -> Reply:
     """Return a verdict that begins with its direct answer, if the question takes one."""
     judgement, decision, frame = verdict
-    direct = _decide_directly(verdict, asked)
+    direct_answer = _decide_directly(verdict, asked)
 
     # "No, that is not supported by Microsoft": the no and the status make one sentence.
-    is_plain_no = direct == DirectAnswer(is_yes=False)
+    is_plain_no = direct_answer == DirectAnswer(is_yes=False)
     begins_with_status = decision.point is None and not frame.opening and not frame.headline
     if is_plain_no and decision.status == NOT_SUPPORTED and begins_with_status:
         return Reply(judgement, decision, frame._replace(opening=PLAIN_NO, runs_on=True))
 
-    frame = frame._replace(opening=write_opening(direct, frame.opening))
-    if direct.problems:
+    frame = frame._replace(opening=write_opening(direct_answer, frame.opening))
+    if direct_answer.problems:
         # "is fencing required on sles 15 sp7": the system without fencing is hypothetical, so it
         # has no rows, and nothing more needs to be known about it.
         decision = decision._replace(about=POINT, stack=(), questions=(), assumed=())
         frame = frame._replace(
-            headline=describe_requirement(direct), notes=(*frame.notes, describe_checked_system(direct)), asked_about=None
+            headline=describe_requirement(direct_answer), notes=(*frame.notes, describe_checked_system(direct_answer)), asked_about=None
         )
     return Reply(judgement, decision, frame)
 
@@ -160,18 +160,18 @@ def _decide_directly(verdict: Reply, asked: Asked) -> DirectAnswer:
 
 def _find_need(text: str) -> Need | None:
     """Return the one statement in which an idiom such as "do I need" was read as its opposite."""
-    read = statements_in(text)
+    reading = statements_in(text)
     needs = []
-    for place, token in enumerate(read.text.tokens):
+    for index, token in enumerate(reading.text.tokens):
         if token.text not in _OPPOSITES:
             continue
         # "can i use gfs2 without fencing": the user typed the word, so it replaces no idiom.
-        if read.written(place, place + 1).casefold() == token.text:
+        if reading.written(index, index + 1).casefold() == token.text:
             continue
-        around = [said for said in read.found if said.first <= place < said.last]
+        around = [candidate for candidate in reading.found if candidate.first <= index < candidate.last]
         # "do i need shared storage for sql 2022 always on": the idiom may be in no statement.
-        statement = around[0] if around else Statement(place, place + 1, {})
-        words = read.written(statement.first, statement.last)
+        statement = around[0] if around else Statement(index, index + 1, {})
+        words = reading.written(statement.first, statement.last)
         fields = frozenset(statement.fields).union(*statement.differ)
         needs.append(Need(_OPPOSITES[token.text], words, fields))
     return needs[0] if len(needs) == 1 else None
@@ -211,7 +211,7 @@ def _list_refusals(problems: Sequence[Problem]) -> list[Problem]:
 
 def _is_about(problem: Problem, need: Need) -> bool:
     shares_field = not need.fields.isdisjoint(problem.fields)
-    return shares_field or any(place.words == need.words for place in problem.where)
+    return shares_field or any(index.words == need.words for index in problem.where)
 
 
 def _is_confirmed(verdict: Reply) -> bool:
@@ -231,14 +231,14 @@ def _is_confirmed(verdict: Reply) -> bool:
     # A yes would also cover the words that were understood, but that no rule reads.
     not_judged = decision.details.not_judged
     unread = {field for field in not_judged if not field.startswith(OF_THE_SYSTEM)}
-    if any(words.fields and unread.issuperset(words.fields) for words in decision.words.understood):
+    if any(phrase.fields and unread.issuperset(phrase.fields) for phrase in decision.words.understood):
         return False
     # "is sql 2022 supported on nutanix ahv": SQL Server is, but the platform was not checked.
     return all(row.status is not RowStatus.NOT_CHECKED for row in decision.stack)
 
 
 def _is_judged(need: Need, verdict: Reply) -> bool:
-    """Return whether a rule that may apply reads the thing. The documents' silence is no "no"."""
+    """Return whether a rule that may apply reads the thing. If no document mentions it, that does not make it optional."""
     context = context_of(verdict.judgement)
     for rule, fields in reads_of(context, apply_defaults(context).judged):
         may_apply = rule.code in (CODE_TRUE, CODE_UNKNOWN)

@@ -23,8 +23,8 @@ from supportable.facts.vocabulary import table
 from supportable.policy.tables.choices import choices_of
 from supportable.policy.tables.procedures import numbered_releases
 
-_OF_EVERY_CLUSTER = ("cluster.storage", "cluster.sites")
-_OF_SOME_CLUSTERS = ("workload.topology", "cluster.witness.kind", "cluster.fence_agent", "cluster.configuration_store")
+_FIELDS_OF_EVERY_CLUSTER = ("cluster.storage", "cluster.sites")
+_FIELDS_OF_SOME_CLUSTERS = ("workload.topology", "cluster.witness.kind", "cluster.fence_agent", "cluster.configuration_store")
 """Each is offered where the packs have choices of it for this kind of cluster."""
 
 
@@ -44,7 +44,7 @@ def system_to_start_from(words: str) -> System:
 
 
 def _without_guesses(deployment: Deployment) -> Deployment:
-    """Remove what a question would take for granted. Only the products stay, which a file needs to ask anything."""
+    """Remove what a question would take for granted. Inferred products stay, because the file's questions depend on them."""
     inferred = [phrase for phrase in deployment.words if phrase.implied]
     guesses = [phrase for phrase in inferred if dict(phrase.fields).keys().isdisjoint(ALWAYS_WRITTEN)]
     guessed = {name for phrase in guesses for name, _ in phrase.fields}
@@ -58,14 +58,14 @@ def stated_first(deployment: Deployment, examples: Mapping[str, Value]) -> Itera
         return
     known = {**examples, **deployment.node_views()[0]}
     fields = []
-    for field in _OF_SOME_CLUSTERS:
+    for field in _FIELDS_OF_SOME_CLUSTERS:
         if any(fits(entry.when, known) for entry in choices_of(field)):
             fields.append(field)
     if FIELDS["workload.release"].family(str(known.get("workload.product"))):
         fields.append("workload.release")
     if are_hosts(deployment):
         fields.append("nodes.hypervisor_version")
-    for field in (*fields, *_OF_EVERY_CLUSTER):
+    for field in (*fields, *_FIELDS_OF_EVERY_CLUSTER):
         yield OpenQuestion(FIELDS[field].question, (field,), "")
 
 

@@ -73,27 +73,27 @@ def start_file(
 
     An inferred fact that is one of the answer's `conditions` is written as assumed, so that a check of the file names it too.
     """
-    filled = _place_loose_facts(deployment)
-    whole = filled.deployment
-    assumed = _find_assumed_facts(whole, conditions)
-    doubts = [record for record in list_unsettled(whole) if record.might]
+    filled = _assign_facts_to_nodes(deployment)
+    with_derived = filled.deployment
+    assumed = _find_assumed_facts(with_derived, conditions)
+    doubts = [record for record in list_unsettled(with_derived) if record.might]
     doubts_about_system = [record for record in doubts if record.item is None]
     half_read = [field for record in doubts_about_system for field in record.fields]
     # Assumed and half-read facts have sections of their own.
-    stated = _without_derived_facts(whole).without([*assumed, *half_read])
+    stated = _without_derived_facts(with_derived).without([*assumed, *half_read])
     nodes = _choose_nodes(stated, partial=partial)
     prompts = _make_prompts(questions, examples or {}, known={**stated.values, **nodes[0].values})
 
     lines = [HEAD.format(file=file).rstrip(), f"deployment: {write_text(stated.name)}"]
     lines += _write_comments(filled, assumed)
-    groups = _build_groups(stated, whole, prompts)
+    groups = _build_groups(stated, with_derived, prompts)
     is_short = not partial and all(node.values == nodes[0].values for node in nodes)
     lines += _write_short_form(groups, nodes, prompts) if is_short else write_tree(groups, indent=0)
     lines += _write_programs(stated)
     lines += _write_topics(stated)
     lines += _write_components(stated)
     lines += _write_assumed(assumed)
-    lines += _write_unclear(doubts, whole)
+    lines += _write_unclear(doubts, with_derived)
     if stated.accepted:
         lines.append(f"{ACCEPT_UNCHECKED}: [{', '.join(stated.accepted)}]")
     if not is_short:
@@ -139,22 +139,22 @@ def _make_prompts(questions: Sequence[OpenQuestion], examples: Mapping[str, Valu
 
 def _write_comments(filled: FilledNodes, assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
     """Yield comments on the words that the file omits, on inferred facts, and on the assumptions about nodes."""
-    for words in filled.deployment.words:
-        is_unrecognised = not words.fields and not words.text
-        if is_unrecognised and words.source.file == USER_INPUT and not is_saved_as_unknown(words):
-            yield f"# `{printable(words.words)}` was not recognised: a check of this file ignores it."
-    for words in filled.deployment.words:
-        if words.implied and not words.warning and assumed.keys().isdisjoint(dict(words.fields)):
-            yield f"# Inferred from the question ({words.words}): {words.text}."
+    for phrase in filled.deployment.words:
+        is_unrecognised = not phrase.fields and not phrase.text
+        if is_unrecognised and phrase.source.file == USER_INPUT and not is_saved_as_unknown(phrase):
+            yield f"# `{printable(phrase.words)}` was not recognised: a check of this file ignores it."
+    for phrase in filled.deployment.words:
+        if phrase.implied and not phrase.warning and assumed.keys().isdisjoint(dict(phrase.fields)):
+            yield f"# Inferred from the question ({phrase.words}): {phrase.text}."
     for assumption in filled.assumed:
         yield f"# Assumed: {printable(assumption.text)}."
 
 
-def _build_groups(stated: Deployment, whole: Deployment, prompts: Prompts) -> Tree:
-    """Return the sections such as `workload` and `cluster`. `whole` also has the derived facts, which can show that one is `none`."""
+def _build_groups(stated: Deployment, with_derived: Deployment, prompts: Prompts) -> Tree:
+    """Return the sections such as `workload` and `cluster`. The derived facts can show that one is `none`."""
     groups: Tree = {}
     for group in dict.fromkeys(name.partition(".")[0] for name, field in FIELDS.items() if field.listing is None):
-        if all(whole.values.get(field) is ABSENT for field in FIELDS if field.startswith(f"{group}.")):
+        if all(with_derived.values.get(field) is ABSENT for field in FIELDS if field.startswith(f"{group}.")):
             groups[group] = Leaf("none")
         elif tree := build_tree(group, stated.values, prompts):
             groups[group] = tree
@@ -231,7 +231,7 @@ def _is_known(program: Program) -> bool:
 def _write_unclear(doubts: Sequence[Unsettled], deployment: Deployment) -> Iterator[str]:
     """Yield the section `unclear`: the words that were half read, then those that were not read."""
     items = [line for record in doubts for line in _write_doubt(record, deployment)]
-    unknown = [words.words for words in deployment.words if is_saved_as_unknown(words)]
+    unknown = [phrase.words for phrase in deployment.words if is_saved_as_unknown(phrase)]
     items += _write_unread(unknown, deployment)
     if items:
         yield add_comment(f"{UNCLEAR}:", "not fully understood; state it elsewhere in this file, and delete it here")
@@ -257,7 +257,7 @@ def _write_nodes(nodes: Sequence[Item], prompts: Prompts, *, is_complete: bool, 
         yield from write_tree(tree, indent=4)
 
 
-def _place_loose_facts(deployment: Deployment) -> FilledNodes:
+def _assign_facts_to_nodes(deployment: Deployment) -> FilledNodes:
     """Give the nodes the facts of files that name no machine, as the answer does. A deployment file has no other place for them."""
     return fill_missing_nodes(deployment) if deployment.unattributed else FilledNodes(deployment)
 
@@ -268,21 +268,21 @@ def _find_assumed_facts(deployment: Deployment, conditions: Sequence[Assumption]
     conditional = {field for condition in in_headline for field in condition.fields}
     values = deployment.node_views()[0]
     assumed = {}
-    for words in deployment.words:
-        if not words.implied:
+    for phrase in deployment.words:
+        if not phrase.implied:
             continue
-        for field, value in words.fields:
-            is_assumption = field in conditional or words.warning
+        for field, value in phrase.fields:
+            is_assumption = field in conditional or phrase.warning
             if is_assumption and values.get(field) == value:
                 assumed[field] = value
     return assumed
 
 
-def is_saved_as_unknown(words: Interpretation) -> bool:
+def is_saved_as_unknown(phrase: Interpretation) -> bool:
     """Return whether these are unrecognised words of a question, which a file keeps under `unclear`."""
-    if words.fields or words.text or words.disputed:
+    if phrase.fields or phrase.text or phrase.disputed:
         return False
-    return not words.field or words.source.kind is SourceKind.UNCLEAR_WORDS
+    return not phrase.field or phrase.source.kind is SourceKind.UNCLEAR_WORDS
 
 
 def _write_unread(unknown: Sequence[str], deployment: Deployment) -> Iterator[str]:
@@ -301,11 +301,11 @@ def _write_doubt(record: Unsettled, deployment: Deployment) -> Iterator[str]:
             yield f"    {key}: {{{', '.join(pairs)}}}"
 
 
-def _write_component(found: Found) -> str:
+def _write_component(identified: Found) -> str:
     """Return an item of `third_party`: its name alone where that says everything."""
-    if named(found.item) == found:
-        return write_text(found.item)
-    parts = {"kind": found.kind.noun, "product": found.component.product, "maker": found.component.maker}
+    if named(identified.item) == identified:
+        return write_text(identified.item)
+    parts = {"kind": identified.kind.noun, "product": identified.component.product, "maker": identified.component.maker}
     return "{" + ", ".join(f"{key}: {write_text(text)}" for key, text in parts.items() if text) + "}"
 
 
@@ -337,7 +337,7 @@ def _without_derived_facts(deployment: Deployment) -> Deployment:
 def questions_for_file(judgement: Judgement) -> list[OpenQuestion]:
     """Return the questions for the file, one per field, starting with those that identify the system."""
     assert judgement.answer is not None, "the judgement must have an answer"
-    deployment = _place_loose_facts(judgement.deployment).deployment
+    deployment = _assign_facts_to_nodes(judgement.deployment).deployment
     first = [OpenQuestion(identity.question, (identity.field,), "") for identity in lacking_identity(deployment)]
     return [*first, *fields_left(judgement.answer, judgement)]
 

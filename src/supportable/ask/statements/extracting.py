@@ -47,7 +47,7 @@ _THIRD_PARTY_REPLICATION = (_THIRD_PARTY, "third-party-api")
 
 
 class Statements(NamedTuple):
-    """The statements that were `found` in the `words` of a question, and what became of its other tokens."""
+    """The statements in a question, and what became of its other tokens. It has the question both as a string and as tokens."""
 
     words: str
     text: Text
@@ -64,21 +64,21 @@ class Statements(NamedTuple):
     unread: tuple[Span, ...]
     """The character offsets of the words that are not names."""
     explained: frozenset[int]
-    """The tokens that were given a meaning. Small talk is `accounted`, but not `explained`."""
+    """The tokens that were given a meaning. Small talk counts as recognised, but is not among them."""
     form: Form
     about: Fields
     """What was known of the system beforehand."""
     rejected: tuple[Statement, ...] = ()
-    """The alternatives that were not chosen. They are not among those `found`."""
+    """The alternatives that were not chosen. They are not among the statements."""
 
     def written(self, first: int, last: int) -> str:
         """Return some tokens as they are written."""
         return self.words[slice(*self.text.offsets(first, last))]
 
 
-def statements_in(typed: str, about: Fields | None = None) -> Statements:
-    """Return the statements in a question, in word order. A product's aliases give way to its usual name if phrases then read more."""
-    best = _read_in_passes(typed, about or {})
+def statements_in(typed: str, known_facts: Fields | None = None) -> Statements:
+    """Return the statements in a question, in word order. A product's alias is replaced with its usual name if more is then understood."""
+    best = _read_in_passes(typed, known_facts or {})
     for usual in aliases_in(best.text):
         # An earlier round may have changed the text.
         remaining = aliases_in(best.text).get(usual, ())
@@ -107,16 +107,16 @@ def _positions_of(statements: Iterable[Statement]) -> set[int]:
     return places_in(statement.span for statement in statements)
 
 
-def _positions_taken(chosen: Iterable[tuple[Phrase, Match]]) -> set[int]:
-    return {position for _, match in chosen for position in match.taken}
+def _positions_taken(phrase_matches: Iterable[tuple[Phrase, Match]]) -> set[int]:
+    return {position for _, match in phrase_matches for position in match.taken}
 
 
-def _has_own_meaning(alias: Name, read: Statements) -> bool:
-    """Return whether a phrase reads more in an alias than its product, doubts it, or says that all of it is no product here."""
-    if any(first < alias.last and alias.first < last for first, last in (*read.doubtful, *read.skipped)):
+def _has_own_meaning(alias: Name, reading: Statements) -> bool:
+    """Return whether an alias must stay, because here it gives further facts, is in doubt, or does not mean the product."""
+    if any(first < alias.last and alias.first < last for first, last in (*reading.doubtful, *reading.skipped)):
         return True
     product = {**alias.implied, **alias.meanings[0]}
-    for statement in _overlapping(read.found, alias.first, alias.last):
+    for statement in _overlapping(reading.found, alias.first, alias.last):
         if statement.component or statement.denied or statement.differ:
             return True
         if statement.phrase is None and topics_in(statement.fields):
@@ -135,34 +135,34 @@ def _is_read_better(one: Statements, other: Statements) -> bool:
     return min(gains) >= 0 and max(gains) > 0
 
 
-def _score_reading(read: Statements) -> tuple[int, int, int]:
+def _score_reading(reading: Statements) -> tuple[int, int, int]:
     """Return the numbers of fields, conflicts and words left over, signed so that more is better."""
-    kinds = [kind for statement in read.found for kind in (statement.fields, *statement.differ)]
+    kinds = [kind for statement in reading.found for kind in (statement.fields, *statement.differ)]
     facts = {fact for kind in kinds for fact in kind.items()}
     fields = {field for field, _ in facts}
-    conflicts = len(facts) - len(fields) + len(find_foreign_topologies(read.found, read.text))
-    return len(fields), -conflicts, -len(_unrecognised_positions(read))
+    conflicts = len(facts) - len(fields) + len(find_foreign_topologies(reading.found, reading.text))
+    return len(fields), -conflicts, -len(_unrecognised_positions(reading))
 
 
-def find_foreign_topologies(found: Sequence[Statement], text: Text) -> list[Span]:
+def find_foreign_topologies(statements: Sequence[Statement], tokenised: Text) -> list[Span]:
     """Return the spans of the kinds of cluster that belong to another product than those named."""
-    products = {statement.fields[PRODUCT] for statement in found if PRODUCT in statement.fields}
+    products = {statement.fields[PRODUCT] for statement in statements if PRODUCT in statement.fields}
     foreign = []
-    for statement in found:
+    for statement in statements:
         if products and TOPOLOGY in statement.fields:
-            alone = Context(text, [{TOPOLOGY: statement.fields[TOPOLOGY]}], clustered=True)
+            alone = Context(tokenised, [{TOPOLOGY: statement.fields[TOPOLOGY]}], clustered=True)
             if alone.variants[0][PRODUCT] not in (ABSENT, *products):
                 foreign.append((statement.first, statement.last))
     return foreign
 
 
-def _unrecognised_positions(read: Statements) -> set[int]:
+def _unrecognised_positions(reading: Statements) -> set[int]:
     """Return the tokens that are neither recognised nor plain words."""
     left = set()
-    for position, token in enumerate(read.text.tokens):
-        if position in read.accounted or is_plain(token.text):
+    for position, token in enumerate(reading.text.tokens):
+        if position in reading.accounted or is_plain(token.text):
             continue
-        if any(start < token.end <= end for start, end in read.unread):
+        if any(start < token.end <= end for start, end in reading.unread):
             left.add(position)
     return left
 
@@ -179,95 +179,99 @@ class _Prepared(NamedTuple):
     """The character offsets of the idioms and makers. No name is read there."""
 
 
-def _prepare(typed: str, about: Fields) -> _Prepared:
+def _prepare(typed: str, known_facts: Fields) -> _Prepared:
     """Complete the names of releases, replace idioms with plain words, and set the bare names of makers aside."""
-    text = text_of(typed)
-    phrases = phrases_for("phrases", text.stems)
-    typed_stems = text.stems
-    words = with_family_names(typed, text, phrases)
+    tokenised = text_of(typed)
+    phrases = phrases_for("phrases", tokenised.stems)
+    typed_stems = tokenised.stems
+    words = with_family_names(typed, tokenised, phrases)
     if words != typed:
-        text = text_of(words)
-    text, replaced = with_plain_words(words, text, phrases)
-    if not text.stems <= typed_stems:
-        phrases = phrases_for("phrases", text.stems)
-    if makers := find_bare_makers(words, text, about):
+        tokenised = text_of(words)
+    tokenised, replaced = with_plain_words(words, tokenised, phrases)
+    if not tokenised.stems <= typed_stems:
+        phrases = phrases_for("phrases", tokenised.stems)
+    if makers := find_bare_makers(words, tokenised, known_facts):
         # No phrase may take them for the cluster software.
-        replaced += text.list_offsets(_positions_of(makers))
-        text = Text(text.tokens, mentions_in(blanked(words, replaced)))
-    stating = [phrase for phrase in phrases if not _only_rewrites(phrase)]
-    return _Prepared(words, text, stating, makers, replaced)
+        replaced += tokenised.list_offsets(_positions_of(makers))
+        tokenised = Text(tokenised.tokens, mentions_in(blanked(words, replaced)))
+    fact_phrases = [phrase for phrase in phrases if not _only_rewrites(phrase)]
+    return _Prepared(words, tokenised, fact_phrases, makers, replaced)
 
 
 def _only_rewrites(phrase: Phrase) -> bool:
     return bool(phrase.reads_as or phrase.release_of)
 
 
-def _read_in_passes(typed: str, about: Fields) -> Statements:
+def _read_in_passes(typed: str, known_facts: Fields) -> Statements:
     """Read a text in passes. The tokens that one pass takes are `hidden` from the later ones."""
-    words, text, phrases, makers, replaced = _prepare(typed, about)
-    chosen, cues, context = choose_phrases(text, phrases, about)
-    form = form_of(words, text, is_system_known=bool(about))
+    words, tokenised, phrases, makers, replaced = _prepare(typed, known_facts)
+    phrase_matches, cues, context = choose_phrases(tokenised, phrases, known_facts)
+    form = form_of(words, tokenised, is_system_known=bool(known_facts))
 
     # 1. Clauses about something else.
-    skipped = [_clause_from(text, first) for first, _ in cues.get(SKIPS_CLAUSE, ())]
+    skipped = [_clause_from(tokenised, first) for first, _ in cues.get(SKIPS_CLAUSE, ())]
     hidden = places_in(skipped)
 
     # 2. Topics, by their ids or as an answer prints them.
-    topics = _drop_hidden([*find_topics(words, text, form, chosen), *find_printed_facts(words, text, chosen)], hidden)
+    topics = _drop_hidden(
+        [*find_topics(words, tokenised, form, phrase_matches), *find_printed_facts(words, tokenised, phrase_matches)], hidden
+    )
     cues = _cues_outside(cues, _positions_of(topics))
     hidden |= _positions_of(topics)
 
     # 3. Third parties and their products: "Veeam".
-    software = [statement for statement in find_products(words, text, form, chosen) if not _overlapping(makers, *statement.span)]
+    software = [
+        statement for statement in find_products(words, tokenised, form, phrase_matches) if not _overlapping(makers, *statement.span)
+    ]
     products = _drop_hidden([*makers, *software], hidden)
     hidden |= _positions_of(products)
 
     # 4. The packs' phrases: "no fencing".
-    chosen = [(phrase, match) for phrase, match in chosen if hidden.isdisjoint(match.taken)]
-    phrased = [statement_of(phrase, match) for phrase, match in chosen if not phrase.unknown]
-    hidden |= _positions_taken(chosen)
-    cues = turn_final_denials(words, text, cues, hidden)
+    phrase_matches = [(phrase, match) for phrase, match in phrase_matches if hidden.isdisjoint(match.taken)]
+    phrase_statements = [statement_of(phrase, match) for phrase, match in phrase_matches if not phrase.unknown]
+    hidden |= _positions_taken(phrase_matches)
+    cues = turn_final_denials(words, tokenised, cues, hidden)
 
     # 5. Values after a label: "replication mode asynchronous", or a reply to one of our questions, "label: value".
-    replies = list(replies_in(words, text))
-    labelled = list(labelled_values(words, text, hidden))
+    replies = list(replies_in(words, tokenised))
+    labelled = list(labelled_values(words, tokenised, hidden))
     labelled += [Statement(reply.first, reply.value, reply.fields) for reply in replies if reply.fields]
     hidden |= _positions_of(labelled)
 
     # 6. Names of products and releases: "RHEL 9".
     for cue in (OR_LATER, OR_EARLIER, DENIES_NEXT):
         hidden |= places_in(cues.get(cue, ()))
-    statements = [*topics, *products, *labelled, *phrased]
-    remaining = read_remaining_names(words, text, form, hidden=[*replaced, *text.list_offsets(hidden)], earlier=statements)
+    statements = [*topics, *products, *labelled, *phrase_statements]
+    remaining = read_remaining_names(words, tokenised, form, hidden=[*replaced, *tokenised.list_offsets(hidden)], earlier=statements)
     statements += remaining.statements
 
     statements.sort(key=lambda statement: statement.first)
-    statements, without_opposite = apply_denials(statements, cues, text)
+    statements, without_opposite = apply_denials(statements, cues, tokenised)
     statements = _keep_replication(statements)
-    statements = doubt_bare_roles(statements, remaining.names, words, text, cues=cues, about=about)
+    statements = doubt_bare_roles(statements, remaining.names, words, tokenised, cues=cues, known_facts=known_facts)
 
-    unknown = [(match.taken[0], match.taken[-1] + 1) for phrase, match in chosen if phrase.unknown]
+    unknown = [(match.taken[0], match.taken[-1] + 1) for phrase, match in phrase_matches if phrase.unknown]
     doubtful = [*unknown, *remaining.ambiguous, *without_opposite, *remaining.of_other_machines]
     doubtful += [(reply.first, reply.last) for reply in replies if _is_unread(reply, statements, remaining.names, hidden)]
     # A negation that applies to nothing recognised is itself unrecognised.
-    loose_denials = places_in(cues.get(DENIES_NEXT, ())) - _positions_taken(chosen)
-    explained = _positions_explained(statements, chosen, context)
+    loose_denials = places_in(cues.get(DENIES_NEXT, ())) - _positions_taken(phrase_matches)
+    explained = _positions_explained(statements, phrase_matches, context)
     # A cue that neither denies nor doubts counts as recognised by itself.
     harmless_cues = cues.keys() - {DENIES_NEXT, DENIES_PREVIOUS, *DOUBTS}
     harmless = places_in(span for cue in harmless_cues for span in cues[cue])
     return Statements(
         words=words,
-        text=text,
+        text=tokenised,
         found=tuple(statements),
         families=remaining.families,
         cues=cues,
         accounted=frozenset((hidden - loose_denials) | explained | harmless),
         doubtful=tuple(doubtful),
         skipped=tuple(dict.fromkeys(skipped)),
-        unread=(*remaining.unread, *text.list_offsets(loose_denials)),
+        unread=(*remaining.unread, *tokenised.list_offsets(loose_denials)),
         explained=frozenset(explained),
         form=form,
-        about=about,
+        about=known_facts,
     )
 
 
@@ -276,12 +280,12 @@ def _drop_hidden(statements: Iterable[Statement], hidden: set[int]) -> list[Stat
     return [statement for statement in statements if statement.first not in hidden]
 
 
-def _positions_explained(statements: Sequence[Statement], chosen: Sequence[tuple[Phrase, Match]], context: Context) -> set[int]:
+def _positions_explained(statements: Sequence[Statement], phrase_matches: Sequence[tuple[Phrase, Match]], context: Context) -> set[int]:
     explained: set[int] = set()
     for statement in statements:
         if statement.denied or statement.phrase is None:
             explained.update(range(*statement.span))
-    for phrase, match in chosen:
+    for phrase, match in phrase_matches:
         explained.update(context.accounted_for(phrase))
         if not _is_small_talk(phrase):
             explained.update(match.taken)
@@ -331,25 +335,25 @@ def _cues_outside(cues: Cues, positions: set[int]) -> Cues:
     return outside
 
 
-def _with_features(read: Statements) -> Statements:
+def _with_features(reading: Statements) -> Statements:
     """Add the features that a description names as a file would. Such a name replaces what was read from a part of it."""
-    in_doubt = places_in((*read.doubtful, *read.skipped))
-    for first, last, value in features_in(read.words, read.text, _unrecognised_positions(read)):
+    in_doubt = places_in((*reading.doubtful, *reading.skipped))
+    for first, last, value in features_in(reading.words, reading.text, _unrecognised_positions(reading)):
         positions = range(first, last)
-        inside = _overlapping(read.found, first, last)
+        inside = _overlapping(reading.found, first, last)
         with_facts = [statement for statement in inside if statement.fields]
         is_cut = any(statement.denied or _reaches_beyond(statement, positions) for statement in with_facts)
         if not is_cut and in_doubt.isdisjoint(positions):
-            read = _replace_statements(read, inside, Statement(first, last, value.stated, value.implied))
-    return read
+            reading = _replace_statements(reading, inside, Statement(first, last, value.stated, value.implied))
+    return reading
 
 
-def _with_parts(read: Statements) -> Statements:
+def _with_parts(reading: Statements) -> Statements:
     """Add the ordinary parts that a description lists, unless another statement reaches into their words."""
-    in_doubt = places_in((*read.doubtful, *read.skipped))
-    for part in find_parts(read.words, read.text, read.found, read.about, _unrecognised_positions(read)):
+    in_doubt = places_in((*reading.doubtful, *reading.skipped))
+    for part in find_parts(reading.words, reading.text, reading.found, reading.about, _unrecognised_positions(reading)):
         positions = range(*part.span)
-        inside = _overlapping(read.found, *part.span)
+        inside = _overlapping(reading.found, *part.span)
         is_cut = any(statement.component or _reaches_beyond(statement, positions) for statement in inside)
         if is_cut or not in_doubt.isdisjoint(positions):
             continue
@@ -357,44 +361,46 @@ def _with_parts(read: Statements) -> Statements:
         products = {}
         for statement in inside:
             products.update({field: value for field, value in statement.fields.items() if field in PRODUCT_FIELDS})
-        read = _replace_statements(read, inside, part._replace(fields={**products, **part.fields}))
-    return read
+        reading = _replace_statements(reading, inside, part._replace(fields={**products, **part.fields}))
+    return reading
 
 
-def _replace_statements(read: Statements, old: Sequence[Statement], new: Statement) -> Statements:
+def _replace_statements(reading: Statements, old: Sequence[Statement], new: Statement) -> Statements:
     """Put one statement in the place of some others. Its tokens then count as recognised."""
-    found = [statement for statement in read.found if statement not in old]
-    found.append(new)
-    found.sort(key=lambda statement: statement.first)
+    statements = [statement for statement in reading.found if statement not in old]
+    statements.append(new)
+    statements.sort(key=lambda statement: statement.first)
     positions = range(*new.span)
-    return read._replace(found=tuple(found), accounted=read.accounted.union(positions), explained=read.explained.union(positions))
+    return reading._replace(
+        found=tuple(statements), accounted=reading.accounted.union(positions), explained=reading.explained.union(positions)
+    )
 
 
-def _read_as_hosts(read: Statements) -> Statements:
+def _read_as_hosts(reading: Statements) -> Statements:
     """Read "vSphere 8 cluster", or a hypervisor's bare release, as physical hosts if nothing is named that would run on them."""
-    fields = {*read.families, *read.about}
-    for statement in read.found:
+    fields = {*reading.families, *reading.about}
+    for statement in reading.found:
         fields.update(statement.all_facts)
-    has_guests = not fields.isdisjoint((SYSTEM, PRODUCT, TOPOLOGY, SERVICE)) or _speaks_of_guests(read)
-    platform = next((statement for statement in read.found if HYPERVISOR in statement.fields), None)
+    has_guests = not fields.isdisjoint((SYSTEM, PRODUCT, TOPOLOGY, SERVICE)) or _speaks_of_guests(reading)
+    platform = next((statement for statement in reading.found if HYPERVISOR in statement.fields), None)
     if platform is None or has_guests:
-        return read
-    other_words = read.words.replace(read.written(platform.first, platform.last), "")
-    is_bare_release = "nodes.hypervisor_version" in platform.fields and not read.about and not any(map(str.isalnum, other_words))
-    names_hosts = not read.about and any(token.text == "hosts" for token in read.text.tokens)
-    if not is_bare_release and not names_hosts and not is_clustered(read.found, read.cues):
-        return read
+        return reading
+    other_words = reading.words.replace(reading.written(platform.first, platform.last), "")
+    is_bare_release = "nodes.hypervisor_version" in platform.fields and not reading.about and not any(map(str.isalnum, other_words))
+    names_hosts = not reading.about and any(token.text == "hosts" for token in reading.text.tokens)
+    if not is_bare_release and not names_hosts and not is_clustered(reading.found, reading.cues):
+        return reading
     hosts = platform._replace(fields={**platform.fields, "nodes.hypervisor_host": True, VIRTUAL: False})
-    found = [hosts if statement is platform else statement for statement in read.found]
-    return read._replace(found=tuple(found))
+    statements = [hosts if statement is platform else statement for statement in reading.found]
+    return reading._replace(found=tuple(statements))
 
 
-def _speaks_of_guests(read: Statements) -> bool:
+def _speaks_of_guests(reading: Statements) -> bool:
     """Return whether a word names virtual machines. The `witness VM` of hosts is none of their guests."""
-    of_witness = _positions_of(statement for statement in read.found if not {WITNESS, QUORUM_DEVICES}.isdisjoint(statement.fields))
-    return any(token.stem in _GUESTS for place, token in enumerate(read.text.tokens) if place not in of_witness)
+    of_witness = _positions_of(statement for statement in reading.found if not {WITNESS, QUORUM_DEVICES}.isdisjoint(statement.fields))
+    return any(token.stem in _GUESTS for index, token in enumerate(reading.text.tokens) if index not in of_witness)
 
 
-def _clause_from(text: Text, first: int) -> Span:
-    ends = (position for position in range(first + 1, len(text.tokens)) if text.tokens[position].stem in (COMMA, STOP, "but"))
-    return first, next(ends, len(text.tokens))
+def _clause_from(tokenised: Text, first: int) -> Span:
+    ends = (position for position in range(first + 1, len(tokenised.tokens)) if tokenised.tokens[position].stem in (COMMA, STOP, "but"))
+    return first, next(ends, len(tokenised.tokens))

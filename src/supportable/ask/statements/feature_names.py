@@ -41,25 +41,25 @@ class Feature(NamedTuple):
     value: WrittenValue
 
 
-def features_in(words: str, text: Text, unread: Set[int]) -> Iterator[Feature]:
+def features_in(typed: str, tokenised: Text, unread: Set[int]) -> Iterator[Feature]:
     """Yield the longest names of features that are items of a list and contain an `unread` token."""
     end_of_previous = 0
-    for first in range(1, len(text.tokens)):
-        if first < end_of_previous or text.tokens[first - 1].text not in _BEFORE_AN_ITEM:
+    for first in range(1, len(tokenised.tokens)):
+        if first < end_of_previous or tokenised.tokens[first - 1].text not in _BEFORE_AN_ITEM:
             continue
-        if feature := _find_feature_at(first, words, text, unread):
+        if feature := _find_feature_at(first, typed, tokenised, unread):
             end_of_previous = feature.last
             yield feature
 
 
-def _find_feature_at(first: int, words: str, text: Text, unread: Set[int]) -> Feature | None:
-    tokens = text.tokens
+def _find_feature_at(first: int, typed: str, tokenised: Text, unread: Set[int]) -> Feature | None:
+    tokens = tokenised.tokens
     for last in range(min(first + _TOKENS_MAX, len(tokens)), first, -1):
         ends_an_item = last == len(tokens) or tokens[last].text in _AFTER_AN_ITEM
         is_witness = not ends_an_item and tokens[last].text == "witness"
         if not (ends_an_item or is_witness) or unread.isdisjoint(range(first, last)):
             continue
-        value = feature_named(words[tokens[first].start : tokens[last - 1].end])
+        value = feature_named(typed[tokens[first].start : tokens[last - 1].end])
         if not value:
             continue
         if ends_an_item:
@@ -70,21 +70,21 @@ def _find_feature_at(first: int, words: str, text: Text, unread: Set[int]) -> Fe
     return None
 
 
-def find_topics(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def find_topics(typed: str, tokenised: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the topics that a description names by their ids. A phrase for that very name is preferred, because it may imply more."""
     if form is Form.QUESTION:
         return
-    for first, last, value in topics_by_id(words, text):
+    for first, last, value in topics_by_id(typed, tokenised):
         positions = set(range(first, last))
         phrased = [statement_of(phrase, match).fields for phrase, match in chosen if set(match.taken) == positions]
         if value.stated not in phrased:
             yield Statement(first, last, value.stated)
 
 
-def topics_by_id(words: str, text: Text) -> Iterator[Feature]:
+def topics_by_id(typed: str, tokenised: Text) -> Iterator[Feature]:
     """Yield the items of a list that are the id of a topic, such as `replica-on-fci`. Its words would mean something else one by one."""
-    for item in _HYPHENATED_ITEM.finditer(words):
-        topic, span = TOPICS.get(USES + item[1]), text.span(*item.span(1))
+    for item in _HYPHENATED_ITEM.finditer(typed):
+        topic, span = TOPICS.get(USES + item[1]), tokenised.span(*item.span(1))
         if topic is not None and topic.kind == "boolean" and span is not None:
             yield Feature(*span, WrittenValue({topic.name: True}))
 

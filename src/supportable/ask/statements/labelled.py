@@ -1,7 +1,7 @@
 """Finds the facts that a question states as a field's label followed by a value, such as `replication mode asynchronous`.
 
-A *label* is the field's name as answers print it. `labelled_values` reads those whose value is valid. `replies_in` finds each
-`label: value`, in which users reply to our questions, so that the caller can also report a value that was not understood.
+A *label* is the field's name as answers print it. `labelled_values` reads those whose value is valid. `find_label_replies` finds
+each `label: value`, in which users reply to our questions, so that the caller can also report a value that was not understood.
 Positions count tokens; `last` is the one after the end.
 """
 
@@ -41,81 +41,81 @@ def _fields_by_label() -> dict[tuple[str, ...], str]:
     return {words: names[0] for words, names in fields.items() if len(names) == 1}
 
 
-def labelled_values(words: str, text: Text, taken: Collection[int]) -> Iterator[Statement]:
+def labelled_values(typed: str, tokenised: Text, taken: Collection[int]) -> Iterator[Statement]:
     """Yield each label with its value. Phrases have precedence, so the tokens that they have `taken` are skipped."""
-    free = ["" if place in taken else token.text for place, token in enumerate(text.tokens)]
+    free_tokens = ["" if index in taken else token.text for index, token in enumerate(tokenised.tokens)]
     first = 0
-    while first < len(free):
-        statement = _find_labelled_at(first, free, words, text)
+    while first < len(free_tokens):
+        statement = _find_labelled_at(first, free_tokens, typed, tokenised)
         if statement is not None:
             yield statement
         first = first + 1 if statement is None else statement.last
 
 
 class Reply(NamedTuple):
-    """An item written as printed replies are, `label: value`. Its value is the tokens from `value` up to `last`."""
+    """An item written as printed replies are, `label: value`. Its value is the tokens from `value_first` up to `last`."""
 
     field: str
     first: int
     value: int
     last: int
     fields: Fields
-    """What a product states by being the value."""
+    """The facts that follow if the value is a product's name."""
 
 
-def replies_in(words: str, text: Text) -> Iterator[Reply]:
+def replies_in(typed: str, tokenised: Text) -> Iterator[Reply]:
     """Yield the items of a text that are a field's label, a colon and a value, whether or not the value is known."""
-    tokens = [token.text for token in text.tokens]
-    for end, token in enumerate(text.tokens, start=1):
-        value = _AFTER_A_LABEL.match(words, token.end)
-        span = text.span(*value.span(1)) if value else None
+    tokens = [token.text for token in tokenised.tokens]
+    for end, token in enumerate(tokenised.tokens, start=1):
+        value = _AFTER_A_LABEL.match(typed, token.end)
+        span = tokenised.span(*value.span(1)) if value else None
         if value is None or span is None:
             continue
         for first in range(max(end - _LABEL_MAX, 0), end):
             field = _fields_by_label().get(tuple(tokens[first:end]))
-            if field and _STARTS_AN_ITEM.search(words, 0, text.tokens[first].start):
+            if field and _STARTS_AN_ITEM.search(typed, 0, tokenised.tokens[first].start):
                 yield Reply(field, first, *span, _stated_by_product(value[1], field))
                 break
 
 
 def _stated_by_product(value: str, field: str) -> Fields:
-    """As in a file, a replication product that is given as the mechanism is not merely present."""
+    """Return that replication is third-party, if a replication product is the value of that field. A file is read the same way."""
     replicates = any(start == 0 and REPLICATION_PRODUCT in product.implies for start, _, product in products_in(value))
     return {field: "third-party"} if field == REPLICATION and replicates else {}
 
 
-def _find_labelled_at(first: int, free: list[str], words: str, text: Text) -> Statement | None:
-    """Return the longest label that begins at `first`, with its longest valid value. In `free`, a token that is taken is ""."""
-    for end in range(min(first + _LABEL_MAX, len(free)), first, -1):
-        field = _fields_by_label().get(tuple(free[first:end]))
-        if field is None or _cuts_a_name(text, first):
+def _find_labelled_at(first: int, free_tokens: list[str], typed: str, tokenised: Text) -> Statement | None:
+    """Return the longest label that begins at `first`, with its longest valid value. In `free_tokens`, a token that is taken is ""."""
+    for end in range(min(first + _LABEL_MAX, len(free_tokens)), first, -1):
+        field = _fields_by_label().get(tuple(free_tokens[first:end]))
+        if field is None or _cuts_a_name(tokenised, first):
             continue
-        if first - 1 in text.name_at and first in text.name_at and text.name_at[first].last > end:
+        if first - 1 in tokenised.name_at and first in tokenised.name_at and tokenised.name_at[first].last > end:
             continue  # The label with its value belongs to the name before it: `Acme OS 7 Service Pack 2`.
-        connector = next(option for option in _CONNECTORS if tuple(free[end : end + len(option)]) == option)
+        connector = next(option for option in _CONNECTORS if tuple(free_tokens[end : end + len(option)]) == option)
         start = end + len(connector)
-        longest = max(min(start + _VALUE_MAX, len(free)), _find_end_of_word(words, text, start))
+        longest = max(min(start + _VALUE_MAX, len(free_tokens)), _find_end_of_word(typed, tokenised, start))
         for last in range(longest, start, -1):
-            if free[last - 1] == COMMA or STOP in free[start:last]:
+            if free_tokens[last - 1] == COMMA or STOP in free_tokens[start:last]:
                 continue
-            if "" in free[start:last] or _cuts_a_name(text, last) or not _ends_a_value(field, free[last : last + 1]):
+            if "" in free_tokens[start:last] or _cuts_a_name(tokenised, last) or not _ends_a_value(field, free_tokens[last : last + 1]):
                 continue
-            value = read_value(words[text.tokens[start].start : text.tokens[last - 1].end], field)
+            value = read_value(typed[tokenised.tokens[start].start : tokenised.tokens[last - 1].end], field)
             is_exact = not (value.unread or value.has_typo or value.implied)
             if is_exact and value.stated.keys() == {field}:
                 return Statement(first, last, value.stated)
     return None
 
 
-def _find_end_of_word(words: str, text: Text, place: int) -> int:
+def _find_end_of_word(typed: str, tokenised: Text, index: int) -> int:
     """Return the token after the word that starts here. A kernel's version is one word of many tokens."""
-    word = _WORD.match(words, text.tokens[place].start) if place < len(text.tokens) else None
-    span = text.span(*word.span()) if word else None
-    return span[1] if span else place
+    word = _WORD.match(typed, tokenised.tokens[index].start) if index < len(tokenised.tokens) else None
+    span = tokenised.span(*word.span()) if word else None
+    return span[1] if span else index
 
 
-def _cuts_a_name(text: Text, place: int) -> bool:
-    return place in text.name_at and text.name_at[place].first < place
+def _cuts_a_name(tokenised: Text, index: int) -> bool:
+    return index in tokenised.name_at and tokenised.name_at[index].first < index
 
 
 def _ends_a_value(field: str, following: list[str]) -> bool:

@@ -21,37 +21,37 @@ _WORD = re.compile(r"(\w+)(?:'s)?")
 _WORDS_MAX = 4
 
 
-def products_named(words: str, text: Text) -> Iterator[tuple[int, int, Product]]:
+def products_named(typed: str, tokenised: Text) -> Iterator[tuple[int, int, Product]]:
     """Yield the products with their offsets. A maker's name before an unknown name gives a product of that whole name."""
-    mentions = products_in(words)
+    mentions = products_in(typed)
     # A name ends before the next one begins, at the latest.
-    limits = [*(start for start, _, _ in mentions), len(words)][1:]
+    limits = [*(start for start, _, _ in mentions), len(typed)][1:]
     for (start, end, product), limit in zip(mentions, limits, strict=True):
-        is_maker_alone = name_key(words[start:end]) == name_key(product.maker) != name_key(product.name)
-        last = find_end_of_name(words, text, end, limit) if is_maker_alone else end
+        is_maker_alone = name_key(typed[start:end]) == name_key(product.maker) != name_key(product.name)
+        last = find_end_of_name(typed, tokenised, end, limit) if is_maker_alone else end
         if last > end:
             # Only the maker and the maker's usual kind are known of it.
-            name = words[start:last]
+            name = typed[start:last]
             product = Product(slug(name), name, "", (), product.kinds[:1], product.maker, "", (), {}, None, {})
         yield start, last, product
 
 
-def makers_before_products(words: str) -> Iterator[tuple[int, int]]:
+def makers_before_products(typed: str) -> Iterator[tuple[int, int]]:
     """Yield the offsets of each maker's name that directly precedes its own product."""
-    for maker, name in pairwise(_WORD.finditer(words)):
+    for maker, name in pairwise(_WORD.finditer(typed)):
         product = product_named(name[0])
         if product and name_key(product.maker) == name_key(maker[1]):
             yield maker.span()
 
 
-def find_end_of_name(words: str, text: Text, after_maker: int, limit: int) -> int:
+def find_end_of_name(typed: str, tokenised: Text, after_maker: int, limit: int) -> int:
     """Return the end of the proper words that follow a maker's name."""
     end = after_maker
     for _ in range(_WORDS_MAX):
-        word = _NEXT_PROPER_WORD.match(words, end, limit)
+        word = _NEXT_PROPER_WORD.match(typed, end, limit)
         if word is None or word[1].casefold() in _OF_THE_COMPANY:
             break
-        is_other_name = any(place in text.name_at for place in text.places(*word.span(1)))
+        is_other_name = any(index in tokenised.name_at for index in tokenised.places(*word.span(1)))
         if is_other_name or (end == after_maker and is_plain(word[1])):
             break
         end = word.end()

@@ -23,34 +23,34 @@ _NAME_IN_SENTENCE = re.compile(rf"(?<=[a-z]) (?:the |your )?({_NAME})")
 _ARTICLE = re.compile(r"(?i)(?:\b(?:an?|the|our|your|with|and)|,) $")
 
 
-def kinds_in(words: str, text: Text) -> Iterator[tuple[int, int, Found]]:
+def kinds_in(typed: str, tokenised: Text) -> Iterator[tuple[int, int, Found]]:
     """Yield the offsets and the component of each kind that is named, unless it only describes a known product."""
-    for match in _kind_names().finditer(words):
+    for match in _kind_names().finditer(typed):
         kind = kind_named(match["kind"])
         if kind is None:
             continue
-        name = _NAME_BEFORE.search(words, 0, match.start()) or _NAME_AFTER.match(words, match.end())
+        name = _NAME_BEFORE.search(typed, 0, match.start()) or _NAME_AFTER.match(typed, match.end())
         if name:
-            if _is_unknown(name, text):
+            if _is_unknown(name, tokenised):
                 yield min(match.start(), name.start()), max(match.end(), name.end()), of_kind(kind, name[1])
-        elif match["foreign"] or (not kind.single and _ARTICLE.search(words, 0, match.start())):
+        elif match["foreign"] or (not kind.single and _ARTICLE.search(typed, 0, match.start())):
             # "The cluster service" may well be the vendor's own.
             yield match.start(), match.end(), of_kind(kind)
 
 
-def unknown_names(words: str, text: Text) -> Iterator[tuple[str, str]]:
+def unknown_names(typed: str, tokenised: Text) -> Iterator[tuple[str, str]]:
     """Yield each proper name that is not recognised, after the word before it."""
-    known = products_in(words)
-    for name in _NAME_IN_SENTENCE.finditer(words):
-        if not _is_unknown(name, text):
+    known = products_in(typed)
+    for name in _NAME_IN_SENTENCE.finditer(typed):
+        if not _is_unknown(name, tokenised):
             continue
         if not any(start < name.end() and name.start(1) < end for start, end, _ in known):
-            word_before = words[: name.start()].split()[-1]
+            word_before = typed[: name.start()].split()[-1]
             yield word_before, name[1]
 
 
-def _is_unknown(name: re.Match[str], text: Text) -> bool:
-    if any(place in text.name_at for place in text.places(*name.span(1))):
+def _is_unknown(name: re.Match[str], tokenised: Text) -> bool:
+    if any(index in tokenised.name_at for index in tokenised.places(*name.span(1))):
         return False
     is_product = products_in(name[1]) or near_miss(name[1])
     return not (is_product or is_plain(name[1]) or is_everyday(name[1]))

@@ -20,49 +20,49 @@ _BETWEEN_ITEMS = frozenset({COMMA, STOP, "and", "plus", *_DESCRIBING})
 _BEFORE_A_PLACE = frozenset({"on", "in", "behind"})
 
 
-def find_parts(words: str, text: Text, found: Sequence[Statement], about: Fields, unread: Set[int]) -> Iterator[Statement]:
-    """Yield a statement for each item that has an `unread` token and names parts. `about` was known of the system beforehand."""
+def find_parts(typed: str, tokenised: Text, statements: Sequence[Statement], known_facts: Fields, unread: Set[int]) -> Iterator[Statement]:
+    """Yield a statement for each item that has an `unread` token and names parts. `known_facts` was known of the system beforehand."""
     # What a part means depends on the facts so far, including those of earlier parts.
-    system = dict(about)
-    for statement in found:
+    system = dict(known_facts)
+    for statement in statements:
         system = {**statement.implied, **system, **statement.fields}
     system = {field: value for field, value in system.items() if field not in COUNTS}
-    for item in _list_items(text):
-        for first in _list_starts(item, text, found):
+    for item in _list_items(tokenised):
+        for first in _list_starts(item, tokenised, statements):
             if unread.isdisjoint(range(first, item.stop)):
                 continue
-            meaning = read_parts(words[text.tokens[first].start : text.tokens[item[-1]].end], system)
-            if meaning and not (meaning.implied and _describes_another_thing(first, text, found)):
+            meaning = read_parts(typed[tokenised.tokens[first].start : tokenised.tokens[item[-1]].end], system)
+            if meaning and not (meaning.implied and _describes_another_thing(first, tokenised, statements)):
                 system = {**meaning.implied, **meaning.stated, **system}
                 yield Statement(first, item.stop, meaning.stated, meaning.implied)
                 break
 
 
-def _describes_another_thing(first: int, text: Text, found: Sequence[Statement]) -> bool:
+def _describes_another_thing(first: int, tokenised: Text, statements: Sequence[Statement]) -> bool:
     """Return whether an item belongs to the thing before it: `an archive using Acme disks`."""
-    if first == 0 or text.tokens[first - 1].text not in _DESCRIBING:
+    if first == 0 or tokenised.tokens[first - 1].text not in _DESCRIBING:
         return False
-    return not any(statement.last == first - 1 and _names_the_system(statement) for statement in found)
+    return not any(statement.last == first - 1 and _names_the_system(statement) for statement in statements)
 
 
 def _names_the_system(statement: Statement) -> bool:
     return any(field in COUNTS or field in PRODUCT_FIELDS for field in statement.fields)
 
 
-def _list_items(text: Text) -> Iterator[range]:
+def _list_items(tokenised: Text) -> Iterator[range]:
     first = 0
-    for place, token in enumerate(text.tokens):
+    for index, token in enumerate(tokenised.tokens):
         if token.text in _BETWEEN_ITEMS:
-            yield range(first, place)
-            first = place + 1
-    yield range(first, len(text.tokens))
+            yield range(first, index)
+            first = index + 1
+    yield range(first, len(tokenised.tokens))
 
 
-def _list_starts(item: range, text: Text, found: Sequence[Statement]) -> Iterator[int]:
+def _list_starts(item: range, tokenised: Text, statements: Sequence[Statement]) -> Iterator[int]:
     """Yield where a part may begin: where the item does, or after `2 nodes on`. After `witness on`, it would be the witness's."""
-    for statement in found:
-        if _names_the_system(statement) and statement.last in item and text.tokens[statement.last].text in _BEFORE_A_PLACE:
+    for statement in statements:
+        if _names_the_system(statement) and statement.last in item and tokenised.tokens[statement.last].text in _BEFORE_A_PLACE:
             yield statement.last + 1
     # An item that gives a release describes the system itself.
-    if not any(name.has_release and name.first in item for name in text.names):
+    if not any(name.has_release and name.first in item for name in tokenised.names):
         yield item.start

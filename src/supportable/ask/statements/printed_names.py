@@ -21,11 +21,11 @@ from supportable.language.words import is_plain
 _ITEM = re.compile(r", ((?:[^ ,;]{1,40} ){0,20}[^ ,;]{1,40}?)(?=[,;] |\.?$)")
 
 
-def find_printed_facts(words: str, text: Text, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+def find_printed_facts(typed: str, tokenised: Text, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the facts that a question repeats from an answer, unless one phrase or name reads all their words."""
-    for first, last, value in find_printed_names(words, text):
+    for first, last, value in find_printed_names(typed, tokenised):
         positions = set(range(first, last))
-        is_name = any(name.first <= first and last <= name.last for name in text.names)
+        is_name = any(name.first <= first and last <= name.last for name in tokenised.names)
         if is_name or any(positions <= set(match.taken) for _, match in chosen):
             continue
         phrased = (statement_of(phrase, match) for phrase, match in chosen if not positions.isdisjoint(match.taken))
@@ -33,10 +33,10 @@ def find_printed_facts(words: str, text: Text, chosen: Sequence[tuple[Phrase, Ma
             yield Statement(first, last, value.stated)
 
 
-def find_printed_names(words: str, text: Text) -> Iterator[Feature]:
+def find_printed_names(typed: str, tokenised: Text) -> Iterator[Feature]:
     """Yield each item that is worded as a printed fact."""
-    for item in _ITEM.finditer(words):
-        value, span = _read_item(item[1]), text.span(*item.span(1))
+    for item in _ITEM.finditer(typed):
+        value, span = _read_item(item[1]), tokenised.span(*item.span(1))
         if value is not None and span is not None:
             yield Feature(*span, value)
 
@@ -73,4 +73,4 @@ def _fields_by_name() -> dict[str, str]:
     by_name: dict[str, list[str]] = {}
     for field in (*fields, *TOPICS):
         by_name.setdefault(label(field).casefold(), []).append(field)
-    return {name: found[0] for name, found in by_name.items() if len(found) == 1}
+    return {name: field_names[0] for name, field_names in by_name.items() if len(field_names) == 1}

@@ -38,33 +38,35 @@ class RemainingNames(NamedTuple):
     """The character offsets of the words that are not names. The other spans count tokens."""
 
 
-def read_remaining_names(words: str, text: Text, form: Form, *, hidden: Sequence[Span], earlier: Sequence[Statement]) -> RemainingNames:
+def read_remaining_names(
+    typed: str, tokenised: Text, form: Form, *, hidden: Sequence[Span], earlier: Sequence[Statement]
+) -> RemainingNames:
     """Read the names outside the `hidden` character offsets. `earlier` are the statements that were found so far."""
-    parsed = _find_names_outside(words, hidden)
-    all_names = Text(text.tokens, parsed).names
-    of_others = [name for name in all_names if _continues_another_list(name, text, earlier)]
-    names = [name for name in all_names if name not in of_others]
+    parsed = _find_names_outside(typed, hidden)
+    all_names = Text(tokenised.tokens, parsed).names
+    other_machine_names = [name for name in all_names if _continues_another_list(name, tokenised, earlier)]
+    names = [name for name in all_names if name not in other_machine_names]
     if form is Form.INVENTORY:
         # The two meanings "not virtual" and "no hypervisor" say the same.
         physical = {VIRTUAL: False}
         names = [name._replace(meanings=(physical,)) if physical in name.meanings else name for name in names]
     clear = [name for name in names if len(name.meanings) == 1]
     unclear = [name for name in names if len(name.meanings) > 1]
-    possible_families = [name for name in _without_vendors(names, words, text) if len(name.meanings) > 1]
+    possible_families = [name for name in _without_vendors(names, typed, tokenised) if len(name.meanings) > 1]
     ambiguous = [(name.first, name.last) for name in unclear if not _find_families([name])]
     return RemainingNames(
         names=names,
         statements=[Statement(name.first, name.last, name.meanings[0], name.implied) for name in clear],
         families=_find_families(possible_families),
         ambiguous=ambiguous,
-        of_other_machines=[(name.first, name.last) for name in of_others],
+        of_other_machines=[(name.first, name.last) for name in other_machine_names],
         unread=parsed.left,
     )
 
 
-def _find_names_outside(words: str, hidden: Sequence[Span]) -> ParsedText:
+def _find_names_outside(typed: str, hidden: Sequence[Span]) -> ParsedText:
     """Return the names outside some spans."""
-    rest = blanked(words, hidden)
+    rest = blanked(typed, hidden)
     names = mentions_in(rest, final=True)
     # A plain word is not a mistyped name.
     plain = [re.escape(typed) for typed, _ in names.corrections if is_plain(typed)]
@@ -77,35 +79,35 @@ def _find_names_outside(words: str, hidden: Sequence[Span]) -> ParsedText:
     for start, _ in names.left:
         if rest[start - 1 : start].islower() and rest[start].isupper():
             inner_capitals.add(start)
-    whole = []
+    whole_mentions = []
     for mention in names.mentions:
         begins_a_word = mention.end in inner_capitals and rest[mention.start : mention.end].isalpha()
         if not begins_a_word:
-            whole.append(mention)
-    return _leave_secondary_names(names._replace(mentions=tuple(whole)), words)
+            whole_mentions.append(mention)
+    return _drop_secondary_names(names._replace(mentions=tuple(whole_mentions)), typed)
 
 
-def _leave_secondary_names(names: ParsedText, words: str) -> ParsedText:
-    """Drop the name of a "secondary" product, which has only end dates, unless it is the subject of all the `words`."""
+def _drop_secondary_names(names: ParsedText, typed: str) -> ParsedText:
+    """Drop the name of a "secondary" product, which has only end dates, unless it is the subject of all the `typed`."""
     secondary = [mention for mention in names.mentions if is_secondary(mention.fields)]
     if not secondary:
         return names
-    unread = mentions_in(words).left
-    beside = []
+    unread = mentions_in(typed).left
+    side_mentions = []
     for mention in secondary:
         if any(start <= mention.start < end for start, end in unread):
-            beside.append(mention)
-    kept = tuple(mention for mention in names.mentions if mention not in beside)
-    return names._replace(mentions=kept, left=tuple(sorted((*names.left, *((mention.start, mention.end) for mention in beside)))))
+            side_mentions.append(mention)
+    kept = tuple(mention for mention in names.mentions if mention not in side_mentions)
+    return names._replace(mentions=kept, left=tuple(sorted((*names.left, *((mention.start, mention.end) for mention in side_mentions)))))
 
 
-def _continues_another_list(name: Name, text: Text, statements: Sequence[Statement]) -> bool:
+def _continues_another_list(name: Name, tokenised: Text, statements: Sequence[Statement]) -> bool:
     """Return whether a release ends a list whose earlier member a phrase gave to other machines: `the witnesses run A and B`."""
-    earlier = text.name_at.get(name.first - 2)
+    earlier = tokenised.name_at.get(name.first - 2)
     if earlier is None or SYSTEM not in earlier.meanings[0] or SYSTEM not in name.meanings[0]:
         return False
-    is_last = name.last == len(text.tokens) or text.tokens[name.last].text in (COMMA, STOP, "and", "but")
-    if not is_last or text.tokens[name.first - 1].text not in ("and", "or"):
+    is_last = name.last == len(tokenised.tokens) or tokenised.tokens[name.last].text in (COMMA, STOP, "and", "but")
+    if not is_last or tokenised.tokens[name.first - 1].text not in ("and", "or"):
         return False
     owners = [statement for statement in statements if statement.last == earlier.last]
     return any(map(_is_about_other_machines, owners))
@@ -116,12 +118,12 @@ def _is_about_other_machines(statement: Statement) -> bool:
     return bool(statement.phrase and statement.fields) and SYSTEM not in statement.fields
 
 
-def _without_vendors(names: Sequence[Name], words: str, text: Text) -> Sequence[Name]:
+def _without_vendors(names: Sequence[Name], typed: str, tokenised: Text) -> Sequence[Name]:
     """Drop the vendors that a question addresses if it also names an operating system. Otherwise a vendor's name stands for its OS."""
-    addressed = vendors_addressed(words)
+    addressed = vendors_addressed(typed)
     others = []
     for name in names:
-        if SYSTEM not in name.meanings[0] or text.offsets(name.first, name.last) not in addressed:
+        if SYSTEM not in name.meanings[0] or tokenised.offsets(name.first, name.last) not in addressed:
             others.append(name)
     names_an_os = any(SYSTEM in name.meanings[0] for name in others)
     return others if names_an_os else names

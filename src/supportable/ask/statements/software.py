@@ -7,8 +7,8 @@ The more a text looks like a list of what is installed (its `Form`), the more is
 3. In an inventory or a description, kinds of product: "a backup agent".
 4. There too, unknown names that their words show to be programs: "Acme Agent", "monitored by Frobnix".
 
-`words` is the string, and `text` has its tokens and known names. `stating` are the places from which phrases take facts.
-`start`, `end` and `limit` are character offsets, and a *place* is the index of a token. A *statement* is a run of
+`typed` is the string, and `tokenised` has its tokens and known names. `fact_tokens` are the tokens from which phrases take facts.
+`start`, `end` and `limit` are character offsets, and an *index* is that of a token. A *statement* is a run of
 tokens with its facts, and a *phrase* is a pattern of words from a pack.
 """
 
@@ -54,19 +54,19 @@ class Software(NamedTuple):
     name: InstalledName
 
 
-def find_products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
-    """Yield a statement for each program. A product that a fact stands for is left to the `chosen` phrase about that fact."""
-    stating: set[int] = set()
+def find_products(typed: str, tokenised: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
+    """Yield a statement for each program. A product that is the value of a field is left to the `chosen` phrase for that field."""
+    fact_tokens: set[int] = set()
     for phrase, match in chosen:
         if phrase.sets or phrase.differ or phrase.unknown:
-            stating.update(match.taken)
-    phrase_places = {place for _, match in chosen for place in match.taken}
-    for software in software_in(words, text, form, stating):
-        span, identified = text.span(software.start, software.end), software.name.found
+            fact_tokens.update(match.taken)
+    phrase_tokens = {index for _, match in chosen for index in match.taken}
+    for software in software_in(typed, tokenised, form, fact_tokens):
+        span, identified = tokenised.span(software.start, software.end), software.name.found
         if span is None:
             continue
         _, last = span
-        read_by_phrases = phrase_places.intersection(range(*span))
+        read_by_phrases = phrase_tokens.intersection(range(*span))
         # Such a product is the value of a field, as Veritas Cluster Server is of `cluster.service`.
         has_own_fact = identified.product and identified.product.fact
         is_left_to_phrases = has_own_fact and (read_by_phrases or form is Form.QUESTION)
@@ -76,27 +76,27 @@ def find_products(words: str, text: Text, form: Form, chosen: Sequence[tuple[Phr
             # A phrase read the beginning of the name. A statement without facts makes its rest count as recognised too.
             yield Statement(max(read_by_phrases) + 1, last, {})
         # It does the same for "monitored by" and "for backups".
-        for start, end in purpose_of(words, software):
-            purpose = text.span(start, end)
-            if purpose and stating.isdisjoint(range(*purpose)):
+        for start, end in purpose_of(typed, software):
+            purpose = tokenised.span(start, end)
+            if purpose and fact_tokens.isdisjoint(range(*purpose)):
                 yield Statement(*purpose, {})
 
 
-def software_in(words: str, text: Text, form: Form, stating: Set[int]) -> list[Software]:
+def software_in(typed: str, tokenised: Text, form: Form, fact_tokens: Set[int]) -> list[Software]:
     """Return the programs that a text names, in its order."""
-    finder = _Finder(words, text, form, stating)
-    found = list(finder.find_known())
+    finder = _Finder(typed, tokenised, form, fact_tokens)
+    programs = list(finder.find_known())
     if form is Form.INVENTORY:
-        found += list(finder.find_packages(found))
+        programs += list(finder.find_packages(programs))
     if form is not Form.QUESTION:
-        found += list(finder.find_kinds(found))
-        found += finder.find_unknown(found)
-    return sorted(found, key=lambda software: software.start)
+        programs += list(finder.find_kinds(programs))
+        programs += finder.find_unknown(programs)
+    return sorted(programs, key=lambda software: software.start)
 
 
-def purpose_of(words: str, software: Software) -> Iterator[tuple[int, int]]:
+def purpose_of(typed: str, software: Software) -> Iterator[tuple[int, int]]:
     """Yield the offsets of words that only say what a program is there for: `monitored by`, `for backups`."""
-    for match in (_PURPOSE_BEFORE.search(words, 0, software.start), _PURPOSE_AFTER.match(words, software.end)):
+    for match in (_PURPOSE_BEFORE.search(typed, 0, software.start), _PURPOSE_AFTER.match(typed, software.end)):
         if match:
             yield match.span()
 
@@ -114,123 +114,123 @@ def _ends_as_program(name: str) -> bool:
 class _Finder:
     """The four searches for programs. Each skips the words of the programs that `earlier` ones found."""
 
-    def __init__(self, words: str, text: Text, form: Form, stating: Set[int]) -> None:
-        self.words, self.text, self.form, self.stating = words, text, form, stating
+    def __init__(self, typed: str, tokenised: Text, form: Form, fact_tokens: Set[int]) -> None:
+        self.typed, self.tokenised, self.form, self.fact_tokens = typed, tokenised, form, fact_tokens
 
     def find_known(self) -> Iterator[Software]:
         """Yield the known products, each with the rest of its name and its version."""
-        mentions = list(products_named(self.words, self.text))
+        mentions = list(products_named(self.typed, self.tokenised))
         # A name ends before the next one begins, at the latest.
-        limits = [*(start for start, _, _ in mentions), len(self.words)][1:]
+        limits = [*(start for start, _, _ in mentions), len(self.typed)][1:]
         for (start, end, product), limit in zip(mentions, limits, strict=True):
             full_end = self._end_of_name(self._end_of_package(start, end, limit), limit)
-            longer_name = installed_name(self.words[start:full_end]) if full_end > end else None  # "Veeam 12"
+            longer_name = installed_name(self.typed[start:full_end]) if full_end > end else None  # "Veeam 12"
             yield Software(start, full_end, longer_name or InstalledName(of_product(product)))
 
     def find_kinds(self, earlier: Sequence[Software]) -> Iterator[Software]:
         """Yield the programs that are named by their kind, unless a phrase says as much."""
-        for start, end, found in kinds_in(self.words, self.text):
+        for start, end, identified in kinds_in(self.typed, self.tokenised):
             if _overlaps(start, end, earlier):
                 continue
-            is_read = found.kind.single or not self.stating.isdisjoint(self.text.places(start, end))
-            if found.component.product or not is_read:
-                yield Software(start, end, InstalledName(found))
+            is_read = identified.kind.single or not self.fact_tokens.isdisjoint(self.tokenised.places(start, end))
+            if identified.component.product or not is_read:
+                yield Software(start, end, InstalledName(identified))
 
     def find_unknown(self, earlier: Sequence[Software]) -> list[Software]:
         """Return the other proper names that are whole items of a list, and are shown to be programs."""
         candidates = []
-        for match in _PROPER_NAME.finditer(self.words):
-            end = self._end_of_name(match.end(), len(self.words))
+        for match in _PROPER_NAME.finditer(self.typed):
+            end = self._end_of_name(match.end(), len(self.typed))
             if self._is_new_item(match.start(), end, earlier):
                 candidates.append((match.start(), end))
-        found: list[Software] = []
+        new_programs: list[Software] = []
         # Each program that is found may show that its neighbour is one too: "Veeam, Frobnix, Blorfix" takes two rounds.
         while True:
-            programs = [span for span in candidates if self._is_software(*span, [*earlier, *found])]
+            programs = [span for span in candidates if self._is_software(*span, [*earlier, *new_programs])]
             if not programs:
-                return found
+                return new_programs
             for start, end in programs:
                 candidates.remove((start, end))
-                component = unknown_component(self.words[start:end])
-                found.append(Software(start, end, InstalledName(component)))
+                component = unknown_component(self.typed[start:end])
+                new_programs.append(Software(start, end, InstalledName(component)))
 
     def find_packages(self, earlier: Sequence[Software]) -> Iterator[Software]:
         """Yield the known products that are listed under the name of their package."""
-        for match in _PACKAGE.finditer(self.words):
+        for match in _PACKAGE.finditer(self.typed):
             if product_with(Trace.PACKAGE, match[0]) and self._is_free(*match.span()):
-                start, end = match.start(), self._end_of_name(match.end(), len(self.words))
-                if self._is_new_item(start, end, earlier) and (name := installed_name(self.words[start:end])):
+                start, end = match.start(), self._end_of_name(match.end(), len(self.typed))
+                if self._is_new_item(start, end, earlier) and (name := installed_name(self.typed[start:end])):
                     yield Software(start, end, name)
 
     def _is_new_item(self, start: int, end: int, earlier: Sequence[Software]) -> bool:
-        is_item = _STARTS_AN_ITEM.search(self.words, 0, start) and _ENDS_AN_ITEM.match(self.words, end)
+        is_item = _STARTS_AN_ITEM.search(self.typed, 0, start) and _ENDS_AN_ITEM.match(self.typed, end)
         return bool(is_item) and not _overlaps(start, end, earlier)
 
-    def _is_software(self, start: int, end: int, found: Sequence[Software]) -> bool:
+    def _is_software(self, start: int, end: int, programs: Sequence[Software]) -> bool:
         """Return whether its last noun, the verb before it or its neighbours in an inventory show that a name is a program's."""
-        name, places = self.words[start:end], self.text.places(start, end)
-        nouns = [place for place in places[1:] if self.text.tokens[place].text in word_list("software")]
+        name, indexes = self.typed[start:end], self.tokenised.places(start, end)
+        nouns = [index for index in indexes[1:] if self.tokenised.tokens[index].text in word_list("software")]
         if nouns:
             # "Acme Agent" is a program, but "Pacemaker Agent" is a part of Pacemaker.
-            looks_like_program = self.stating.isdisjoint(nouns) and not self._is_part_of_product(places[0], nouns[0])
+            looks_like_program = self.fact_tokens.isdisjoint(nouns) and not self._is_part_of_product(indexes[0], nouns[0])
         elif self.form is Form.INVENTORY and _ends_as_program(name):
             # "AcmeLinuxAgent"
-            looks_like_program = places[-1] not in self.stating and self._has_own_word(places)
-        elif _PURPOSE_BEFORE.search(self.words, 0, start) or _PURPOSE_AFTER.match(self.words, end):
+            looks_like_program = indexes[-1] not in self.fact_tokens and self._has_own_word(indexes)
+        elif _PURPOSE_BEFORE.search(self.typed, 0, start) or _PURPOSE_AFTER.match(self.typed, end):
             # "monitored by Frobnix"
-            looks_like_program = self.stating.isdisjoint(places)
+            looks_like_program = self.fact_tokens.isdisjoint(indexes)
         else:
             # "..., Veeam, Frobnix", but not "RHEL 9 with Frobnix".
-            is_listed = self.form is Form.INVENTORY and self._is_listed_beside(start, end, found)
-            looks_like_program = is_listed and self.stating.isdisjoint(places) and self._has_own_word(places)
+            is_listed = self.form is Form.INVENTORY and self._is_listed_beside(start, end, programs)
+            looks_like_program = is_listed and self.fact_tokens.isdisjoint(indexes) and self._has_own_word(indexes)
         return looks_like_program and not is_known(name) and near_miss(name) is None
 
     def _is_listed_beside(self, start: int, end: int, programs: Sequence[Software]) -> bool:
         for program in programs:
-            between = self.words[min(end, program.end) : max(start, program.start)]
+            between = self.typed[min(end, program.end) : max(start, program.start)]
             if _JOINS.fullmatch(between):
                 return True
         return False
 
-    def _has_own_word(self, places: range) -> bool:
+    def _has_own_word(self, indexes: range) -> bool:
         """Return whether a name is more than a maker's name and plain words, and hides no release."""
-        tokens, named = self.text.tokens, self.text.name_at
-        if any(named[place].has_release for place in places if place in named):
+        tokens, named = self.tokenised.tokens, self.tokenised.name_at
+        if any(named[index].has_release for index in indexes if index in named):
             return False
-        return any(place not in named and not is_plain(tokens[place].text) for place in places)
+        return any(index not in named and not is_plain(tokens[index].text) for index in indexes)
 
     def _is_part_of_product(self, first: int, noun: int) -> bool:
         """Return whether a noun directly follows the name of an application or a cluster service, whose own part it then is."""
-        name = self.text.name_at.get(first)
+        name = self.tokenised.name_at.get(first)
         return name is not None and name.last == noun and name.meanings[0].keys().isdisjoint(_PLATFORM_FIELDS)
 
     def _end_of_package(self, start: int, end: int, limit: int) -> int:
         """Return the end of a product's name, or that of a known package which begins with it."""
-        package = _PACKAGE.match(self.words, start, limit)
+        package = _PACKAGE.match(self.typed, start, limit)
         if package and package.end() > end and product_with(Trace.PACKAGE, package[0]):
             return package.end()
         return end
 
     def _end_of_name(self, end: int, limit: int) -> int:
         """Return where a name ends, with the further words and the version that belong to it."""
-        while (word := _NEXT_WORD.match(self.words, end, limit)) and self._continues_name(word):
+        while (word := _NEXT_WORD.match(self.typed, end, limit)) and self._continues_name(word):
             end = word.end()
         if self.form is not Form.INVENTORY:
             return end
         # In an inventory the name fills its item, even with the name of what it serves: `Plug-in for ...`.
-        rest = _REST_OF_ITEM.match(self.words, end)
+        rest = _REST_OF_ITEM.match(self.typed, end)
         if rest is None or rest.end() > limit:
             return end
-        places = self.text.places(*rest.span())
-        if not self.stating.isdisjoint(places) or self._has_only_release(places):
+        indexes = self.tokenised.places(*rest.span())
+        if not self.fact_tokens.isdisjoint(indexes) or self._has_only_release(indexes):
             return end
         return rest.end()
 
-    def _has_only_release(self, places: range) -> bool:
+    def _has_only_release(self, indexes: range) -> bool:
         """Return whether some tokens name the text's only release of a product. A second one may be a program's own version."""
-        inside = [self.text.name_at[place] for place in places if place in self.text.name_at]
+        inside = [self.tokenised.name_at[index] for index in indexes if index in self.tokenised.name_at]
         named_elsewhere: set[str] = set()
-        for name in self.text.names:
+        for name in self.tokenised.names:
             if name.has_release and name not in inside:
                 named_elsewhere.update(name.meanings[0])
         return any(name.has_release and named_elsewhere.isdisjoint(name.meanings[0]) for name in inside)
@@ -238,18 +238,18 @@ class _Finder:
     def _continues_name(self, word: re.Match[str]) -> bool:
         """Return whether the next word belongs to a program's name: a noun such as "Agent", a version, or a proper name."""
         if word[1].casefold() in word_list("software"):
-            return self.stating.isdisjoint(self.text.places(*word.span(1)))
+            return self.fact_tokens.isdisjoint(self.tokenised.places(*word.span(1)))
         if _VERSION.fullmatch(word[1]):
             # The number is a version in "Veeam 12", and a count in "Veeam 2 nodes".
-            following = _NEXT_WORD.match(self.words, word.end())
+            following = _NEXT_WORD.match(self.typed, word.end())
             is_count = following is not None and (is_part(following[1]) or not is_plain(following[1]))
             return not is_count and self._is_free(*word.span(1))
         # In a question, a capitalised word may be the feature that is asked about.
-        rest = _PROPER_NAME.match(self.words, word.start(1))
+        rest = _PROPER_NAME.match(self.typed, word.start(1))
         ends_as_program = rest is not None and rest[0].split()[-1].casefold() in (*word_list("software"), "service")
         is_proper = self.form is not Form.QUESTION and rest is not None
         return (is_proper or ends_as_program) and self._is_free(*word.span(1))
 
     def _is_free(self, start: int, end: int) -> bool:
         """Return whether no phrase and no known name has any of these characters."""
-        return not any(place in self.stating or place in self.text.name_at for place in self.text.places(start, end))
+        return not any(index in self.fact_tokens or index in self.tokenised.name_at for index in self.tokenised.places(start, end))

@@ -114,14 +114,14 @@ def _find_time_in(sentence: str, today: str) -> Time | None:
 
 def find_dates(text: str) -> list[re.Match[str]]:
     """Return what is written like a whole date, even if it is invalid or ambiguous."""
-    return [found for found in _DATE.finditer(text) if not _is_version(found)]
+    return [match for match in _DATE.finditer(text) if not _is_version(match)]
 
 
-def _is_version(found: re.Match[str]) -> bool:
+def _is_version(match: re.Match[str]) -> bool:
     """Return whether numbers with dots end the name of a release, as 7.9.2009 can."""
-    if not re.search(r"\d\.\d+\.\d+$", found[0]):
+    if not re.search(r"\d\.\d+\.\d+$", match[0]):
         return False
-    return any(name.end == found.end() for name in mentions_in(found.string).mentions)
+    return any(name.end == match.end() for name in mentions_in(match.string).mentions)
 
 
 def dates_an_event(text: str, start: int) -> bool:
@@ -136,14 +136,14 @@ def dates_an_event(text: str, start: int) -> bool:
 def find_open_dates(text: str, today: str) -> tuple[list[str], list[str]]:
     """Return the dates that a question may be about: those that cannot be read, and those that lie ahead."""
     unreadable, ahead = [], []
-    for found in find_dates(text):
-        if dates_an_event(text, found.start()):
+    for match in find_dates(text):
+        if dates_an_event(text, match.start()):
             continue
         try:
-            if iso_date(found[0]) > today:
-                ahead.append(found[0])
+            if iso_date(match[0]) > today:
+                ahead.append(match[0])
         except ValueError:
-            unreadable.append(found[0])
+            unreadable.append(match[0])
     return unreadable, ahead
 
 
@@ -163,25 +163,25 @@ def _find_past_time(sentences: Sequence[str], today: str) -> Time | None:
     return None
 
 
-def _is_clearly_a_time(found: re.Match[str]) -> bool:
+def _is_clearly_a_time(match: re.Match[str]) -> bool:
     """Return whether a match is a whole date, a month with its year, or the opening "In 2019," of a sentence."""
-    if _is_version(found):
+    if _is_version(match):
         return False
-    if found["date"] or (found["month"] and found["year"]):
+    if match["date"] or (match["month"] and match["year"]):
         return True
-    return re.fullmatch(r"(?i)(?:back )?in 20\d\d,", found.string[: found.end() + 1]) is not None
+    return re.fullmatch(r"(?i)(?:back )?in 20\d\d,", match.string[: match.end() + 1]) is not None
 
 
-def _read_named_time(found: re.Match[str], today: date, *, before: str) -> date | None:
+def _read_named_time(match: re.Match[str], today: date, *, before: str) -> date | None:
     """Return the day to check for a named period, or `None` if it is not the time asked about. `before` is its sentence so far."""
-    preposition = (found["preposition"] or "in").casefold()
-    first, last = _read_period(found, today)
-    if found["year_only"] and preposition in ("on", "at") and not found["end"]:
+    preposition = (match["preposition"] or "in").casefold()
+    first, last = _read_period(match, today)
+    if match["year_only"] and preposition in ("on", "at") and not match["end"]:
         return None  # "Supported on 2022" names a release.
-    if found["month"] and not found["year"] and not re.search(r"(?i)\bwill\b", before):
+    if match["month"] and not match["year"] and not re.search(r"(?i)\bwill\b", before):
         return None  # "In March" may be past or future. Only "will" shows that the next one is meant.
     if last < today:
-        return last if _asks_about_the_past(found, preposition, before) else None
+        return last if _asks_about_the_past(match, preposition, before) else None
     if preposition in _AFTER_THE_PERIOD:
         return last + timedelta(days=1)
     # In December 2026, "in 2026" is checked for today, and "until 2026" for the last day of the year.
@@ -189,58 +189,58 @@ def _read_named_time(found: re.Match[str], today: date, *, before: str) -> date 
     return today if has_begun and preposition in ("in", "during", "as of") else last
 
 
-def _asks_about_the_past(found: re.Match[str], preposition: str, before: str) -> bool:
+def _asks_about_the_past(match: re.Match[str], preposition: str, before: str) -> bool:
     """Return whether a period that is over is the time asked about."""
     if preposition in _AFTER_THE_PERIOD:
         return False
     # The year is a time in "Was SQL 2016 supported in 2019?", but may be the release in "Was it supported in 2019?".
-    if found["year_only"] and not re.search(r"\d", before):
+    if match["year_only"] and not re.search(r"\d", before):
         return False
-    if preposition == "as of" or found["back"] or _LEADS_TO_PAST_TIME.search(before):
+    if preposition == "as of" or match["back"] or _LEADS_TO_PAST_TIME.search(before):
         return True
-    if found["date"] and _OF_SUPPORT.search(before):
+    if match["date"] and _OF_SUPPORT.search(before):
         return True  # "Is SQL 2019 supported on 1 March 2024?"
     # "SQL 2016 in March 2024" counts, but "Is SQL 2019 supported in March 2024?" does not.
-    ends_the_sentence = not found.string[found.end() :].strip("?. ")
-    return ends_the_sentence and not found["year_only"] and not _ASKS_IN_PRESENT_TENSE.search(before)
+    ends_the_sentence = not match.string[match.end() :].strip("?. ")
+    return ends_the_sentence and not match["year_only"] and not _ASKS_IN_PRESENT_TENSE.search(before)
 
 
-def _read_period(found: re.Match[str], today: date) -> tuple[date, date]:
+def _read_period(match: re.Match[str], today: date) -> tuple[date, date]:
     """Return the first and the last day of a match of `_PERIOD`. A month without a year is this one, or the next to come."""
-    if found["date"]:
-        whole = date.fromisoformat(iso_date(found["date"]))
+    if match["date"]:
+        whole = date.fromisoformat(iso_date(match["date"]))
         return whole, whole
-    if found["year_only"]:
-        return date(int(found["year_only"]), 1, 1), date(int(found["year_only"]), 12, 31)
-    if found["quarter"]:
-        year, month = int(found["quarter_year"]), 3 * int(found["quarter"])
+    if match["year_only"]:
+        return date(int(match["year_only"]), 1, 1), date(int(match["year_only"]), 12, 31)
+    if match["quarter"]:
+        year, month = int(match["quarter_year"]), 3 * int(match["quarter"])
         return date(year, month - 2, 1), _last_day_of(year, month)
-    month = [month[:3].casefold() for month in MONTHS].index(found["month"][:3].casefold()) + 1
-    if (found["year"] or "").isdecimal():
-        year = int(found["year"])
-    elif found["year"] or month < today.month:  # Here, the group can only be "next year".
+    month = [month[:3].casefold() for month in MONTHS].index(match["month"][:3].casefold()) + 1
+    if (match["year"] or "").isdecimal():
+        year = int(match["year"])
+    elif match["year"] or month < today.month:  # Here, the group can only be "next year".
         year = today.year + 1
     else:
         year = today.year
-    if day := found["day"] or found["day_after_month"]:
+    if day := match["day"] or match["day_after_month"]:
         whole = date(year, month, int(day))
         return whole, whole
     return date(year, month, 1), _last_day_of(year, month)
 
 
-def _read_relative_time(found: re.Match[str], today: date, *, before: str) -> date | None:
+def _read_relative_time(match: re.Match[str], today: date, *, before: str) -> date | None:
     """Return the day to check for "in two years" or "next month", if the words `before` it ask about support."""
-    if not _OF_SUPPORT.search(before) or _OF_MIXED_RELEASES.search(found.string):
+    if not _OF_SUPPORT.search(before) or _OF_MIXED_RELEASES.search(match.string):
         return None
-    unit, count = (found["next"] or found["unit"]).casefold(), (found["count"] or "a").casefold()
-    if found["next"] and unit == "year":
+    unit, count = (match["next"] or match["unit"]).casefold(), (match["count"] or "a").casefold()
+    if match["next"] and unit == "year":
         return date(today.year + 1, 12, 31)
     # "Next summer" is within a year, in either hemisphere.
     number = int(count) if count.isdecimal() else NUMBERS.get(count, 1)
     months = number if unit == "month" else 12 * number
     years, month = divmod(today.month - 1 + months, 12)
     last = _last_day_of(today.year + years, month + 1)
-    return last if found["next"] else last.replace(day=min(today.day, last.day))
+    return last if match["next"] else last.replace(day=min(today.day, last.day))
 
 
 def _last_day_of(year: int, month: int) -> date:

@@ -2,7 +2,6 @@
 
 "Is SQL Server 2019 supported on 2022?" becomes "Is SQL Server 2019 supported on Windows Server 2022?".
 A *family* is the releases of one product. The packs' *phrases* (patterns of words) mark a number as a release with `release_of`.
-A *place* is the index of a token.
 """
 
 from __future__ import annotations
@@ -27,56 +26,56 @@ Family = tuple[str, str]
 _RELEASES = ("workload.release", "nodes.os.release")
 
 
-def with_family_names(words: str, text: Text, phrases: Sequence[Phrase]) -> str:
+def with_family_names(typed: str, tokenised: Text, phrases: Sequence[Phrase]) -> str:
     """Insert the family name before each release that lacks one.
 
     A phrase may specify the family. A `weak` phrase only marks the release, and families named in the question take precedence.
     """
-    context = Context(text, named_in(text), clustered=False)
-    marked = _mark_releases(text, context, phrases)
-    dates = find_dates(words) if marked else []
+    context = Context(tokenised, named_in(tokenised), clustered=False)
+    marked = _mark_releases(tokenised, context, phrases)
+    dates = find_dates(typed) if marked else []
     # From the end, so that an insertion moves none of the tokens that are still to come.
-    for place, phrase in sorted(marked.items(), reverse=True):
-        token, name = text.tokens[place], text.name_at.get(place)
-        is_in_name = name is not None and (name.first < place or phrase.weak)
+    for index, phrase in sorted(marked.items(), reverse=True):
+        token, name = tokenised.tokens[index], tokenised.name_at.get(index)
+        is_in_name = name is not None and (name.first < index or phrase.weak)
         if phrase.release_of is None or is_in_name:
             continue
         if any(day.start() <= token.start < day.end() for day in dates):
             continue
-        if words[: token.start].rstrip(": ").casefold().endswith(label(HYPERVISOR_VERSION)):
+        if typed[: token.start].rstrip(": ").casefold().endswith(label(HYPERVISOR_VERSION)):
             continue
         families = [phrase.release_of]
         if phrase.weak:
-            if _means_something_else(words, text, place, phrase.release_of):
+            if _means_something_else(typed, tokenised, index, phrase.release_of):
                 continue
-            families = [*_list_named_families(text, context, place), phrase.release_of]
+            families = [*_list_named_families(tokenised, context, index), phrase.release_of]
         for family in families:
             if _has_release(family, token):
-                words = f"{words[: token.start]}{family_name(*family)} {words[token.start :]}"
+                typed = f"{typed[: token.start]}{family_name(*family)} {typed[token.start :]}"
                 break
-    return words
+    return typed
 
 
-def _mark_releases(text: Text, context: Context, phrases: Sequence[Phrase]) -> dict[int, Phrase]:
-    """Return the phrase that marks each place as a release. A weak one counts only if no other does."""
+def _mark_releases(tokenised: Text, context: Context, phrases: Sequence[Phrase]) -> dict[int, Phrase]:
+    """Return the phrase that marks each token as a release. A weak one counts only if no other does."""
     marked: dict[int, Phrase] = {}
     for phrase in sorted(phrases, key=lambda phrase: phrase.weak):
         if not phrase.release_of:
             continue
         for match in context.matches(phrase):
-            place = match.taken[0]
-            if phrase.weak or _has_release(phrase.release_of, text.tokens[place]):
-                marked.setdefault(place, phrase)
+            index = match.taken[0]
+            if phrase.weak or _has_release(phrase.release_of, tokenised.tokens[index]):
+                marked.setdefault(index, phrase)
     return marked
 
 
-def _means_something_else(words: str, text: Text, place: int, family: Family) -> bool:
+def _means_something_else(typed: str, tokenised: Text, index: int, family: Family) -> bool:
     """Return whether a number dates an event ("built in 2022"), or is the release of a product whose releases are not known."""
-    if dates_an_event(words, text.tokens[place].start):
+    if dates_an_event(typed, tokenised.tokens[index].start):
         return True
-    if place > 0 and _is_another_product(words, text, place - 1):
+    if index > 0 and _is_another_product(typed, tokenised, index - 1):
         return True
-    return _is_year_of_application(text, place, family)
+    return _is_year_of_application(tokenised, index, family)
 
 
 def family_name(field: str, family: str) -> str:
@@ -94,28 +93,28 @@ def _has_release(family: Family, token: Token) -> bool:
     return field in understand(f"{family_name(*family)} {token.text}").fields
 
 
-def _is_another_product(words: str, text: Text, place: int) -> bool:
+def _is_another_product(typed: str, tokenised: Text, index: int) -> bool:
     """Return whether a token is an unknown word with a capital, other than the text's first."""
-    token = text.tokens[place]
-    is_capitalised = token.start > 0 and words[token.start].isupper()
-    return is_capitalised and place not in text.name_at and not is_plain(token.text)
+    token = tokenised.tokens[index]
+    is_capitalised = token.start > 0 and typed[token.start].isupper()
+    return is_capitalised and index not in tokenised.name_at and not is_plain(token.text)
 
 
-def _is_year_of_application(text: Text, place: int, family: Family) -> bool:
+def _is_year_of_application(tokenised: Text, index: int, family: Family) -> bool:
     """Return whether a year follows an application without known releases, in a text whose only systems are of another family."""
     field, name = family
-    before = text.name_at.get(place - 1)
+    before = tokenised.name_at.get(index - 1)
     product = before.meanings[0].get("workload.product") if before else None
-    named_families = {family_of(other.meanings[-1][field], field) for other in text.names if field in other.meanings[-1]}
+    named_families = {family_of(other.meanings[-1][field], field) for other in tokenised.names if field in other.meanings[-1]}
     is_application = product not in (None, *FIELDS["nodes.hypervisor"].values)
     has_releases = product in FIELDS["workload.release"].family_names
     names_only_others = bool(named_families) and name not in named_families
     return is_application and not has_releases and names_only_others
 
 
-def _list_named_families(text: Text, context: Context, place: int) -> Iterator[Family]:
+def _list_named_families(tokenised: Text, context: Context, index: int) -> Iterator[Family]:
     """Yield the named families: the nearest before a token first, then the product's family."""
-    before = [name for name in text.names if name.first < place]
+    before = [name for name in tokenised.names if name.first < index]
     for name in sorted(before, key=lambda name: -name.first):
         yield from ((field, family_of(name.meanings[-1][field], field)) for field in _RELEASES if field in name.meanings[-1])
         if (product := name.meanings[-1].get("workload.product")) in FIELDS["workload.release"].family_names:
