@@ -230,16 +230,12 @@ def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _evidence(options: argparse.Namespace) -> int:
-    facts = [argument for argument in options.paths if _is_field_value(argument)]
+    facts = [argument for argument in options.paths if "=" in argument and not Path(argument).exists()]
     if 0 < len(facts) < len(options.paths):
         raise UsageError(
             "files and FIELD=VALUE cannot be combined", None, "run the command once for each; quote values that contain spaces"
         )
     return _judge_again(options, lambda case: read_field_values(case.deployment, facts) if facts else options.paths)
-
-
-def _is_field_value(argument: str) -> bool:
-    return "=" in argument and not Path(argument).exists()
 
 
 def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile], Reading | list[str]], component_id: str = "") -> int:

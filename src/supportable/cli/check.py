@@ -14,10 +14,7 @@ from supportable.cli import identifiers
 from supportable.cli.fail_on import add_fail_on, refuse_without_groups
 from supportable.cli.question import question_arguments, question_of
 from supportable.cli.settings import settings
-from supportable.cli.terminal import (
-    output,
-    require_choice,
-)
+from supportable.cli.terminal import output, require_choice
 from supportable.errors import SupportableError, UsageError
 from supportable.policy.question import PolicyQuery
 from supportable.report import FORMATS

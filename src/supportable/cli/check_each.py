@@ -20,15 +20,7 @@ from supportable.cli.fail_on import note_unknown_passed
 from supportable.cli.given_system import spell_command
 from supportable.cli.repository import deployment_paths, systems_in
 from supportable.cli.system_list import CheckedSystem, Input, SystemList, join_paths
-from supportable.cli.terminal import (
-    FAILED,
-    MET,
-    colour,
-    exit_code,
-    print_note,
-    print_report,
-    progress,
-)
+from supportable.cli.terminal import FAILED, MET, colour, exit_code, print_note, print_report, progress
 from supportable.cli.waiver_paths import covers, unnamed_beside, waivers_to_add
 from supportable.errors import SupportableError, UsageError
 from supportable.evidence.read import Reading, read_for_gate

@@ -16,15 +16,7 @@ from supportable.answer.judgement import Judgement
 from supportable.checking import add_answer_by_documents, check_reading
 from supportable.cli.fail_on import note_unknown_passed
 from supportable.cli.given_system import spell_command
-from supportable.cli.terminal import (
-    MET,
-    colour,
-    exit_code,
-    print_note,
-    print_report,
-    width,
-    write_draft,
-)
+from supportable.cli.terminal import MET, colour, exit_code, print_note, print_report, width, write_draft
 from supportable.evidence.read import Reading
 from supportable.policy.question import PolicyQuery
 from supportable.report.rendering import one_line, render

@@ -156,11 +156,7 @@ def top_commands() -> dict[str, Command]:
         "check": _in_module("check", "check a deployment against its vendors' support policies"),
         "timeline": _in_module("timeline", "show how a deployment's support changes over time"),
         "plan": _in_module("plan", "find the cheapest changes that make a deployment supported"),
-        "explain": Command(
-            "show a rule with its source and examples, or list rules by keyword",
-            _explain_arguments,
-            _explain,
-        ),
+        "explain": Command("show a rule with its source and examples, or list rules by keyword", _explain_arguments, _explain),
         "facts": Command("list the facts read from files, and how to get missing ones", _facts_arguments, _facts),
         "policy": Command("show, update, write and check policy packs (sets of rules)", no_arguments, _group),
         "waiver": Command("draft a request to a vendor for an exception to a rule", no_arguments, _group),

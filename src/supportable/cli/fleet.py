@@ -38,18 +38,7 @@ from supportable.cli.fleet_shared import (
 from supportable.cli.given_system import spell_command
 from supportable.cli.hidden_pandas import hide_pandas
 from supportable.cli.question import packs_of, vocabulary_argument
-from supportable.cli.terminal import (
-    MET,
-    NOTHING,
-    Command,
-    colour,
-    exit_code,
-    print_note,
-    print_report,
-    require_choice,
-    width,
-    write_draft,
-)
+from supportable.cli.terminal import MET, NOTHING, Command, colour, exit_code, print_note, print_report, require_choice, width, write_draft
 from supportable.errors import UsageError
 from supportable.files.cache import cache_folder
 from supportable.files.installation import shell_word

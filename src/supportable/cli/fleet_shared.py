@@ -12,11 +12,7 @@ from pathlib import Path
 
 from supportable.cli.progress import bar
 from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import (
-    print_report,
-    progress,
-    require_choice,
-)
+from supportable.cli.terminal import print_report, progress, require_choice
 from supportable.files.save import save_text
 from supportable.fleet import judging
 from supportable.fleet.answered import NO_LIMIT, Steps

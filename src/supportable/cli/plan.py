@@ -19,17 +19,7 @@ from typing import TYPE_CHECKING
 from supportable.cli import identifiers
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system, spell_command
 from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import (
-    colour,
-    exit_code,
-    output,
-    parse_date,
-    print_report,
-    progress,
-    read_line,
-    require_choice,
-    width,
-)
+from supportable.cli.terminal import colour, exit_code, output, parse_date, print_report, progress, read_line, require_choice, width
 from supportable.errors import ContradictionError, UsageError
 
 if TYPE_CHECKING:
