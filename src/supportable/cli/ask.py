@@ -86,7 +86,7 @@ def run(options: argparse.Namespace) -> int:
         if file is not None:
             _save_facts(judgement, file)
     elif options.rule is not None or options.answer:
-        raise UsageError("`--rule` and `--answer` need a question", None, 'repeat it: supportable ask "..." --rule 1')
+        raise UsageError("`--rule` and `--answer` need a question", hint='repeat it: supportable ask "..." --rule 1')
     else:
         judgement, file = _interview(options)
 
@@ -155,12 +155,12 @@ def _answer_about_change(words: str, options: argparse.Namespace) -> int | None:
     """Answer a question about a change and return the exit code; return `None` for any other question."""
     from supportable.change.asked import asked_change
 
-    asked = asked_change(words)
-    if asked is None or options.rule is not None or options.answer:
+    change_question = asked_change(words)
+    if change_question is None or options.rule is not None or options.answer:
         return None
     from supportable.cli.check_change import run_for_question
 
-    return run_for_question(asked, options, question_of(options))
+    return run_for_question(change_question, options, question_of(options))
 
 
 def _reply_by_documents(words: str, options: argparse.Namespace) -> Judgement:
@@ -214,17 +214,17 @@ def _reply(words: str, options: argparse.Namespace) -> Judgement:
     return judgement
 
 
-def _parse_answers(written: list[str]) -> Answers:
+def _parse_answers(arguments: list[str]) -> Answers:
     """Parse the values of `--answer`. An empty value means "don't know".
 
     >>> _parse_answers(["cluster.fencing_enabled = no", "nodes="])
     {'cluster.fencing_enabled': 'no', 'nodes': None}
     """
     answers: dict[str, str | None] = {}
-    for text in written:
+    for text in arguments:
         field, equals, value = text.partition("=")
         if not equals:
-            raise UsageError(f"`{text}` is not an answer", None, "write FIELD=VALUE, such as `--answer cluster.fencing_enabled=no`")
+            raise UsageError(f"`{text}` is not an answer", hint="write FIELD=VALUE, such as `--answer cluster.fencing_enabled=no`")
         answers[field.strip()] = value.strip() or None
     return answers
 
@@ -260,7 +260,7 @@ def _save_facts(judgement: Judgement, file: Path) -> None:
 def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
     """Ask questions one at a time at a terminal; return the result and the file that stores the answers."""
     if not _is_interactive():
-        raise UsageError("no question given", None, 'add the question: supportable ask "RHEL 9 HA cluster on VMware"')
+        raise UsageError("no question given", hint='add the question: supportable ask "RHEL 9 HA cluster on VMware"')
     from supportable.advisor import Advisor
     from supportable.cli.interview import Interview
 
@@ -278,10 +278,10 @@ def _interview(options: argparse.Namespace) -> tuple[Judgement, Path]:
     return judgement, interview.file
 
 
-def _choose_answers_file(named: str | None) -> Path:
+def _choose_answers_file(file_name: str | None) -> Path:
     """Return the file for the answers: the one named, `cluster.yaml`, or the next free name if the user declines to resume that."""
-    file = Path(named or "cluster.yaml")
-    if named is not None or not file.exists():
+    file = Path(file_name or "cluster.yaml")
+    if file_name is not None or not file.exists():
         return file
     typed = read_line(f"{file} already exists. Continue with it? [yes/no] ").strip().lower()
     return free_name(file) if typed in ("n", "no") else file

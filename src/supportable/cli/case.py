@@ -129,7 +129,7 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _open(options: argparse.Namespace) -> int:
-    moment_now = now()
+    current_time = now()
     question = question_of(options)
     require_choice(options.related, RELATED, "answer")
     if options.priority:
@@ -141,7 +141,7 @@ def _open(options: argparse.Namespace) -> int:
         related=options.related,
         name=options.name,
         issuer=options.issuer,
-        when=moment(options.at, moment_now),
+        when=moment(options.at, current_time),
         owner=options.owner,
         priority=options.priority,
         ticket=options.ticket,
@@ -150,7 +150,7 @@ def _open(options: argparse.Namespace) -> int:
     files, contents = read_attached(options)
     with open_store(options) as store:
         earlier_cases = store.cases()
-        case = casework.open_case(store, opening, moment_now, EntryDetails(person(options.person), files), contents)
+        case = casework.open_case(store, opening, current_time, EntryDetails(person(options.person), files), contents)
     print_report(report_in(options).opened(case))
     duplicate_summary = {"title": case.opening["title"], "deployment": case.deployment.name, "status": "open"}
     for row in earlier_cases:
@@ -159,10 +159,10 @@ def _open(options: argparse.Namespace) -> int:
     return MET
 
 
-def _read_system_with_notes(given: list[str], question: PolicyQuery) -> Reading:
-    reading = system_given(given, question)
+def _read_system_with_notes(arguments: list[str], question: PolicyQuery) -> Reading:
+    reading = system_given(arguments, question)
     note_unknown_cluster(reading)
-    if is_description(given):
+    if is_description(arguments):
         unrecognised = [phrase.words for phrase in reading.deployment.words if not phrase.fields]
         if unrecognised:
             print_note(f"not recognised: {', '.join(unrecognised)}")
@@ -174,7 +174,7 @@ def _suspects(options: argparse.Namespace) -> tuple[Component | str, ...]:
     if not (options.kind or options.maker):
         return tuple(options.suspects)
     if len(options.suspects) > 1:
-        raise UsageError("`--kind` and `--maker` describe one component", None, "add the others with `supportable case component`")
+        raise UsageError("`--kind` and `--maker` describe one component", hint="add the others with `supportable case component`")
     return (component_given("".join(options.suspects), options.kind, options.maker),)
 
 
@@ -189,7 +189,7 @@ def _list_arguments(parser: argparse.ArgumentParser) -> None:
 def _list(options: argparse.Namespace) -> int:
     owner = options.owner or (person(None) if options.mine else None)
     if owner == "":
-        raise UsageError("your user name is not known", None, "set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
+        raise UsageError("your user name is not known", hint="set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
     with open_store(options) as store:
         rows = [with_present_step(store, row, cache()) for row in summaries.listed(store)]
         rows = [with_store_in_commands(store, row) for row in rows]
@@ -200,9 +200,9 @@ def _list(options: argparse.Namespace) -> int:
 
 def _shown_location(options: argparse.Namespace) -> str:
     # Never show the password in a URL.
-    where = without_password(store_location(options))
-    scheme, separator, rest = where.partition("://")
-    return f"{scheme}://{rest.rpartition('@')[2]}" if separator else f"`{where}`"
+    location = without_password(store_location(options))
+    scheme, separator, rest = location.partition("://")
+    return f"{scheme}://{rest.rpartition('@')[2]}" if separator else f"`{location}`"
 
 
 def _show(options: argparse.Namespace) -> int:
@@ -253,12 +253,12 @@ def _rehearse_arguments(parser: argparse.ArgumentParser) -> None:
 def _rehearse(options: argparse.Namespace) -> int:
     report = report_in(options)
     if may_name_case(options.paths):
-        rehearsed = rehearsal_setup.rehearse_case(load_instead_of_file(options.paths[0], options))
+        rehearsal = rehearsal_setup.rehearse_case(load_instead_of_file(options.paths[0], options))
     else:
         question = question_of(options)
         system = _read_system_with_notes(options.paths, question) if is_description(options.paths) else options.paths
-        rehearsed = rehearsal_setup.rehearse_evidence(system, question, options.issuer, options.component)
-    print_report(report.rehearsal(rehearsed))
+        rehearsal = rehearsal_setup.rehearse_evidence(system, question, options.issuer, options.component)
+    print_report(report.rehearsal(rehearsal))
     return MET
 
 
@@ -340,14 +340,14 @@ def _packet_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _packet(options: argparse.Namespace) -> int:
     if options.mapping and options.keep_names:
-        raise UsageError("`--mapping` cannot be used with `--keep-names`", None, "omit one of them")
+        raise UsageError("`--mapping` cannot be used with `--keep-names`", hint="omit one of them")
     if options.typed_text is not None:
         require_choice(options.typed_text, ("include", "omit"), "choice")
     output = Path(options.output)
     mapping = Path(options.mapping) if options.mapping else None
     check_places([output, mapping] if mapping else [output], options.force)
     with open_store(options) as store:
-        case = _about_recipient(load(store, options), options.to)
+        case = _view_for_recipient(load(store, options), options.to)
         recipient = resolve_party(case, options.to)
         require_choice(recipient, packets.RECIPIENTS, "packet recipient")
         build = partial(packets.packet, store, case, recipient, options.keep_names)
@@ -380,7 +380,7 @@ def _ask_to_include(typed_text: Sequence[str]) -> bool:
     return reply.startswith("y")
 
 
-def _about_recipient(case: CaseFile, recipient: str) -> CaseFile:
+def _view_for_recipient(case: CaseFile, recipient: str) -> CaseFile:
     """Return the case as it concerns the recipient, who may be the vendor of another component than the one in question."""
     views = (case, *(case.about(component) for component in case.components))
     for view in views:

@@ -55,7 +55,7 @@ if TYPE_CHECKING:
     from supportable.evidence.read import Reading
     from supportable.policy.engine.compile import Compiled
 
-_KINDS = "remove, remove-before-help, suggest-removal, reproduce, refer, refuse, update"
+_DEMAND_KINDS = "remove, remove-before-help, suggest-removal, reproduce, refer, refuse, update"
 
 
 def commands() -> Mapping[str, Command]:
@@ -67,7 +67,7 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "system", metavar="SYSTEM", nargs="*", help="evidence, as for `supportable check`, a description, or the id of a case"
     )
-    parser.add_argument("--demand", metavar="KIND", default="", help=f"the demand to reply to: {_KINDS}, or an action of `case act`")
+    parser.add_argument("--demand", metavar="KIND", default="", help=f"the demand to reply to: {_DEMAND_KINDS}, or an action of `case act`")
     parser.add_argument("--mail", metavar="FILE", help="a saved mail from support (.eml, .msg or text), which may stand in for SYSTEM")
     parser.add_argument("--component", metavar="NAME", default="", help="the third-party product concerned, by product, maker or kind")
     case_entries.kind_arguments(parser)
@@ -79,7 +79,7 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
     store_arguments(parser, PLAIN)
 
 
-class _Subject(NamedTuple):
+class _AdviceSubject(NamedTuple):
     """What the options, the description and the mail say that the advice is about."""
 
     reading: Reading
@@ -98,11 +98,11 @@ def _advise(options: argparse.Namespace) -> int:
     if may_name_case(options.system):
         return _advise_in_case(options)
     mail = _read_mail(Path(options.mail), options.demand) if options.mail else None
-    demand = options.demand or read_whole_demand(_description(options))
+    demand = options.demand or read_whole_demand(_read_description(options))
     if not demand:
-        return _answer_without_kind(options, mail)
+        return _answer_unclear_demand(options, mail)
     try:
-        reading, advice = _advice_on(demand, options, mail)
+        reading, advice = _make_advice(demand, options, mail)
     except UsageError as error:
         # A wrong `--demand` is a usage error, unless it is several words: then the table helps to find the kind that they mean.
         has_free_words = isinstance(error, UnknownDemandError) and len(demand.split()) > 1
@@ -158,7 +158,7 @@ def _show_advice(options: argparse.Namespace, mail: MailFacts | None, reading: R
     return MET
 
 
-def _answer_without_kind(options: argparse.Namespace, mail: MailFacts | None) -> int:
+def _answer_unclear_demand(options: argparse.Namespace, mail: MailFacts | None) -> int:
     """Show the table, because the kind of demand is not certain.
 
     If the words suggest a demand, the JSON also has the advice for that guess, without a reply. `--open` then records the words as a note
@@ -169,16 +169,16 @@ def _answer_without_kind(options: argparse.Namespace, mail: MailFacts | None) ->
     from supportable.case.advice import advice_forms, table_forms
     from supportable.case.advice.opening import open_unclear_case
 
-    text = _description(options)
+    text = _read_description(options)
     guess = demand_reported(text)
     if guess is None:
         if not options.open:
             return _show_table(options, mail, None)
-        return _show_table(options, mail, UsageError("what did support tell you?", hint=f"add `--demand KIND`: {_KINDS}"))
+        return _show_table(options, mail, UsageError("what did support tell you?", hint=f"add `--demand KIND`: {_DEMAND_KINDS}"))
     if options.format == "text" and not options.open:
         return _show_table(options, mail, None)
     try:
-        _, advice = _advice_on(guess, options, mail)
+        _, advice = _make_advice(guess, options, mail)
     except UsageError as error:
         return _show_table(options, mail, error)
     reading, table, lines = _make_table(options, mail)
@@ -229,7 +229,7 @@ def _make_table(options: argparse.Namespace, mail: MailFacts | None) -> tuple[Re
     subject = _read_subject(options, mail, packs, for_table=True)
     table = make_table(subject.reading, question, packs, component=subject.component, issuer=subject.issuer, doubts=subject.doubts)
     note_unknown_cluster(subject.reading)
-    if options.demand or split_report(_description(options)).said:
+    if options.demand or split_report(_read_description(options)).said:
         print_note("Find support's demand below.")
     lines = table_lines(table, width(), full=options.full)
     if table.choices:
@@ -251,7 +251,7 @@ def _offer_reply(table: DemandTable, options: argparse.Namespace) -> str:
     if table.component and table.other_components and not options.component:
         flags += f" --component {shell_word(table.component.id)}"
     if not options.issuer:
-        vendor_named = vendor_in(split_report(_description(options)).said)
+        vendor_named = vendor_in(split_report(_read_description(options)).said)
         if vendor_named not in ("", table.issuer):
             flags += f" --issuer {table.issuer}"
     if table.known:
@@ -267,13 +267,13 @@ def _judge(reading: Reading, options: argparse.Namespace) -> Judgement:
     from supportable.ask.reply import reply
     from supportable.search.index import index_for
 
-    text, question = _description(options), question_of(options)
+    text, question = _read_description(options), question_of(options)
     if not text or question.documents:
         return checking.add_answer_by_documents(checking.check_reading(reading, question), question, reading)
     return reply(text, question, packs=compiled_packs, index=index_for(question, os.environ), given={}).finish()
 
 
-def _description(options: argparse.Namespace) -> str:
+def _read_description(options: argparse.Namespace) -> str:
     """Return the description of the system and the demand, without secrets; "" if SYSTEM is files, or there is a mail."""
     from supportable.evidence.names.typed_secrets import redact_typed
 
@@ -282,38 +282,40 @@ def _description(options: argparse.Namespace) -> str:
     return " ".join(redact_typed(" ".join(options.system)).split())
 
 
-def _component(options: argparse.Namespace) -> Component | str:
+def _component_of(options: argparse.Namespace) -> Component | str:
     if options.kind or options.maker:
         return component_given(options.component, options.kind, options.maker)
     return str(options.component)
 
 
-def _read_subject(options: argparse.Namespace, mail: MailFacts | None, packs: Sequence[Compiled], *, for_table: bool = False) -> _Subject:
+def _read_subject(
+    options: argparse.Namespace, mail: MailFacts | None, packs: Sequence[Compiled], *, for_table: bool = False
+) -> _AdviceSubject:
     """Read the system, the component and the vendor from the description, the files or the mail. The options take precedence."""
     from supportable.case.advice.advice_in_words import meant_in_mail, reading_of_mail
     from supportable.case.advice.choices import NO_DOUBTS
     from supportable.case.advice.reported import read_report
 
-    question, component = question_of(options), _component(options)
-    if text := _description(options):
+    question, component = question_of(options), _component_of(options)
+    if text := _read_description(options):
         report = read_report(text, question, packs, options.issuer, for_table=for_table)
-        return _Subject(report.reading, component or report.component, report.issuer, NO_DOUBTS)
+        return _AdviceSubject(report.reading, component or report.component, report.issuer, NO_DOUBTS)
     if mail is None:
-        return _Subject(system_given(options.system, question), component, options.issuer, NO_DOUBTS)
+        return _AdviceSubject(system_given(options.system, question), component, options.issuer, NO_DOUBTS)
     reading = system_given(options.system, question) if options.system else reading_of_mail(mail, question)
     issuer = options.issuer or mail.issuer
-    meant, doubts = meant_in_mail(mail, reading, question, packs, issuer, has_system=bool(options.system))
-    return _Subject(reading, component or meant, issuer, doubts)
+    mail_component, doubts = meant_in_mail(mail, reading, question, packs, issuer, has_system=bool(options.system))
+    return _AdviceSubject(reading, component or mail_component, issuer, doubts)
 
 
-def _advice_on(demand: str, options: argparse.Namespace, mail: MailFacts | None) -> tuple[Reading, DemandAdvice]:
+def _make_advice(demand: str, options: argparse.Namespace, mail: MailFacts | None) -> tuple[Reading, DemandAdvice]:
     from supportable.ask.demands.questions import is_suggestion
     from supportable.case.advice.advice import advise
 
     question = question_of(options)
     packs = compiled_packs(question)
     subject = _read_subject(options, mail, packs)
-    only_suggested = mail.only_suggested if mail else is_suggestion(_description(options))
+    only_suggested = mail.only_suggested if mail else is_suggestion(_read_description(options))
     advice = advise(
         subject.reading,
         demand,
@@ -333,9 +335,9 @@ def _check_options(options: argparse.Namespace) -> None:
     require_choice(options.format, options.formats, "format of this command")
     if not (options.system or options.mail):
         example = 'supportable case advise "RHEL 9 Pacemaker cluster with Veeam" --demand remove'
-        raise UsageError("no system given", None, f"specify evidence, a description or `--mail FILE`: {example}")
+        raise UsageError("no system given", hint=f"specify evidence, a description or `--mail FILE`: {example}")
     if (options.issue or options.name) and not options.open:
-        raise UsageError("`--issue` and `--name` describe a new case", None, "add `--open`, or omit them")
+        raise UsageError("`--issue` and `--name` describe a new case", hint="add `--open`, or omit them")
 
 
 def _read_mail(path: Path, demand: str) -> MailFacts:
@@ -346,7 +348,7 @@ def _read_mail(path: Path, demand: str) -> MailFacts:
         with path.open("rb") as file:
             data = file.read(BYTES_MAX + 1)
     except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", None, "specify a saved mail: .eml, .msg or text") from None
+        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint="specify a saved mail: .eml, .msg or text") from None
     return facts_of(read_mail(data, str(path)), demand)
 
 

@@ -63,13 +63,13 @@ def _case_argument(parser: argparse.ArgumentParser) -> None:
     component_argument(parser)
 
 
-def _by_argument(parser: argparse.ArgumentParser) -> None:
+def _reporting_party_argument(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--by", metavar="PARTY", type=word, default="support-provider", help="the reporting party (default: support-provider)"
     )
 
 
-def _add(options: argparse.Namespace, entry: Entry, at: str) -> int:
+def _add_entry(options: argparse.Namespace, entry: Entry, at: str) -> int:
     """Add an entry with its author and attachments, and print the result."""
     files, contents = read_attached(options)
     with open_store(options) as store:
@@ -81,7 +81,7 @@ def _record_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("what", metavar="WHAT", help="; ".join(f"{name} {form}" for name, form in RECORDS.items()))
     parser.add_argument("words", metavar="WORD", nargs="+", help="the value to record, in the form shown above")
-    _by_argument(parser)
+    _reporting_party_argument(parser)
     parser.add_argument("--outcome", metavar="OUTCOME", type=word, help=f"for `effort`: {', '.join(EFFORTS)} (default: pending)")
     parser.add_argument("--basis", metavar="TEXT", default="", help="for `attribution`: the evidence for this finding")
     parser.add_argument("--text", metavar="TEXT", default="", help="additional details")
@@ -97,16 +97,16 @@ def _record(options: argparse.Namespace) -> int:
     when = moment(options.at, at)
     file_digests = tuple(file_digest(Path(file)) for file in options.files if options.what == "attribution")
     typed = TypedRecord(options.what, options.words, options.outcome or "", options.basis, options.text, file_digests)
-    return _add(options, make_record(typed, options.by, when, read_due=lambda text: _parse_due_date(text, when)), at)
+    return _add_entry(options, make_record(typed, options.by, when, read_due=lambda text: _parse_due_date(text, when)), at)
 
 
-def _parse_due_date(text: str, when: str, *, ahead: bool = False) -> str:
-    """Parse a due date ("" for none). A past date causes a warning, or an error if it must be `ahead`."""
+def _parse_due_date(text: str, when: str, *, must_be_future: bool = False) -> str:
+    """Parse a due date ("" for none). A past date causes a warning, or an error if it must be `must_be_future`."""
     day_of_entry = local_time(when)[:10]
     until = parse_date(text, date.fromisoformat(today())) if text else ""
     if until and until < day_of_entry:
-        if ahead:
-            raise UsageError(f"{until} is in the past", None, "specify a future date, or use `--at` to record when the request was made")
+        if must_be_future:
+            raise UsageError(f"{until} is in the past", hint="specify a future date, or use `--at` to record when the request was made")
         print_note(f"{until} is in the past, so this is already overdue; use `supportable case correct` if that is a mistake")
     return until
 
@@ -132,7 +132,7 @@ def _text_argument(parser: argparse.ArgumentParser) -> None:
 
 def _act(options: argparse.Namespace) -> int:
     at = now()
-    return _add(options, Perform(options.party, options.act, moment(options.at, at), options.text), at)
+    return _add_entry(options, Perform(options.party, options.act, moment(options.at, at), options.text), at)
 
 
 def _refer_arguments(parser: argparse.ArgumentParser) -> None:
@@ -169,8 +169,8 @@ def _ask_arguments(parser: argparse.ArgumentParser) -> None:
 def _ask(options: argparse.Namespace) -> int:
     at = now()
     when = moment(options.at, at)
-    until = _parse_due_date(options.until, when, ahead=True)
-    return _add(options, Ask(options.party, options.text, options.by, when, until), at)
+    until = _parse_due_date(options.until, when, must_be_future=True)
+    return _add_entry(options, Ask(options.party, options.text, options.by, when, until), at)
 
 
 def _arrived_arguments(parser: argparse.ArgumentParser) -> None:
@@ -179,13 +179,13 @@ def _arrived_arguments(parser: argparse.ArgumentParser) -> None:
         "event", metavar="EVENT", nargs="?", type=int, default=0, help="the event number of the request, if several are open"
     )
     parser.add_argument("--text", metavar="TEXT", default="", help="additional details")
-    _by_argument(parser)
+    _reporting_party_argument(parser)
     entry_arguments(parser)
 
 
 def _arrived(options: argparse.Namespace) -> int:
     at = now()
-    return _add(options, Arrive(options.by, moment(options.at, at), options.event, options.text), at)
+    return _add_entry(options, Arrive(options.by, moment(options.at, at), options.event, options.text), at)
 
 
 def _reply_arguments(parser: argparse.ArgumentParser) -> None:
@@ -214,7 +214,7 @@ def _reply(options: argparse.Namespace) -> int:
         until=_parse_due_date(options.until, moment(options.at, at)),
         text=options.text,
     )
-    return _add(options, reply, at)
+    return _add_entry(options, reply, at)
 
 
 def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
@@ -232,9 +232,7 @@ def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
 def _evidence(options: argparse.Namespace) -> int:
     facts = [argument for argument in options.paths if "=" in argument and not Path(argument).exists()]
     if 0 < len(facts) < len(options.paths):
-        raise UsageError(
-            "files and FIELD=VALUE cannot be combined", None, "run the command once for each; quote values that contain spaces"
-        )
+        raise UsageError("files and FIELD=VALUE cannot be combined", hint="run the command once for each; quote values that contain spaces")
     return _judge_again(options, lambda case: read_field_values(case.deployment, facts) if facts else options.paths)
 
 
@@ -294,32 +292,32 @@ def _correct_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("event", metavar="EVENT", type=int, help="the event number, as listed by `supportable case show`")
     parser.add_argument("--why", metavar="TEXT", required=True, help="what was wrong")
-    _by_argument(parser)
+    _reporting_party_argument(parser)
     entry_arguments(parser)
 
 
 def _correct(options: argparse.Namespace) -> int:
     at = now()
-    return _add(options, Correct(options.event, options.why, options.by, moment(options.at, at)), at)
+    return _add_entry(options, Correct(options.event, options.why, options.by, moment(options.at, at)), at)
 
 
 def _reopen_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("--why", metavar="TEXT", required=True, help="the reason for reopening")
-    _by_argument(parser)
+    _reporting_party_argument(parser)
     entry_arguments(parser)
 
 
 def _reopen(options: argparse.Namespace) -> int:
     at = now()
-    return _add(options, Reopen(options.why, options.by, moment(options.at, at)), at)
+    return _add_entry(options, Reopen(options.why, options.by, moment(options.at, at)), at)
 
 
 def _forget_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("events", metavar="EVENT", nargs="*", type=int, help="only these entries (default: all)")
     parser.add_argument("--why", metavar="TEXT", required=True, help="the reason, such as `two-year retention period`")
-    _by_argument(parser)
+    _reporting_party_argument(parser)
     entry_arguments(parser)
 
 
@@ -395,4 +393,4 @@ def _close_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _close(options: argparse.Namespace) -> int:
     at = now()
-    return _add(options, make_closing(options.end, options.by or "", moment(options.at, at), options.text), at)
+    return _add_entry(options, make_closing(options.end, options.by or "", moment(options.at, at), options.text), at)

@@ -35,7 +35,7 @@ def commands() -> Mapping[str, Command]:
     }
 
 
-_BY_ENDING = {".md": "markdown", ".eml": "eml", ".json": "json"}
+_FORMAT_BY_SUFFIX = {".md": "markdown", ".eml": "eml", ".json": "json"}
 
 
 def _letter_arguments(parser: argparse.ArgumentParser) -> None:
@@ -44,9 +44,9 @@ def _letter_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--component", metavar="NAME", default="", help="the third-party component that the letter is about")
     parser.add_argument("--to", metavar="PERSON", default="", help="the recipient: `Name <address>`, or only one of the two")
     parser.add_argument("--from", dest="sender", metavar="PERSON", default="", help="the sender, in the same format")
-    parser.add_argument("-o", "--output", metavar="FILE", help=f"write it to FILE; {', '.join(_BY_ENDING)} select the format")
+    parser.add_argument("-o", "--output", metavar="FILE", help=f"write it to FILE; {', '.join(_FORMAT_BY_SUFFIX)} select the format")
     parser.add_argument("--force", action="store_true", help="overwrite an existing file")
-    store_arguments(parser, ("text", *_BY_ENDING.values()))
+    store_arguments(parser, ("text", *_FORMAT_BY_SUFFIX.values()))
     parser.set_defaults(format="")
 
 
@@ -58,7 +58,7 @@ def _letter(options: argparse.Namespace) -> int:
 
     output = Path(options.output) if options.output else None
     ending = output.suffix.lower() if output else ""
-    options.format = options.format or _BY_ENDING.get(ending, "text")
+    options.format = options.format or _FORMAT_BY_SUFFIX.get(ending, "text")
     if options.kind:
         require_choice(options.kind, KINDS, "kind of letter")
     sender, recipient = person_from(options.sender), person_from(options.to)
@@ -133,7 +133,7 @@ def _ticket_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--for", dest="system", metavar="SYSTEM", type=word, required=True, help=f"{', '.join(ticket_fields.SYSTEMS)}")
     for system in ticket_fields.SYSTEMS.values():
         for name, what in system.needs.items():
-            parser.add_argument(_option(name), metavar="TEXT", default="", help=f"for {system.name}: {what}")
+            parser.add_argument(_option_name(name), metavar="TEXT", default="", help=f"for {system.name}: {what}")
     store_arguments(parser, ("json",))
     parser.set_defaults(format="json")
 
@@ -144,11 +144,11 @@ def _ticket(options: argparse.Namespace) -> int:
         case = load(store, options)
     print_report(ticket_fields.document(case, options.system, vars(options)))
     system = ticket_fields.SYSTEMS[options.system]
-    lacking = [f"{what} (`{_option(name)}`)" for name, what in system.needs.items() if not getattr(options, name)]
-    if lacking:
-        print_note(f"{system.name} also needs {' and '.join(lacking)}")
+    missing_options = [f"{what} (`{_option_name(name)}`)" for name, what in system.needs.items() if not getattr(options, name)]
+    if missing_options:
+        print_note(f"{system.name} also needs {' and '.join(missing_options)}")
     return MET
 
 
-def _option(name: str) -> str:
+def _option_name(name: str) -> str:
     return f"--{name.replace('_', '-')}"

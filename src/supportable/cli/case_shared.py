@@ -88,16 +88,16 @@ def judging_arguments(parser: argparse.ArgumentParser) -> None:
     question_arguments(parser)
 
 
-def system_given(given: Sequence[str], question: PolicyQuery) -> Reading:
+def system_given(arguments: Sequence[str], question: PolicyQuery) -> Reading:
     """Read a system from evidence, or from a description."""
-    return read_system(given, question) if is_description(given) else casework.read_for_case(given)
+    return read_system(arguments, question) if is_description(arguments) else casework.read_for_case(arguments)
 
 
-def may_name_case(given: Sequence[str]) -> bool:
+def may_name_case(arguments: Sequence[str]) -> bool:
     """Whether the arguments are one word that is neither a description nor a path."""
-    if len(given) != 1 or given[0] == "-" or is_description(given):
+    if len(arguments) != 1 or arguments[0] == "-" or is_description(arguments):
         return False
-    return not os.path.lexists(given[0]) and {"/", "\\"}.isdisjoint(given[0])
+    return not os.path.lexists(arguments[0]) and {"/", "\\"}.isdisjoint(arguments[0])
 
 
 def note_unknown_cluster(reading: Reading) -> None:

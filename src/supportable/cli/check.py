@@ -19,7 +19,15 @@ from supportable.errors import SupportableError, UsageError
 from supportable.policy.question import PolicyQuery
 from supportable.report import FORMATS
 
-_BY_SUFFIX = {".txt": "text", ".json": "json", ".jsonl": "jsonl", ".md": "markdown", ".html": "html", ".sarif": "sarif", ".xml": "junit"}
+_FORMAT_BY_SUFFIX = {
+    ".txt": "text",
+    ".json": "json",
+    ".jsonl": "jsonl",
+    ".md": "markdown",
+    ".html": "html",
+    ".sarif": "sarif",
+    ".xml": "junit",
+}
 _FORMATS = (*FORMATS, "jsonl")
 _LEVELS = ("full", "limited", "unsupported")
 
@@ -78,7 +86,7 @@ def run(options: argparse.Namespace) -> int:
     outputs: list[tuple[str, Path]] = []
     try:
         for text in options.output:
-            outputs.append(output(text, _BY_SUFFIX))
+            outputs.append(output(text, _FORMAT_BY_SUFFIX))
         return _run(options, outputs)
     except BrokenPipeError:
         # The reader of the output has gone (`| head`). The check did not fail.

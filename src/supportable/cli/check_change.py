@@ -34,30 +34,30 @@ EXIT_CODES = {Effect.BETTER: MET, Effect.SAME: MET, Effect.WORSE: NOT_MET, Effec
 def run(options: argparse.Namespace, question: PolicyQuery, outputs: Sequence[tuple[str, Path]]) -> int:
     """Print the comparison, write the requested files, and return the exit code."""
     _refuse_other_options(options, [options.format, *(form for form, _ in outputs)])
-    checked = _compare(checking.interpreted(read_evidence(options.paths)), options.change, options, question)
+    comparison = _compare(checking.interpreted(read_evidence(options.paths)), options.change, options, question)
     for form, path in outputs:
-        save_text(path, _report(checked, form, full=options.full))
-    _print(checked, options)
-    return MET if options.exit_zero else EXIT_CODES[checked.effect]
+        save_text(path, _report(comparison, form, full=options.full))
+    _print(comparison, options)
+    return MET if options.exit_zero else EXIT_CODES[comparison.effect]
 
 
-def run_for_question(asked: AskedChange, options: argparse.Namespace, question: PolicyQuery) -> int | None:
+def run_for_question(asked_change: AskedChange, options: argparse.Namespace, question: PolicyQuery) -> int | None:
     """Print the comparison for `ask`. Return `None` instead unless the words name one cluster and all of them are recognised.
 
     The exit code is never better than that of the answer afterwards.
     """
-    deployment = cluster_asked(asked, question.as_of)
+    deployment = cluster_asked(asked_change, question.as_of)
     if deployment is None or options.format not in FORMATS or question.documents:
         return None
     try:
-        checked = _compare(Reading(deployment, (), ()), asked.changes, options, question)
+        comparison = _compare(Reading(deployment, read=(), unread=()), asked_change.changes, options, question)
     except UsageError:
         return None
-    _print(checked, options)
-    afterwards = answer_meets(checked.judgement, "full", accept_assumptions=options.accept_assumptions)
+    _print(comparison, options)
+    afterwards = answer_meets(comparison.judgement, "full", accept_assumptions=options.accept_assumptions)
     if options.exit_zero:
         return MET
-    code_of_effect = EXIT_CODES[checked.effect]
+    code_of_effect = EXIT_CODES[comparison.effect]
     return exit_code(afterwards) if code_of_effect == MET else code_of_effect
 
 
@@ -73,29 +73,29 @@ def _compare(reading: Reading, changes: Sequence[str], options: argparse.Namespa
     return compare(reading, changes, question, packs_for, issuers=options.issuer)
 
 
-def _report(checked: CheckedChange, form: str, columns: int = 80, *, coloured: bool = False, full: bool) -> str:
-    details = "\n" + render(checked.judgement, form, columns, coloured) if full and form == "text" else ""
-    return checked.render(form, width=columns, colour=coloured) + details
+def _report(comparison: CheckedChange, form: str, columns: int = 80, *, coloured: bool = False, full: bool) -> str:
+    details = "\n" + render(comparison.judgement, form, columns, coloured) if full and form == "text" else ""
+    return comparison.render(form, width=columns, colour=coloured) + details
 
 
-def _print(checked: CheckedChange, options: argparse.Namespace) -> None:
+def _print(comparison: CheckedChange, options: argparse.Namespace) -> None:
     if options.quiet:
-        print_report(f"{printable(checked.judgement.deployment.name)}: {printable(checked.headline)}\n")
+        print_report(f"{printable(comparison.judgement.deployment.name)}: {printable(comparison.headline)}\n")
     else:
-        print_report(_report(checked, options.format, width(), coloured=colour(), full=options.full))
+        print_report(_report(comparison, options.format, width(), coloured=colour(), full=options.full))
 
 
 def _refuse_other_options(options: argparse.Namespace, forms: Sequence[str]) -> None:
-    others = {
+    incompatible = {
         "--each": options.each,
         "--skip-unrelated": options.skip_unrelated,
         "--document": options.document,
         "--report-wrong": options.report_wrong,
         "--require": options.require != "full",
     }
-    for name, is_given in others.items():
+    for name, is_given in incompatible.items():
         if is_given:
-            raise UsageError(f"`{name}` cannot be used with `--change`", None, f"omit `{name}`")
+            raise UsageError(f"`{name}` cannot be used with `--change`", hint=f"omit `{name}`")
     for form in forms:
         if form not in FORMATS:
-            raise UsageError(f"`--change` cannot be reported as {form}", None, f"use {' or '.join(FORMATS)}")
+            raise UsageError(f"`--change` cannot be reported as {form}", hint=f"use {' or '.join(FORMATS)}")

@@ -30,7 +30,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.report.system_rows import describe_urgency
 
 _WORST_FIRST = (GateResult.NOT_MET, GateResult.UNDECIDED, GateResult.NOTHING, GateResult.MET)
-_FOR_SEVERAL = {"json": "jsonl", "html": "markdown"}
+_MULTI_SYSTEM_FORMATS = {"json": "jsonl", "html": "markdown"}
 """The formats that hold one system, each with the closest that holds several."""
 
 
@@ -58,64 +58,64 @@ def run(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outp
             # Without the report, a missing path is a system that could not be checked, and the exit code must be the same.
             raise SupportableError(error.message, error.place, error.hint) from None
 
-    checked = _start_list(options, query, outputs)
-    for number, given in enumerate(inputs, 1):
+    system_list = _start_list(options, query, outputs)
+    for number, system_input in enumerate(inputs, 1):
         progress(f"checking {number} of {len(inputs)}")
         try:
-            checked.check(given, only_reading or read_for_gate(given.files))
+            system_list.check(system_input, only_reading or read_for_gate(system_input.files))
         except SupportableError as error:
-            print_note(f"{printable(given.name)}: could not be checked\n{error}")
-            checked.add_error(given, error)
-    _write_reports(checked, options, outputs)
-    _note_unused_waivers(paths, waivers, [system.files for system in _list_not_passed(checked, options) if system.files])
-    return _conclude(checked, options)
+            print_note(f"{printable(system_input.name)}: could not be checked\n{error}")
+            system_list.add_error(system_input, error)
+    _write_reports(system_list, options, outputs)
+    _note_unused_waivers(paths, waivers, [system.files for system in _list_not_passed(system_list, options) if system.files])
+    return _conclude(system_list, options)
 
 
 def run_on_reading(reading: Reading, options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outputs) -> int:
     """Like `run`, for paths that were already read together and turned out to hold several systems."""
-    checked = _start_list(options, query, outputs)
-    checked.check(join_paths(options.paths), reading)
-    _write_reports(checked, options, outputs)
-    return _conclude(checked, options)
+    system_list = _start_list(options, query, outputs)
+    system_list.check(join_paths(options.paths), reading)
+    _write_reports(system_list, options, outputs)
+    return _conclude(system_list, options)
 
 
 def _start_list(options: argparse.Namespace, query: PolicyQuery, outputs: check_one.Outputs) -> SystemList:
     """Return an empty list; raise `UsageError` if a report cannot hold it."""
     formats = {options.format} | {form for form, _ in outputs}
-    for form, fitting in _FOR_SEVERAL.items():
+    for form, alternative in _MULTI_SYSTEM_FORMATS.items():
         if form in formats:
-            hint = f"use `--format {fitting}` or `-o {fitting}:FILE`, or check each system alone"
+            hint = f"use `--format {alternative}` or `-o {alternative}:FILE`, or check each system alone"
             raise UsageError(f"the format `{form}` holds one system, not several", hint=hint)
     if options.report_wrong:
         raise UsageError("`--report-wrong` takes one system, not several", hint="check the system with the wrong answer alone")
     return SystemList(formats, options, query)
 
 
-def _write_reports(checked: SystemList, options: argparse.Namespace, outputs: check_one.Outputs) -> None:
+def _write_reports(system_list: SystemList, options: argparse.Namespace, outputs: check_one.Outputs) -> None:
     for form, file in outputs:
-        save_text(file, checked.render(form))
+        save_text(file, system_list.render(form))
     if options.format != "text":
-        print_report(checked.render(options.format))
+        print_report(system_list.render(options.format))
     elif options.quiet:
-        print_report("".join(system.line for system in checked.systems))
+        print_report("".join(system.line for system in system_list.systems))
     else:
-        print_report("\n".join([checked.render_lines(colour=colour()), *checked.whole_answers]))
+        print_report("\n".join([system_list.render_lines(colour=colour()), *system_list.whole_answers]))
     sys.stdout.flush()
 
 
-def _list_not_passed(checked: SystemList, options: argparse.Namespace) -> list[CheckedSystem]:
+def _list_not_passed(system_list: SystemList, options: argparse.Namespace) -> list[CheckedSystem]:
     if options.exit_zero:
         return []
-    return [system for system in checked.sort_by_urgency() if system.result is not GateResult.MET]
+    return [system for system in system_list.sort_by_urgency() if system.result is not GateResult.MET]
 
 
-def _conclude(checked: SystemList, options: argparse.Namespace) -> int:
+def _conclude(system_list: SystemList, options: argparse.Namespace) -> int:
     """Explain the exit code, and return it."""
-    not_passed = _list_not_passed(checked, options)
-    if not_passed or checked.errors:
-        _summarise(checked.systems, not_passed, len(checked.errors), options)
-    note_unknown_passed(options, _count_groups([system for system in checked.systems if system.result is GateResult.MET]))
-    if checked.errors:
+    not_passed = _list_not_passed(system_list, options)
+    if not_passed or system_list.errors:
+        _summarise(system_list.systems, not_passed, len(system_list.errors), options)
+    note_unknown_passed(options, _count_groups([system for system in system_list.systems if system.result is GateResult.MET]))
+    if system_list.errors:
         return FAILED
     worst = min((system.result for system in not_passed), key=_WORST_FIRST.index, default=GateResult.MET)
     return exit_code(worst)
@@ -142,9 +142,9 @@ def _note_unused_waivers(paths: Sequence[str], waivers: Sequence[str], not_passe
         print_note(f"{printable(file)}: waivers not applied. To apply them, add this file to the paths (in pre-commit, to `args`).")
 
 
-def _summarise(checked: Sequence[CheckedSystem], not_passed: Sequence[CheckedSystem], errors: int, options: argparse.Namespace) -> None:
+def _summarise(system_list: Sequence[CheckedSystem], not_passed: Sequence[CheckedSystem], errors: int, options: argparse.Namespace) -> None:
     """Count the groups, and say why the exit code is not 0."""
-    groups = _count_groups(checked)
+    groups = _count_groups(system_list)
     sentences = [describe_urgency(groups)] if groups else []
     undecided = [system for system in not_passed if system.result is GateResult.UNDECIDED]
     fine_by_assumption = _count_groups(undecided)[Group.FINE]

@@ -22,15 +22,15 @@ def render_overviews(
 ) -> dict[str, str]:
     """Return the overview by format. Formats that are missing here get the usual report, which says that nothing was checked."""
     list_formats = formats & {"jsonl", "markdown"}
-    checked = SystemList(list_formats, options, query)
+    system_list = SystemList(list_formats, options, query)
     reports = {}
     if reading.systems and (list_formats or "text" in formats):
-        checked.check(join_paths(paths), reading)
-        reports = {form: checked.render(form) for form in list_formats}
-    return reports | {"text": _describe(paths, reading, checked, options)}
+        system_list.check(join_paths(paths), reading)
+        reports = {form: system_list.render(form) for form in list_formats}
+    return reports | {"text": _describe(paths, reading, system_list, options)}
 
 
-def _describe(paths: Sequence[str], reading: Reading, checked: SystemList, options: argparse.Namespace) -> str:
+def _describe(paths: Sequence[str], reading: Reading, system_list: SystemList, options: argparse.Namespace) -> str:
     """Say what the input is and how to check it."""
     if not reading.has_several_clusters:
         inventories = reading.inventories[:1] if options.quiet else reading.inventories
@@ -39,14 +39,16 @@ def _describe(paths: Sequence[str], reading: Reading, checked: SystemList, optio
     heading = f"{printable(only_path) or 'The input'} describes more than one cluster"
     if options.quiet:
         return f"{heading}: use `supportable check --each`\n"
-    if checked.systems:
-        return f"{heading}:\n\n{checked.render_lines(colour=colour())}\n{printable(_suggest_command(checked, only_path, options))}\n"
+    if system_list.systems:
+        return (
+            f"{heading}:\n\n{system_list.render_lines(colour=colour())}\n{printable(_suggest_command(system_list, only_path, options))}\n"
+        )
     # The clusters' files could not be told apart. The first unread entry says so.
     return "\n".join(wrap_lines(f"Not checked: {printable(reading.unread[0].reason)}.", width(), 0, 2)) + "\n"
 
 
-def _suggest_command(checked: SystemList, only_path: str, options: argparse.Namespace) -> str:
-    if all(system.files for system in checked.systems):
-        return f"For reasons and fixes, check each alone: {spell_command('check', checked.sort_by_urgency()[0].files, options)}"
+def _suggest_command(system_list: SystemList, only_path: str, options: argparse.Namespace) -> str:
+    if all(system.files for system in system_list.systems):
+        return f"For reasons and fixes, check each alone: {spell_command('check', system_list.sort_by_urgency()[0].files, options)}"
     first = "" if only_path else ", put the files in one folder"
     return f"For reasons and fixes{first}: {spell_command('check --each', [only_path or 'FOLDER'], options)}"

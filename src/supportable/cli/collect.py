@@ -75,21 +75,21 @@ def run(options: argparse.Namespace) -> int:
         return MET
     if options.script is not None:
         if options.output or options.list or options.format != "text":
-            raise UsageError("`--script` only prints commands", None, "leave out `-o`, `--list` and `--format`")
+            raise UsageError("`--script` only prints commands", hint="leave out `-o`, `--list` and `--format`")
         print_report(script(options.script, windows=options.windows, width=width()))
         return MET
     if options.windows and options.login:
-        raise UsageError("`--login` cannot be used with `--windows`", None, "run the script as `collect.ps1 -Login`")
+        raise UsageError("`--login` cannot be used with `--windows`", hint="run the script as `collect.ps1 -Login`")
     if options.windows or (sys.platform == "win32" and not options.list):
         if options.output:
-            raise UsageError("on Windows this command does not collect", None, "it prints a PowerShell script: write `> collect.ps1`")
+            raise UsageError("on Windows this command does not collect", hint="it prints a PowerShell script: write `> collect.ps1`")
         print_report(collect.windows_script())
         return MET
     if options.list:
         print_report(collect.table(options.format, width()))
         return MET
     if not sys.platform.startswith("linux"):
-        raise UsageError(f"collecting is not supported on `{sys.platform}`", None, "run it on a Linux node, or use `--windows`")
+        raise UsageError(f"collecting is not supported on `{sys.platform}`", hint="run it on a Linux node, or use `--windows`")
     return _collect(options, limit_s)
 
 
@@ -98,13 +98,13 @@ def _shell_script(options: argparse.Namespace) -> str:
 
     prints_something_else = options.windows or options.list or options.script is not None
     if prints_something_else or options.bundle or options.format != "text":
-        raise UsageError("`--shell` only prints the script for Linux", None, "write `supportable collect --shell > collect.sh`")
+        raise UsageError("`--shell` only prints the script for Linux", hint="write `supportable collect --shell > collect.sh`")
     if options.schedule:
         return _schedule_script(options)
     has_collecting_option = options.output or options.login or options.time_limit
     if has_collecting_option or options.send:
         hint = "write `supportable collect --shell > collect.sh`, and give them to `sh collect.sh`; or add `--schedule`"
-        raise UsageError("the script takes `-o`, `--login`, `--time-limit` and `--send` itself", None, hint)
+        raise UsageError("the script takes `-o`, `--login`, `--time-limit` and `--send` itself", hint=hint)
     return shell_script()
 
 
@@ -136,20 +136,20 @@ def _check_sending_options(options: argparse.Namespace) -> None:
     if not options.send:
         if options.schedule or options.bundle or options.token_file:
             raise UsageError(
-                "`--schedule`, `--bundle` and `--token-file` need `--send`", None, "add `--send URL` with your server's address"
+                "`--schedule`, `--bundle` and `--token-file` need `--send`", hint="add `--send URL` with your server's address"
             )
         return
     if options.list or options.script is not None:
-        raise UsageError("`--list` and `--script` only print, so there is nothing to send", None, "leave out `--send`")
+        raise UsageError("`--list` and `--script` only print, so there is nothing to send", hint="leave out `--send`")
     if options.schedule and options.bundle:
-        raise UsageError("`--schedule` and `--bundle` cannot be used together", None, "a scheduled report collects a new bundle each time")
+        raise UsageError("`--schedule` and `--bundle` cannot be used together", hint="a scheduled report collects a new bundle each time")
     collects_now = not (options.schedule or options.bundle)
     if options.output:
         is_archive = options.output.endswith((".tar.gz", ".zip"))
         if not (collects_now and is_archive):
-            raise UsageError("with `--send`, `-o` saves the new bundle as a .tar.gz or .zip", None, "leave out `-o`, or give such a file")
+            raise UsageError("with `--send`, `-o` saves the new bundle as a .tar.gz or .zip", hint="leave out `-o`, or give such a file")
     if collects_now and _is_for_windows(options):
-        raise UsageError("on Windows a PowerShell script collects and sends", None, "add `--schedule` to print it")
+        raise UsageError("on Windows a PowerShell script collects and sends", hint="add `--schedule` to print it")
 
 
 def _is_for_windows(options: argparse.Namespace) -> bool:
@@ -165,7 +165,7 @@ def _make_sender(options: argparse.Namespace) -> Callable[[Path], dict[str, str]
 
     server, token = sending.server_of(options.send), token_files.read_token(options.token_file, os.environ)
     if token.enrols and options.bundle:
-        raise UsageError("only the node itself can enrol", None, "with `--bundle`, use a token that may `send` for its deployment")
+        raise UsageError("only the node itself can enrol", hint="with `--bundle`, use a token that may `send` for its deployment")
     if token.enrols:
         token_files.prepare_file(token.file)
 
@@ -174,7 +174,7 @@ def _make_sender(options: argparse.Namespace) -> Callable[[Path], dict[str, str]
             data = bundle.read_bytes()
         except OSError as error:
             raise UsageError(
-                f"`{bundle}` cannot be read: {reason_of(error)}", None, "give a .tar.gz or .zip of `supportable collect`"
+                f"`{bundle}` cannot be read: {reason_of(error)}", hint="give a .tar.gz or .zip of `supportable collect`"
             ) from None
         receipt = sending.send(data, server, token, waiting=lambda text: print_note(printable(text)))
         if token.enrols:
@@ -208,7 +208,7 @@ def _schedule_script(options: argparse.Namespace) -> str:
     if options.time_limit:
         collect_options.append(f"--time-limit={options.time_limit}")
     if options.shell and options.time_limit and not options.time_limit.isdecimal():
-        raise UsageError("the shell script takes its time limit in whole seconds", None, "write, for example, `--time-limit 10`")
+        raise UsageError("the shell script takes its time limit in whole seconds", hint="write, for example, `--time-limit 10`")
     command = None if options.shell else [*launch_command(), "collect"]
     return schedule.systemd_script(command, collect_options, login=options.login)
 
@@ -221,7 +221,7 @@ def _parse_time_limit(text: str | None) -> float | None:
     except ValueError:
         seconds = math.nan
     if not 0 < seconds < math.inf:
-        raise UsageError(f"`{text}` is not a time limit", None, "write seconds, for example `--time-limit 10`")
+        raise UsageError(f"`{text}` is not a time limit", hint="write seconds, for example `--time-limit 10`")
     return seconds
 
 

@@ -16,11 +16,11 @@ class CommandTable(NamedTuple):
 
     def every_command(self) -> dict[tuple[str, ...], Command]:
         """Return every command by its words, including the subcommands of groups."""
-        found: dict[tuple[str, ...], Command] = {}
+        commands_by_words: dict[tuple[str, ...], Command] = {}
         for name, command in self.commands.items():
             subcommands = self.subcommands_of(name)
             if not subcommands:
-                found[(name,)] = command
+                commands_by_words[(name,)] = command
             for word, subcommand in subcommands.items():
-                found[name, word] = subcommand
-        return found
+                commands_by_words[name, word] = subcommand
+        return commands_by_words

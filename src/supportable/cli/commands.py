@@ -52,16 +52,16 @@ def run() -> NoReturn:
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run the command and return its exit code. Only a bug produces a traceback."""
-    given = list(sys.argv[1:] if arguments is None else arguments)
+    argv = list(sys.argv[1:] if arguments is None else arguments)
     try:
-        code = _dispatch(given)
+        code = _dispatch(argv)
         sys.stdout.flush()
         return code
     except UsageError as error:
         _print_error(error)
         return USAGE_ERROR
     except SupportableError as error:
-        _print_error(error, "the deployment could not be checked" if given[:1] == ["check"] else "")
+        _print_error(error, "the deployment could not be checked" if argv[:1] == ["check"] else "")
         return FAILED
     except BrokenPipeError:
         # The pipe was closed (`| head`). Redirect the stream, or the interpreter reports the error again at exit.
@@ -76,45 +76,45 @@ def main(arguments: Sequence[str] | None = None) -> int:
         return FAILED
 
 
-def _print_error(error: SupportableError, first: str = "") -> None:
+def _print_error(error: SupportableError, heading: str = "") -> None:
     # A report may come before the error, and `run` exits without flushing.
     with suppress(OSError):
         sys.stdout.flush()
-    if first:
-        print(f"supportable: {first}", file=sys.stderr)
-    print(error if first else f"supportable: {error}", file=sys.stderr)
+    if heading:
+        print(f"supportable: {heading}", file=sys.stderr)
+    print(error if heading else f"supportable: {error}", file=sys.stderr)
 
 
-def _dispatch(given: list[str]) -> int:
-    if given[:1] in (["--version"], ["version"]):
+def _dispatch(argv: list[str]) -> int:
+    if argv[:1] in (["--version"], ["version"]):
         from importlib.metadata import version
 
         print(f"supportable {version('supportable')}")
         return MET
-    if given[:1] == ["complete"]:
+    if argv[:1] == ["complete"]:
         from supportable.cli.completion import complete
 
-        return complete(given[1:], command_table())
-    has_help_topic = len(given) > 1 and given[0] == "help"
-    if has_help_topic and given[1] in {**_GROUPS, **top_commands()}:
-        return _dispatch([*given[1:], "--help"])
-    given = with_default_subcommand(given)
-    if given and given[0] in _GROUPS:
-        return run_chosen_command(f"supportable {given[0]}", _GROUPS[given[0]], subcommands_of(given[0]), given[1:])
-    return run_chosen_command("supportable", ABOUT, top_commands(), given)
+        return complete(argv[1:], command_table())
+    has_help_topic = len(argv) > 1 and argv[0] == "help"
+    if has_help_topic and argv[1] in {**_GROUPS, **top_commands()}:
+        return _dispatch([*argv[1:], "--help"])
+    argv = with_default_subcommand(argv)
+    if argv and argv[0] in _GROUPS:
+        return run_chosen_command(f"supportable {argv[0]}", _GROUPS[argv[0]], subcommands_of(argv[0]), argv[1:])
+    return run_chosen_command("supportable", ABOUT, top_commands(), argv)
 
 
-def with_default_subcommand(given: Sequence[str]) -> list[str]:
+def with_default_subcommand(argv: Sequence[str]) -> list[str]:
     """Return a command line with its default subcommand added: `serve` alone means `serve start`.
 
     >>> with_default_subcommand(["serve", "--port", "0"]), with_default_subcommand(["serve", "--help"])
     (['serve', 'start', '--port', '0'], ['serve', '--help'])
     """
-    if not given or given[0] != "serve":
-        return list(given)
-    rest = given[1:]
+    if not argv or argv[0] != "serve":
+        return list(argv)
+    rest = argv[1:]
     if rest and (not rest[0].startswith("-") or rest[0] in ("-h", "--help")):
-        return list(given)
+        return list(argv)
     return ["serve", "start", *rest]
 
 
@@ -150,12 +150,12 @@ def subcommands_of(name: str) -> Mapping[str, Command]:
 def top_commands() -> dict[str, Command]:
     """Return the commands and groups that can follow `supportable`."""
     return {
-        "ask": _in_module("ask", "answer a question in your own words"),
-        "search": _in_module("search", "find the rules on a subject"),
-        "init": _in_module("init", "create a deployment file, which describes a cluster"),
-        "check": _in_module("check", "check a deployment against its vendors' support policies"),
-        "timeline": _in_module("timeline", "show how a deployment's support changes over time"),
-        "plan": _in_module("plan", "find the cheapest changes that make a deployment supported"),
+        "ask": _lazy_command("ask", "answer a question in your own words"),
+        "search": _lazy_command("search", "find the rules on a subject"),
+        "init": _lazy_command("init", "create a deployment file, which describes a cluster"),
+        "check": _lazy_command("check", "check a deployment against its vendors' support policies"),
+        "timeline": _lazy_command("timeline", "show how a deployment's support changes over time"),
+        "plan": _lazy_command("plan", "find the cheapest changes that make a deployment supported"),
         "explain": Command("show a rule with its source and examples, or list rules by keyword", _explain_arguments, _explain),
         "facts": Command("list the facts read from files, and how to get missing ones", _facts_arguments, _facts),
         "policy": Command("show, update, write and check policy packs (sets of rules)", no_arguments, _group),
@@ -164,15 +164,15 @@ def top_commands() -> dict[str, Command]:
         "reproduce": Command("plan, run and evaluate attempts to reproduce an issue", no_arguments, _group),
         "fleet": Command("check an inventory of many systems", no_arguments, _group),
         "serve": Command("run the web console and its API, for yourself or a team", no_arguments, _group),
-        "mcp": _in_module("mcp", "serve tools to an AI assistant (Model Context Protocol)", machine=True),
-        "collect": _in_module("collect", "collect evidence from this machine, without secrets"),
+        "mcp": _lazy_command("mcp", "serve tools to an AI assistant (Model Context Protocol)", machine=True),
+        "collect": _lazy_command("collect", "collect evidence from this machine, without secrets"),
         "doctor": Command("check the installation", no_arguments, _doctor),
-        "completion": _in_module("completion", "print a shell completion script", machine=True),
-        "help": _in_module("help", "show a command's options, or search the help", machine=True)._replace(run=_help),
+        "completion": _lazy_command("completion", "print a shell completion script", machine=True),
+        "help": _lazy_command("help", "show a command's options, or search the help", machine=True)._replace(run=_help),
     }
 
 
-def _in_module(name: str, about: str, *, machine: bool = False) -> Command:
+def _lazy_command(name: str, about: str, *, machine: bool = False) -> Command:
     """Return a command whose `arguments` and `run` are in the module of its name, which is imported only when the command is used."""
     module = f"supportable.cli.{name}"
     return Command(
@@ -219,8 +219,8 @@ def _explain(options: argparse.Namespace) -> int:
 
 def _find_argument_for_evidence(options: argparse.Namespace) -> str | None:
     """Return the first argument of `explain` that has a meaning only with `--why-not`."""
-    first, *more = options.words
-    is_rule_id = "." in first
+    heading, *more = options.words
+    is_rule_id = "." in heading
     if is_rule_id and more:
         return str(more[0])
     if options.document:
@@ -242,7 +242,7 @@ def _facts(options: argparse.Namespace) -> int:
 
     packs = packs_of(options)
     if options.topics and (options.fields or options.why is not None):
-        raise UsageError("`--topics` cannot be combined with `--fields` or `--why`", None, "use one of them")
+        raise UsageError("`--topics` cannot be combined with `--fields` or `--why`", hint="use one of them")
     formats = ("text", "json", "markdown") if options.fields else ("text", "json")
     require_choice(options.format, formats, "format")
     if options.topics:
@@ -258,7 +258,7 @@ def _facts(options: argparse.Namespace) -> int:
         print_report(why(options.why, options.paths, options.format, width()))
         return MET
     if not options.fields and not options.paths:
-        raise UsageError("no evidence given", None, "specify a PATH, or use `--fields` to list the fields")
+        raise UsageError("no evidence given", hint="specify a PATH, or use `--fields` to list the fields")
     render = fields_text if options.fields else facts_text
     print_report(render(options.paths, options.format, width()))
     return MET

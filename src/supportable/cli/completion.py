@@ -61,7 +61,7 @@ WHERE = {
     "fish": "~/.config/fish/completions/supportable.fish",
     "powershell": "your profile: supportable completion powershell >> $PROFILE",
 }
-_LISTED = re.compile(r"(?:^|: )((?:[a-z][\w-]*(?: \(default\))?(?:, | or ))+[a-z][\w-]*)")
+_LISTED_VALUES = re.compile(r"(?:^|: )((?:[a-z][\w-]*(?: \(default\))?(?:, | or ))+[a-z][\w-]*)")
 """The values that an option's help lists: `output format: text, json, html (default: text)`."""
 
 
@@ -78,23 +78,23 @@ def run(options: argparse.Namespace) -> int:
     return MET
 
 
-def complete(given: Sequence[str], table: CommandTable) -> int:
+def complete(argv: Sequence[str], table: CommandTable) -> int:
     """Print the candidates for the last word; a leading `--next` means that a new word starts."""
-    words = list(given[given.index("--") + 1 :] if "--" in given else given)
-    if "--next" in given[:1]:
+    words = list(argv[argv.index("--") + 1 :] if "--" in argv else argv)
+    if "--next" in argv[:1]:
         words.append("")
-    for name, about in completions(words, table):
-        print_report(f"{name}\t{about}\n" if about else f"{name}\n")
+    for name, description in completions(words, table):
+        print_report(f"{name}\t{description}\n" if description else f"{name}\n")
     return MET
 
 
 def completions(words: Sequence[str], table: CommandTable) -> list[tuple[str, str]]:
     """Return the candidates for the last word, with their descriptions."""
     *before, last = words or [""]
-    return [(name, about.partition("\n")[0]) for name, about in _candidates(before, last, table) if name.startswith(last)]
+    return [(name, description.partition("\n")[0]) for name, description in _list_candidates(before, last, table) if name.startswith(last)]
 
 
-def _candidates(before: Sequence[str], last: str, table: CommandTable) -> Iterator[tuple[str, str]]:
+def _list_candidates(before: Sequence[str], last: str, table: CommandTable) -> Iterator[tuple[str, str]]:
     """Follow the words `before` the cursor through the group and the command, and yield what may come next."""
     if before[:1] == ["help"]:
         # `help case open` completes like `case open`, but `help --man` is an option of `help` itself.
@@ -116,13 +116,13 @@ def _arguments(name: str, command: Command, before: Sequence[str], last: str) ->
     options = parser_of("", command)._option_string_actions  # argparse has no public list of a parser's options.
     previous_option = options.get(before[-1]) if before else None
     if previous_option is not None and previous_option.nargs != 0:
-        yield from ((value, "") for value in _values(previous_option))
+        yield from ((value, "") for value in _list_option_values(previous_option))
     elif last.startswith("-"):
         for spelling, action in options.items():
             if spelling.startswith("--"):
                 yield spelling, action.help or ""
     elif name == "explain":
-        yield from _clauses()
+        yield from _list_rules()
     elif name == "facts" and "--topics" in before:
         from supportable.facts.fields import TOPICS, USES
 
@@ -131,7 +131,7 @@ def _arguments(name: str, command: Command, before: Sequence[str], last: str) ->
         yield from ((shell, "") for shell in SCRIPTS)
 
 
-def _values(option: argparse.Action) -> Sequence[str]:
+def _list_option_values(option: argparse.Action) -> Sequence[str]:
     """Return the values of an option that has a fixed set of them."""
     from supportable.facts.fields import FIELDS
 
@@ -145,11 +145,11 @@ def _values(option: argparse.Action) -> Sequence[str]:
         return sorted({document.id for pack in packs_today() for document in pack.documents})
     if option.metavar in ("FILE", "PATH", "DIR", "DATE", "TEXT"):
         return []
-    listed = _LISTED.search(option.help or "")
+    listed = _LISTED_VALUES.search(option.help or "")
     return re.split(r", | or ", listed[1].replace(" (default)", "")) if listed else []
 
 
-def _clauses() -> Iterator[tuple[str, str]]:
+def _list_rules() -> Iterator[tuple[str, str]]:
     """Yield the id and the text of each rule."""
     from supportable.policy.engine.topics import with_all_topics
 

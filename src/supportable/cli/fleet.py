@@ -107,7 +107,7 @@ def _normalise_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _normalise(options: argparse.Namespace) -> int:
     if Path(options.output).suffix.lower() != ".parquet":
-        raise UsageError(f"`{options.output}` does not end in .parquet", None, "the normalised inventory is written as one Parquet file")
+        raise UsageError(f"`{options.output}` does not end in .parquet", hint="the normalised inventory is written as one Parquet file")
     report = judging.normalise(
         judging.FleetQuestion(options.inventory, mapping_file(options.mapping), packs=packs_of(options)), Path(options.output)
     )
@@ -196,9 +196,9 @@ def _check(options: argparse.Namespace) -> int:
 def _refuse_conflicting_options(options: argparse.Namespace) -> None:
     require_choice(options.engine, judging.ENGINES, "engine")
     if options.engine != "spark" and (options.master or options.remote):
-        raise UsageError("`--master` and `--remote` apply only to Spark", None, "add `--engine spark`")
+        raise UsageError("`--master` and `--remote` apply only to Spark", hint="add `--engine spark`")
     if options.master and options.remote:
-        raise UsageError("`--master` and `--remote` cannot be used together", None, "a Spark Connect server has its own master")
+        raise UsageError("`--master` and `--remote` cannot be used together", hint="a Spark Connect server has its own master")
     without_groups = {"--document": options.document, "--change": options.change, "--different": options.different != NO_LIMIT}
     refuse_without_groups(options, without_groups)
 

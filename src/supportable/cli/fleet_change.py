@@ -29,7 +29,7 @@ def report_and_code(options: argparse.Namespace, question: FleetQuestion, on_pro
     }
     for name, is_given in incompatible.items():
         if is_given:
-            raise UsageError(f"`{name}` cannot be used with `--change`", None, f"omit `{name}`")
+            raise UsageError(f"`{name}` cannot be used with `--change`", hint=f"omit `{name}`")
     rollout = check_rollout(question, options.change, on_progress, cache_folder(os.environ))
     codes_worst_first = {Effect.WORSE: NOT_MET, Effect.UNKNOWN: UNDECIDED, Effect.BETTER: MET, Effect.SAME: MET}
     code = next((code for effect, code in codes_worst_first.items() if rollout.number_with(effect)), NOTHING)

@@ -87,7 +87,7 @@ def _plan(options: argparse.Namespace) -> int:
     choose_report(options, plan.FORMATS)
     if options.format == "csv" and options.output:
         raise UsageError(
-            "`--format csv` and `-o` both write the rows", None, "use only one of them; `--report FILE` saves the CSV to a file"
+            "`--format csv` and `-o` both write the rows", hint="use only one of them; `--report FILE` saves the CSV to a file"
         )
     keep = tuple(make.field_named(name) for name in options.keep)
     cost = Path(options.cost) if options.cost else None
@@ -96,7 +96,7 @@ def _plan(options: argparse.Namespace) -> int:
     cache = cache_folder(os.environ)
     until = "" if options.until is None else parse_date(options.until)
     if until and until < question.as_of:
-        raise UsageError(f"`--until {options.until}` is before {question.as_of}", None, "specify a later date")
+        raise UsageError(f"`--until {options.until}` is before {question.as_of}", hint="specify a later date")
     request = make.Request(Level[options.to.upper()], tuple(options.issuer), keep, allowed_values, cost, until=until)
     if options.format == "csv":
         fleet_plan, text = plan.plan_fleet_as_csv(question, request, show_progress, cache)
@@ -129,7 +129,7 @@ def _forecast(options: argparse.Namespace) -> int:
     question = fleet_question(options)._replace(different_max=options.different)
     until = years_after(question.as_of, YEARS) if options.until is None else parse_date(options.until)
     if until <= question.as_of:
-        raise UsageError(f"`{until}` is not after `{question.as_of}`", None, "`--until` must be later than `--as-of` (default: today)")
+        raise UsageError(f"`{until}` is not after `{question.as_of}`", hint="`--until` must be later than `--as-of` (default: today)")
     forecast = over_time.forecast_fleet(question, until, show_progress, cache_folder(os.environ))
     save_or_print(over_time.render_forecast(forecast, options.format, width(), options.full), options.output)
     return MET
@@ -169,8 +169,7 @@ def _diff(options: argparse.Namespace) -> int:
     if earlier == later and options.before == options.after:
         raise UsageError(
             "both sides are the same",
-            None,
-            "specify a second inventory, `--before` or `--after PACK@REV`, or two dates (`--as-of DATE..DATE`)",
+            hint="specify a second inventory, `--before` or `--after PACK@REV`, or two dates (`--as-of DATE..DATE`)",
         )
     diff = over_time.diff_fleets(earlier, later, options.before, options.after, show_progress)._replace(fail_on=options.fail_on)
     if options.fail_on and diff.changed is None:
@@ -218,11 +217,11 @@ def _note_gate(diff: FleetDiff, options: argparse.Namespace) -> None:
     note_unknown_passed(options, Counter(change.row.group for change in diff.systems if change.is_new_or_worse))
 
 
-def _parse_two_days(given: str | None) -> tuple[str, str]:
+def _parse_two_days(text: str | None) -> tuple[str, str]:
     """Parse `DATE` or `DATE..DATE` into the dates before and after; the default for both is today."""
-    if given is None:
+    if text is None:
         return (today(),) * 2
-    first, dots, last = given.partition("..")
+    first, dots, last = text.partition("..")
     return parse_date(first), parse_date(last if dots else first)
 
 

@@ -65,9 +65,9 @@ def _parse_limit(text: str) -> int:
     return NO_LIMIT if text == "all" else int(text)
 
 
-def mapping_file(given: str | None) -> Path:
+def mapping_file(path: str | None) -> Path:
     """Return the path of a mapping, or the marker for none: a mapping is then proposed, unless the inventory is normalised already."""
-    return judging.NORMAL if given is None else Path(given)
+    return judging.NORMAL if path is None else Path(path)
 
 
 def fleet_question(options: argparse.Namespace) -> judging.FleetQuestion:
@@ -93,15 +93,15 @@ def show_progress(so_far: int | str) -> None:
         progress(f"{so_far:,} systems checked".replace(",", " "))
 
 
-def choose_format(stated: str | None, file: str | None, formats: tuple[str, ...]) -> tuple[str, str | None]:
+def choose_format(format_option: str | None, file: str | None, formats: tuple[str, ...]) -> tuple[str, str | None]:
     """Return the format and the file of a report. Without `--format`, `FORMAT:FILE` or the extension decides, as in `check`.
 
     >>> choose_format(None, "fleet.html", ("text", "html")), choose_format(None, "html:fleet", ("text", "html"))
     (('html', 'fleet.html'), ('html', 'fleet'))
     """
-    if stated is not None:
-        require_choice(stated, formats, "format")
-        return stated, file
+    if format_option is not None:
+        require_choice(format_option, formats, "format")
+        return format_option, file
     prefix, _, path = (file or "").partition(":")
     if path and prefix in formats:
         return prefix, path

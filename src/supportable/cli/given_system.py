@@ -25,29 +25,29 @@ _PATH = re.compile(r"^(?![A-Za-z]+/\d\w*,? )\S*[/\\]|\.[A-Za-z]{2,5}$")
 """A first word with a slash, or a file extension at the end. A name and a number, as in `PostgreSQL/16 with Patroni`, are not a path."""
 
 
-def is_description(given: Sequence[str]) -> bool:
+def is_description(arguments: Sequence[str]) -> bool:
     """Whether arguments describe a system in words, rather than name files. A single word is always taken for a path.
 
     >>> is_description(["RHEL 9 HA cluster"]), is_description(["my cluster.yaml"]), is_description(["RHEL"])
     (True, False, False)
     """
-    if " " not in " ".join(given):
+    if " " not in " ".join(arguments):
         return False
-    return not any(os.path.lexists(argument) or _PATH.search(argument) for argument in given)
+    return not any(os.path.lexists(argument) or _PATH.search(argument) for argument in arguments)
 
 
-def read_system(given: Sequence[str], question: PolicyQuery) -> Reading:
+def read_system(arguments: Sequence[str], question: PolicyQuery) -> Reading:
     """Read a system from evidence, or from a description."""
     from supportable.evidence.read import read_evidence
 
-    if not is_description(given):
-        reading = read_evidence(given)
-        _refuse_several_systems(reading, given)
+    if not is_description(arguments):
+        reading = read_evidence(arguments)
+        _refuse_several_systems(reading, arguments)
         return reading
     # Imported late, because the parser is slow to load and files do not need it.
     from supportable.ask.system_description import reading_of_words
 
-    return reading_of_words(" ".join(given), question)
+    return reading_of_words(" ".join(arguments), question)
 
 
 def _refuse_several_systems(reading: Reading, paths: Sequence[str]) -> None:
@@ -68,20 +68,20 @@ def find_file(name: str, paths: Sequence[str]) -> str:
     """
     from supportable.evidence.opening.walking import name_paths
 
-    given = [Path(path) for path in paths]
-    for path, prefix in zip(given, name_paths(given), strict=True):
+    input_paths = [Path(path) for path in paths]
+    for path, prefix in zip(input_paths, name_paths(input_paths), strict=True):
         if Path(name).is_relative_to(prefix):
             return (path / Path(name).relative_to(prefix)).as_posix()
     return name
 
 
-def read_requested_plan(given: Sequence[str], question: PolicyQuery) -> RequestedPlan | None:
+def read_requested_plan(arguments: Sequence[str], question: PolicyQuery) -> RequestedPlan | None:
     """Read today's system, a target and limits from a description; `None` for files."""
-    if not is_description(given):
+    if not is_description(arguments):
         return None
     from supportable.change.requested import read_request
 
-    return read_request(" ".join(given), question)
+    return read_request(" ".join(arguments), question)
 
 
 def spell_command(command: str, arguments: Sequence[str], options: argparse.Namespace, *, day: str = "") -> str:
@@ -92,14 +92,14 @@ def spell_command(command: str, arguments: Sequence[str], options: argparse.Name
 def spell_arguments(arguments: Sequence[str], options: argparse.Namespace, *, day: str = "") -> str:
     """Return what follows the name of a command in `spell_command`."""
     words = list(map(_as_argument, arguments))
-    repeated = {
+    rule_options = {
         "--as-of": [day or options.as_of],
         "--known": [options.known],
         "--pack": options.pack,
         "--document": options.document,
         "--issuer": getattr(options, "issuer", ()),
     }
-    for name, values in repeated.items():
+    for name, values in rule_options.items():
         for value in filter(None, values):
             words += [name, _as_argument(value)]
     return " ".join(map(shell_word, words))

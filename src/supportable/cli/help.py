@@ -61,7 +61,7 @@ def print_help(options: argparse.Namespace, table: CommandTable) -> int:
     text = search_help(options.words, table, width())
     if not text:
         words = " ".join(options.words)
-        raise UsageError(f"no help found for `{words}`", None, "`supportable help` lists the commands")
+        raise UsageError(f"no help found for `{words}`", hint="`supportable help` lists the commands")
     print_report(text)
     return MET
 

@@ -25,5 +25,5 @@ def document(text: str) -> str:
     >>> document("kb 810986"), document("810986"), document("Q224971"), document("article-3069031")
     ('KB810986', 'KB810986', 'Q224971', 'article-3069031')
     """
-    found = _KB.fullmatch(text.strip())
-    return f"KB{found[1]}" if found else text
+    match = _KB.fullmatch(text.strip())
+    return f"KB{match[1]}" if match else text

@@ -53,31 +53,31 @@ def run(options: argparse.Namespace) -> int:
     # First, because it loads the names that the packs add.
     advisor = Advisor(packs=options.pack)
     reading, examples = _read_starting_point(options)
-    known = reading.deployment
-    if not known.nodes and not known.values and not examples:
+    deployment = reading.deployment
+    if not deployment.nodes and not deployment.values and not examples:
         raise UsageError(
-            "no system was recognised", None, 'name a system, such as `supportable init "sql server failover cluster"`, or evidence'
+            "no system was recognised", hint='name a system, such as `supportable init "sql server failover cluster"`, or evidence'
         )
     target = Path(options.output) if options.output else None
     if target is not None and target.exists():
-        raise UsageError(f"`{target}` already exists", None, "specify another file, or remove it first")
+        raise UsageError(f"`{target}` already exists", hint="specify another file, or remove it first")
 
-    examples |= newest_versions(known)
-    asked, examples = _find_questions(advisor, reading, examples)
-    questions = [OpenQuestion(question.text, (question.field,), "") for question in asked if not question.takes_several]
+    examples |= newest_versions(deployment)
+    interview_questions, examples = _find_questions(advisor, reading, examples)
+    questions = [OpenQuestion(question.text, (question.field,), "") for question in interview_questions if not question.takes_several]
     has_files = bool(reading.read or reading.unread)
     if not has_files:
-        known = _with_enough_nodes(advisor, known, examples)
-        questions += stated_first(known, examples)
-    to_check = " ".join([shell_word(str(target or "FILE")), *(f"--pack {shell_word(pack)}" for pack in options.pack)])
-    text = start_file(known, questions, to_check, examples)
-    fields_with_line = {*known.node_views()[0], *(question.fields[0] for question in questions)}
-    text += write_faults(_list_faults(asked), written=fields_with_line)
+        deployment = _with_enough_nodes(advisor, deployment, examples)
+        questions += stated_first(deployment, examples)
+    check_arguments = " ".join([shell_word(str(target or "FILE")), *(f"--pack {shell_word(pack)}" for pack in options.pack)])
+    text = start_file(deployment, questions, check_arguments, examples)
+    fields_with_line = {*deployment.node_views()[0], *(question.fields[0] for question in questions)}
+    text += write_faults(_list_faults(interview_questions), written=fields_with_line)
     if target is None:
         print_report(text)
     else:
         save_text(target, text)
-        print_report(f"Wrote {target}. Fill in what you know, then run: supportable check {to_check}\n")
+        print_report(f"Wrote {target}. Fill in what you know, then run: supportable check {check_arguments}\n")
     return MET
 
 
@@ -91,14 +91,14 @@ def _read_starting_point(options: argparse.Namespace) -> tuple[Reading, dict[str
         return read_evidence(options.words), {}
     system = system_to_start_from(" ".join(options.words))
     name = name_after_file(Path(options.output).stem) if options.output else DEFAULT_NAME
-    reading = Reading(system.deployment.with_name(name), (), ())
+    reading = Reading(system.deployment.with_name(name), read=(), unread=())
     if SYSTEM not in system.candidates:
         return reading, {}
     releases = system.candidates[SYSTEM][0]
     return reading, {SYSTEM: releases[-1]}
 
 
-def _find_questions(advisor: Advisor, known: Reading, first_examples: Mapping[str, Value]) -> tuple[list[NextQuestion], dict[str, Value]]:
+def _find_questions(advisor: Advisor, reading: Reading, first_examples: Mapping[str, Value]) -> tuple[list[NextQuestion], dict[str, Value]]:
     """Return the relevant questions in order, and the sample answers by field, including `first_examples`.
 
     The checklists of common faults (`takes_several`) come last, and are not answered.
@@ -106,7 +106,7 @@ def _find_questions(advisor: Advisor, known: Reading, first_examples: Mapping[st
     questions: list[NextQuestion] = []
     examples = dict(first_examples)
     answers: dict[str, Value | None] = {}
-    advice = advisor.check(known, as_of=today())
+    advice = advisor.check(reading, as_of=today())
     while question := advice.question:
         if question.takes_several or len(questions) >= QUESTIONS_MAX:
             break
@@ -119,7 +119,7 @@ def _find_questions(advisor: Advisor, known: Reading, first_examples: Mapping[st
         # An unsupported system has no further questions, so choose an answer that keeps it supported.
         dont_know = dict.fromkeys(question.fields)
         for answer in [*_sample_answers(question, examples), dont_know]:
-            advice = advisor.check(known, answers=answers | answer, as_of=today())
+            advice = advisor.check(reading, answers=answers | answer, as_of=today())
             if advice.answer.status not in (NOT_SUPPORTED, LIMITED):
                 break
         answers |= answer
@@ -136,20 +136,20 @@ def _list_faults(questions: list[NextQuestion]) -> list[Choice]:
     return [fault for checklist in checklists for fault in checklist.choices[:-1]]
 
 
-def _with_enough_nodes(advisor: Advisor, known: Deployment, examples: Mapping[str, Value]) -> Deployment:
+def _with_enough_nodes(advisor: Advisor, deployment: Deployment, examples: Mapping[str, Value]) -> Deployment:
     """Return the deployment with three nodes if its size was not stated, and two would be a problem."""
     from supportable.evidence.plain_values import with_answers
 
-    nodes = known.node_list
+    nodes = deployment.node_list
     if nodes.complete or len(nodes.items) > 2:
-        return known
+        return deployment
     releases = {field: value for field, value in examples.items() if field.endswith(".release")}
-    two, three = (advisor.check(known, answers={**releases, "nodes": count}, as_of=today()).answer for count in (2, 3))
+    two, three = (advisor.check(deployment, answers={**releases, "nodes": count}, as_of=today()).answer for count in (2, 3))
     if _count_concerns(two) <= _count_concerns(three):
-        return known
+        return deployment
     first_node = nodes.items[0].values if nodes.items else {}
     like_first_node = {name: "none" if value is ABSENT else value for name, value in first_node.items()}
-    return with_answers(known, {**like_first_node, "nodes": 3})
+    return with_answers(deployment, {**like_first_node, "nodes": 3})
 
 
 def _count_concerns(answer: Answer) -> int:

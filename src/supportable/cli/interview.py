@@ -52,9 +52,9 @@ class Dialogue:
 
     def __init__(self, advise: Callable[[Answers], Advice], *, write: Callable[[str], None], read_line: Callable[[str], str]) -> None:
         self.advise, self.write, self.read_line = advise, write, read_line
-        self.given: Given = []
+        self.replies: Given = []
         self.history: list[NextQuestion] = []
-        """The question of each entry in `given`."""
+        """The question of each entry in `replies`."""
 
     def run(self, width: int) -> Advice:
         """Ask until no question remains or the user stops; return the final advice."""
@@ -76,7 +76,7 @@ class Dialogue:
         self.write("\n".join(wrap_lines(printable(text), width, indent, indent + 2)) + "\n")
 
     def _answers(self) -> dict[str, Value | None]:
-        return {field: value for entry in self.given for field, value in entry.items()}
+        return {field: value for entry in self.replies for field, value in entry.items()}
 
     def _ask(self, question: NextQuestion, width: int) -> bool:
         """Repeat a question until the user answers it, or undoes the last answer with `back`; return `False` if the user stops."""
@@ -91,8 +91,8 @@ class Dialogue:
             if typed.casefold() in STOP:
                 return False
             if typed.casefold() in BACK:
-                if self.given:
-                    self.given.pop()
+                if self.replies:
+                    self.replies.pop()
                     self.history.pop()
                 return True
             if typed.casefold() == "why":
@@ -103,7 +103,7 @@ class Dialogue:
             except SupportableError as error:
                 self.write(f"{error}\n")
                 continue
-            self.given.append(answer)
+            self.replies.append(answer)
             self.history.append(question)
             understood = _describe_answer(question, typed, answer)
             if understood:
@@ -127,13 +127,13 @@ class Interview(Dialogue):
     ) -> None:
         super().__init__(lambda answers: advise(self.known, answers), write=write, read_line=read_line)
         self.file = file
-        self.known = read_evidence([file]) if file.exists() else Reading(Deployment(name_after_file(file.stem)), (), ())
+        self.known = read_evidence([file]) if file.exists() else Reading(Deployment(name_after_file(file.stem)), read=(), unread=())
         # The file that each save edits. With `None`, each save writes a whole new file.
-        self.before = decoded(file.read_bytes()) if file.exists() else None
+        self.original_file = decoded(file.read_bytes()) if file.exists() else None
 
     def _save(self, advice: Advice) -> None:
         """Write what is known so far into the file."""
-        if self.before is None:
+        if self.original_file is None:
             save_text(self.file, advice.deployment_file(self.file.name))
             return
         node_names = [node.name for node in advice.judgement.deployment.nodes]
@@ -141,24 +141,24 @@ class Interview(Dialogue):
         new_nodes = [name for name in node_names if name not in nodes_in_file]
         changes = self._list_changes(node_names)
         try:
-            located = opened(self.before.text, self.file.name)
+            parsed_file = opened(self.original_file.text, self.file.name)
             if any(new_nodes) or any(change.item for change in changes):
-                located = with_node_mappings(located)
-            text = rewritten(located.text, self.file.name, changes, new_nodes)
+                parsed_file = with_node_mappings(parsed_file)
+            text = rewritten(parsed_file.text, self.file.name, changes, new_nodes)
             text = _add_topics(text, self._answers(), self.file.name)
-            codec = self.before.encoding.codec
+            codec = self.original_file.encoding.codec
             if text.encode(codec, "replace").decode(codec) != text:
                 raise UsageError(f"the encoding of {self.file.name} lacks a character of your answers")
         except SupportableError as error:
             # Leave a file that cannot be edited unchanged, and save the answers to a new one.
-            self.file, self.before = free_name(self.file), None
+            self.file, self.original_file = free_name(self.file), None
             self.write(f"{error.message}; your answers are saved in {self.file}\n")
             self._save(advice)
             return
         for question in self.history:
             # Remove the commented-out question, which is now answered: a line `# FIELD: SAMPLE  # QUESTION`.
             text = re.sub(rf"(?m)^ *# [\w.]+: .*# {re.escape(question.text)}\n", "", text)
-        save_files([(self.file, self.before.encoding.encode(text))], replace=True, private=False)
+        save_files([(self.file, self.original_file.encoding.encode(text))], replace=True, private=False)
 
     def _list_changes(self, node_names: list[str]) -> list[Change]:
         """Return the edits that put the answers into the original file. An answer about the nodes applies to each of them."""
@@ -185,14 +185,14 @@ def _add_topics(text: str, answers: Answers, file: str) -> str:
     if not lines:
         return text
     newline = "\r\n" if "\r\n" in text else "\n"
-    longer = newline.join([text.rstrip("\r\n"), *lines, ""])
+    extended_text = newline.join([text.rstrip("\r\n"), *lines, ""])
     try:
-        is_read = not read_files({file: longer}).unread
+        is_read = not read_files({file: extended_text}).unread
     except DeploymentFileError:
         is_read = False
     if not is_read:
         raise UsageError(f"no line can be added to {file}")
-    return longer
+    return extended_text
 
 
 def list_choices(question: NextQuestion, width: int) -> list[str]:
@@ -203,8 +203,8 @@ def list_choices(question: NextQuestion, width: int) -> list[str]:
     >>> list_choices(NextQuestion("Is it on?", "a", ("a",), "", "boolean", yes_or_no), 40)
     ['   1  yes   2  no']
     """
-    shown = [f"{number:>3}  {choice.text}" for number, choice in enumerate(question.choices[:SHOWN_MAX], 1)]
-    if not shown:
+    choice_labels = [f"{number:>3}  {choice.text}" for number, choice in enumerate(question.choices[:SHOWN_MAX], 1)]
+    if not choice_labels:
         return []
     if question.takes_several:
         lines = []
@@ -212,10 +212,10 @@ def list_choices(question: NextQuestion, width: int) -> list[str]:
             first, *rest = wrap_lines(printable(choice.text), width, 6, 6)
             lines += [f"{number:>4}  {first.lstrip()}", *rest]
         return lines + wrap_lines("Type the numbers of all that are true. Enter: don't know.", width, 2, 2)
-    column_width = max(map(len, shown)) + 1
+    column_width = max(map(len, choice_labels)) + 1
     columns = max(1, (width - 1) // column_width)
-    rows = math.ceil(len(shown) / columns)
-    lines = [" " + "".join(f"{choice:<{column_width}}" for choice in shown[row::rows]).rstrip() for row in range(rows)]
+    rows = math.ceil(len(choice_labels) / columns)
+    lines = [" " + "".join(f"{choice:<{column_width}}" for choice in choice_labels[row::rows]).rstrip() for row in range(rows)]
     if len(question.choices) > SHOWN_MAX:
         lines.append("      or type another name")
     return lines

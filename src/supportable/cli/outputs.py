@@ -28,29 +28,29 @@ def protect_inputs(options: argparse.Namespace, output_options: Iterable[str]) -
     An output may be among the given paths without being evidence, as when a shell's `*` matches it. It may be the last report or the
     user's notes, so a copy is made. Return the copies by output.
     """
-    written: list[str] = []
+    output_arguments: list[str] = []
     for option in output_options:
         # The same report twice loses nothing.
-        written += dict.fromkeys(_values(options, option))
-    outputs = [Path(_FORMAT.sub("", text)) for text in written if not _TABLE.match(text)]
-    databases = [Path(_TABLE.sub("", text).rpartition("#")[0]) for text in written if _TABLE.match(text)]
+        output_arguments += dict.fromkeys(_option_values(options, option))
+    outputs = [Path(_FORMAT.sub("", text)) for text in output_arguments if not _TABLE.match(text)]
+    databases = [Path(_TABLE.sub("", text).rpartition("#")[0]) for text in output_arguments if _TABLE.match(text)]
     refuse_conflicts(outputs, beside=databases)
     for output in filter(os.path.isfile, outputs):
         if role := _find_role(output.resolve(), options):
             raise UsageError(f"`{output}` is {role} and would be overwritten", hint="specify another file; nothing was written")
-    given_paths = _values(options, "paths")
+    given_paths = _option_values(options, "paths")
     return {output: keep_copy(output) for output in filter(os.path.isfile, outputs) if _is_among(output, given_paths)}
 
 
 def _find_role(file: Path, options: argparse.Namespace) -> str:
     """Return what a file is to the command; nothing if it is no input."""
-    if _is_among(file, _values(options, "mapping", "later_mapping", "cost", "apply_to")):
+    if _is_among(file, _option_values(options, "mapping", "later_mapping", "cost", "apply_to")):
         return "also given to another option"
-    if _is_evidence(file, _values(options, "paths")):
+    if _is_evidence(file, _option_values(options, "paths")):
         return "part of the evidence"
-    if _is_of_pack(file, _values(options, "pack", "names")):
+    if _is_pack_file(file, _option_values(options, "pack", "names")):
         return "part of a pack"
-    for inventory in _values(options, "inventory", "later"):
+    for inventory in _option_values(options, "inventory", "later"):
         from supportable.fleet.inventory.formats.opening import list_files
 
         if _is_among(file, list_files(inventory)):
@@ -58,7 +58,7 @@ def _find_role(file: Path, options: argparse.Namespace) -> str:
     return ""
 
 
-def _values(options: argparse.Namespace, *names: str) -> list[str]:
+def _option_values(options: argparse.Namespace, *names: str) -> list[str]:
     values = []
     for name in names:
         value = getattr(options, name, None) or []
@@ -74,7 +74,7 @@ def _is_within(file: Path, paths: list[str]) -> bool:
     return any(_is_among(place, paths) for place in (file, *file.parents))
 
 
-def _is_of_pack(file: Path, packs: list[str]) -> bool:
+def _is_pack_file(file: Path, packs: list[str]) -> bool:
     from supportable.policy.folders.pack_files import PARTS
 
     parts = (*PARTS, "pack.yaml", "upkeep.yaml", "sources.lock", "cases/*.yaml")

@@ -25,7 +25,7 @@ from supportable.errors import ContradictionError, UsageError
 if TYPE_CHECKING:
     from supportable.plan.schedule.planned import Planned
 
-_BY_SUFFIX = {".txt": "text", ".json": "json", ".html": "html", ".md": "markdown", ".mmd": "mermaid", ".ics": "ics"}
+_FORMAT_BY_SUFFIX = {".txt": "text", ".json": "json", ".html": "html", ".md": "markdown", ".mmd": "mermaid", ".ics": "ics"}
 _LEVELS = ("full", "limited")
 
 
@@ -88,7 +88,7 @@ def run(options: argparse.Namespace) -> int:
         raise UsageError(f"`--to` takes a support level, full or limited, and not `{options.to}`", hint=hint)
     require_choice(options.to, _LEVELS, "target level")
     require_choice(options.format, make.FORMATS, "format")
-    outputs = [output(target, _BY_SUFFIX) for target in options.output]
+    outputs = [output(target, _FORMAT_BY_SUFFIX) for target in options.output]
     described_plan = read_requested_plan(options.paths, question)
     reading = described_plan.reading if described_plan else read_system(options.paths, question)
     keep = tuple(make.field_named(name, reading.deployment) for name in options.keep)
@@ -157,7 +157,7 @@ def _print_headline(headline: str, form: str) -> None:
 def _parse_until(text: str, as_of: str) -> str:
     day = parse_date(text) if text else ""
     if day and day <= as_of:
-        raise UsageError(f"`--until {text}` is not a date after {as_of}", None, "use the form `2030-12-31`")
+        raise UsageError(f"`--until {text}` is not a date after {as_of}", hint="use the form `2030-12-31`")
     return day
 
 
@@ -166,9 +166,9 @@ def _parse_out_at_once(options: argparse.Namespace) -> int | None:
     if text is None:
         return None
     if not options.path:
-        raise UsageError("`--out-at-once` requires `--path`", None, "add `--path`")
+        raise UsageError("`--out-at-once` requires `--path`", hint="add `--path`")
     if not (text.isascii() and text.isdigit() and 1 <= int(text[:6]) <= 999):
-        raise UsageError(f"`{text}` is not a number of nodes", None, "use a number from 1 to 999, for example `--out-at-once 2`")
+        raise UsageError(f"`{text}` is not a number of nodes", hint="use a number from 1 to 999, for example `--out-at-once 2`")
     return int(text)
 
 

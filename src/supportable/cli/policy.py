@@ -144,7 +144,7 @@ def _coverage(options: argparse.Namespace) -> int:
         from supportable.authoring.maintenance import systems_coverage
 
         if options.document or options.source:
-            raise UsageError("`--systems` does not take a document", None, "omit the document and `--source`")
+            raise UsageError("`--systems` does not take a document", hint="omit the document and `--source`")
         text, is_complete = systems_coverage(options.pack, options.format, width(), cache_folder(os.environ))
         print_report(text)
         return MET if is_complete else NOT_MET
@@ -154,7 +154,7 @@ def _coverage(options: argparse.Namespace) -> int:
         print_report(rules_coverage(options.pack, width(), cache_folder(os.environ)))
         return MET
     if not options.source:
-        raise UsageError("no document text given", None, "specify it with `--source FILE`")
+        raise UsageError("no document text given", hint="specify it with `--source FILE`")
     text, is_complete = policies.policy_coverage(options.document, Path(options.source), options.pack, width())
     print_report(text)
     return MET if is_complete else NOT_MET
@@ -173,7 +173,7 @@ def _gaps_arguments(parser: argparse.ArgumentParser) -> None:
 def _gaps(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json"), "format of `policy gaps`")
     if options.names:
-        raise UsageError(f"unexpected argument `{options.names[0]}`", None, "narrow with `--document ID`, add packs with `--pack DIR`")
+        raise UsageError(f"unexpected argument `{options.names[0]}`", hint="narrow with `--document ID`, add packs with `--pack DIR`")
     result = policies.policy_gaps(options.document, packs_of(options), _as_of(options), options.format, width())
     _save_witnesses(options, result.witnesses)
     print_report(result.report)
@@ -210,10 +210,10 @@ def _new(options: argparse.Namespace) -> int:
     from supportable.authoring.scaffold import DocumentInfo
 
     if not options.output:
-        raise UsageError("no output folder given", None, "specify it with `-o FOLDER`")
+        raise UsageError("no output folder given", hint="specify it with `-o FOLDER`")
     if not (options.words.isascii() and options.words.isdigit() and len(options.words) < 6):
-        raise UsageError(f"`{options.words}` is not a number of words", None, "write a whole number, 0 for none")
-    about = DocumentInfo(
+        raise UsageError(f"`{options.words}` is not a number of words", hint="write a whole number, 0 for none")
+    document_info = DocumentInfo(
         pack="",
         document=options.id,
         retrieved=today(),
@@ -223,7 +223,7 @@ def _new(options: argparse.Namespace) -> int:
         revision=options.revision,
         published=parse_date(options.published) if options.published else "",
     )
-    print_report(new_pack(Path(options.source), Path(options.output), about, int(options.words)))
+    print_report(new_pack(Path(options.source), Path(options.output), document_info, int(options.words)))
     return MET
 
 
@@ -284,7 +284,7 @@ def _import_dates(options: argparse.Namespace) -> int:
     from supportable.authoring.imports import import_dates
 
     if not options.output:
-        raise UsageError("no output folder given", None, "specify it with `-o DIR`")
+        raise UsageError("no output folder given", hint="specify it with `-o DIR`")
     published = parse_date(options.published) if options.published else None
     files = [Path(name) for name in options.files]
     print_report(import_dates(files, Path(options.output), today(), published, options.revision))
@@ -303,7 +303,7 @@ def _export_dates(options: argparse.Namespace) -> int:
 
     require_choice(options.format, ("openeox",), "format of `policy export-dates`")
     if not options.output:
-        raise UsageError("no output folder given", None, "specify it with `-o DIR`")
+        raise UsageError("no output folder given", hint="specify it with `-o DIR`")
     print_report(export_dates(options.name, options.pack, Path(options.output)))
     return MET
 
@@ -318,9 +318,9 @@ def _import_catalogue(options: argparse.Namespace) -> int:
     from supportable.authoring.imports import import_catalogue
 
     if not options.mapping:
-        raise UsageError("no mapping given", None, "describe the columns with `--mapping FILE`; examples/catalogue has a sample")
+        raise UsageError("no mapping given", hint="describe the columns with `--mapping FILE`; examples/catalogue has a sample")
     if not options.output:
-        raise UsageError("no output folder given", None, "specify it with `-o DIR`")
+        raise UsageError("no output folder given", hint="specify it with `-o DIR`")
     print_report(import_catalogue(Path(options.file), Path(options.mapping), Path(options.output), today()))
     return MET
 

@@ -42,13 +42,13 @@ def _update_dates(options: argparse.Namespace) -> Outcome:
 
     undoes_with_place = options.undo and (options.file or options.into)
     if options.trust or options.distrust or undoes_with_place:
-        raise UsageError("these options cannot be combined", None, "write `policy update --dates [SOURCE]`, or `--dates --undo` alone")
+        raise UsageError("these options cannot be combined", hint="write `policy update --dates [SOURCE]`, or `--dates --undo` alone")
     source = DEFAULT_SOURCE if options.file is None else options.file
     if options.into:
         return write_dates(read_source(source), Path(options.into), today=today(), confirmed=options.yes)
     file = dates_file(os.environ)
     if file is None:
-        raise UsageError("there is no place for updates", None, "set SUPPORTABLE_PACKS to a folder, or SUPPORTABLE_DATES to a file")
+        raise UsageError("there is no place for updates", hint="set SUPPORTABLE_PACKS to a folder, or SUPPORTABLE_DATES to a file")
     if options.undo:
         return Outcome(undo_dates(file))
     return install_dates(read_source(source), file, updated_packs(updates_folder(os.environ)), today=today(), confirmed=options.yes)
@@ -65,15 +65,15 @@ def _update(options: argparse.Namespace) -> int:
             raise outcome.error
         return MET
     if options.yes or options.into:
-        raise UsageError("`--yes` and `--into` need `--dates`", None, "write `policy update --dates [SOURCE]`")
+        raise UsageError("`--yes` and `--into` need `--dates`", hint="write `policy update --dates [SOURCE]`")
     dates = dates_file(os.environ)
     folder = updates_folder(os.environ)
     if folder is None:
-        raise UsageError("there is no folder for updates", None, "set SUPPORTABLE_PACKS, or use the packs directly with `--pack DIR`")
+        raise UsageError("there is no folder for updates", hint="set SUPPORTABLE_PACKS, or use the packs directly with `--pack DIR`")
     actions = [action for action in (options.file, options.undo, options.distrust) if action]
     if len(actions) != 1 or (options.trust and not options.file):
         what = "these options cannot be combined" if options.undo or options.distrust else "no source given"
-        raise UsageError(what, None, "write `policy update SOURCE`, or `--undo` or `--distrust` alone")
+        raise UsageError(what, hint="write `policy update SOURCE`, or `--undo` or `--distrust` alone")
     if options.undo:
         reports = [undo_updates(place) for place in updates_folders(os.environ)]
         if dates is not None and dates.exists():
@@ -104,7 +104,7 @@ def _publish_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _publish(options: argparse.Namespace) -> int:
     if not 1 <= options.days <= DAYS_MAX:
-        raise UsageError(f"a feed cannot expire after {options.days} days", None, f"give `--days` a number from 1 to {DAYS_MAX}")
+        raise UsageError(f"a feed cannot expire after {options.days} days", hint=f"give `--days` a number from 1 to {DAYS_MAX}")
     feeds.require_libraries()
     from supportable.authoring.feeds.commands import SigningKey, publish_feed
 

@@ -35,11 +35,11 @@ def _run(options: argparse.Namespace) -> int:
     wants_report = options.output or options.format != "text"
     if len(modes) > 1 or (options.accept and wants_report):
         hint = "run `--fetch` or `--saved` first, and `--accept` after your review; `--sources` stands alone"
-        raise UsageError("these options cannot be combined", None, hint)
+        raise UsageError("these options cannot be combined", hint=hint)
     if compares_pages or options.accept:
         return _review(options)
     if options.output or options.document:
-        raise UsageError("`--output` and `--document` do not work with clones", None, "write `policy freshness --fetch -o review.html`")
+        raise UsageError("`--output` and `--document` do not work with clones", hint="write `policy freshness --fetch -o review.html`")
     return _compare_clones(options)
 
 

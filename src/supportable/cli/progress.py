@@ -25,8 +25,8 @@ class Line:
     def __init__(self, text: str, width: Callable[[], int]) -> None:
         self._text = text
         self._width = width
-        self._began = time.monotonic()
-        self._over = threading.Event()
+        self._start_time = time.monotonic()
+        self._has_ended = threading.Event()
         self._lock = threading.Lock()
         threading.Thread(target=self._tick, daemon=True).start()
 
@@ -39,30 +39,30 @@ class Line:
     def print_line(self, sentence: str) -> None:
         """Print a permanent line above the progress line."""
         with self._lock:
-            self._wipe()
+            self._erase()
             sys.stderr.write(f"{sentence}\n")
             self._draw()
 
     def end(self) -> None:
         """Erase the line and stop drawing it."""
         with self._lock:
-            if not self._over.is_set():
-                self._over.set()
-                self._wipe()
+            if not self._has_ended.is_set():
+                self._has_ended.set()
+                self._erase()
 
     def _tick(self) -> None:
-        while not self._over.wait(1):
+        while not self._has_ended.wait(1):
             with self._lock:
                 self._draw()
 
     def _draw(self) -> None:
-        seconds = int(time.monotonic() - self._began)
-        if seconds and not self._over.is_set():
+        seconds = int(time.monotonic() - self._start_time)
+        if seconds and not self._has_ended.is_set():
             line, room = f"{self._text}, {seconds} s", self._width() - 1
             sys.stderr.write(f"\r{line[:room]:<{room}}")
             sys.stderr.flush()
 
-    def _wipe(self) -> None:
-        if time.monotonic() - self._began >= 1:
+    def _erase(self) -> None:
+        if time.monotonic() - self._start_time >= 1:
             sys.stderr.write(f"\r{'':<{self._width() - 1}}\r")
             sys.stderr.flush()

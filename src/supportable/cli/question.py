@@ -92,4 +92,4 @@ def _parse_known(text: str, words: Sequence[str]) -> str:
     try:
         return parse_date(text)
     except UsageError as error:
-        raise UsageError(error.message, None, ", or ".join([str(error.hint), *(f"`{word}`" for word in words)])) from None
+        raise UsageError(error.message, hint=", or ".join([str(error.hint), *(f"`{word}`" for word in words)])) from None

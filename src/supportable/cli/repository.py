@@ -31,31 +31,31 @@ _MANIFEST_KEYS = [re.compile(rf"""(?m)^["']?{key}["']?\s*:""") for key in ("apiV
 _DISCOVERY_BYTES_MAX = 1 << 23
 
 
-def deployment_paths(given: Sequence[str], *, skip_unrelated: bool) -> tuple[list[str], list[str], list[str]]:
+def deployment_paths(arguments: Sequence[str], *, skip_unrelated: bool) -> tuple[list[str], list[str], list[str]]:
     """Expand patterns, and return the deployments, each once, the waiver files, and the skipped files.
 
     Unrelated files that a pattern matches are always skipped. A pattern without any deployment is an error, so that a typing mistake
     cannot pass for success.
     """
-    found: dict[Path, str] = {}
+    path_by_location: dict[Path, str] = {}
     skipped: list[str] = []
-    for text in given:
+    for text in arguments:
         is_pattern = bool(re.search(r"[*?\[]", text)) and not Path(text).exists()
-        matches = _matches(text) if is_pattern else [text]
+        matches = _expand_pattern(text) if is_pattern else [text]
         without_waivers = [path for path in matches if not is_waiver_file(Path(path))]
         may_be_skipped = without_waivers if is_pattern or skip_unrelated else []
         unrelated = {path for path in may_be_skipped if _is_unrelated(Path(path))}
         if is_pattern and len(unrelated) == len(matches):
-            raise UsageError(f"no deployment matches `{text}`", None, "patterns are relative to the current folder")
+            raise UsageError(f"no deployment matches `{text}`", hint="patterns are relative to the current folder")
         skipped += sorted(unrelated)
         for path in matches:
             if path not in unrelated:
-                found.setdefault(Path(path).resolve(), path)
-    waivers = [path for path in found.values() if is_waiver_file(Path(path))]
-    deployments = [path for path in found.values() if path not in waivers]
+                path_by_location.setdefault(Path(path).resolve(), path)
+    waivers = [path for path in path_by_location.values() if is_waiver_file(Path(path))]
+    deployments = [path for path in path_by_location.values() if path not in waivers]
     if not deployments and not skip_unrelated:
-        if not set(waivers) <= set(given):
-            raise UsageError(f"no deployment matches `{given[0]}`", hint="add the deployments that these waivers are for")
+        if not set(waivers) <= set(arguments):
+            raise UsageError(f"no deployment matches `{arguments[0]}`", hint="add the deployments that these waivers are for")
         # Only waiver files were named. Checking them as deployments reports that there is nothing to check.
         deployments, waivers = waivers, []
     return deployments, waivers, list(dict.fromkeys(skipped))
@@ -68,7 +68,7 @@ def systems_in(path: str) -> dict[str, list[str]]:
     its systems by the agents' ids. Any other evidence has no such id, so a folder with some stays one system. In a folder that is split, a
     file that could not be read gets its own entry, so that it is reported.
     """
-    found: list[Found] = []
+    reader_outputs: list[Found] = []
     unread: list[str] = []
     try:
         for file in sorted(Path(path).iterdir()):
@@ -77,24 +77,24 @@ def systems_in(path: str) -> dict[str, list[str]]:
             result = read_file(as_evidence(file.as_posix(), file.read_bytes()))
             if result.known not in ((), ("trento-discovery",)):
                 return {path: [path]}
-            found += result.found
+            reader_outputs += result.found
             if result.reason and not result.found:
                 unread.append(file.as_posix())
     except (OSError, SupportableError):
         # Checking the path reports what is wrong with it.
         return {path: [path]}
-    systems = files_by_system(Findings(found))
+    systems = files_by_system(Findings(reader_outputs))
     if len(systems) < 2:
         return {path: [path]}
     return {f"{path} ({name})": files for name, files in systems.items()} | {file: [file] for file in unread}
 
 
-def _matches(text: str) -> list[str]:
+def _expand_pattern(text: str) -> list[str]:
     pattern = Path(text)
     try:
         return sorted(path.as_posix() for path in Path(pattern.anchor).glob(str(pattern.relative_to(pattern.anchor))))
     except ValueError:
-        raise UsageError(f"`{text}` is not a valid pattern", None, "`**` stands for any folders, as in `**/*.yaml`") from None
+        raise UsageError(f"`{text}` is not a valid pattern", hint="`**` stands for any folders, as in `**/*.yaml`") from None
 
 
 def _is_unrelated(path: Path) -> bool:
@@ -120,9 +120,9 @@ def evidence_paths(paths: Sequence[str], judgement: Judgement) -> dict[str, str]
 
     A file inside an archive maps to the archive. Files outside the repository are left out.
     """
-    given = [Path(text) for text in paths]
-    by_name = {name: path.resolve() for name, path in zip(name_paths(given), given, strict=True)}
-    found: dict[str, str] = {}
+    input_paths = [Path(text) for text in paths]
+    by_name = {name: path.resolve() for name, path in zip(name_paths(input_paths), input_paths, strict=True)}
+    path_by_file: dict[str, str] = {}
     for file in (*(name for name, _ in judgement.read), *(unread.file for unread in judgement.unread)):
         name = outermost(file, by_name) or file
         location = by_name.get(name)
@@ -131,5 +131,5 @@ def evidence_paths(paths: Sequence[str], judgement: Judgement) -> dict[str, str]
                 break
             location = location / part
         if location is not None and (relative := repository_path(location)):
-            found[file] = relative
-    return found
+            path_by_file[file] = relative
+    return path_by_file

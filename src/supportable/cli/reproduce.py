@@ -79,21 +79,21 @@ def _run(options: argparse.Namespace) -> int:
     lab, folder, seed = Path(options.lab), Path(options.output), randbelow(2**31)
     if options.case:
         with open_store(options) as store:
-            done, _ = reproduction.run_lab_for_case(
+            lab_run, _ = reproduction.run_lab_for_case(
                 lab, folder, store, options.case, options.by, _show_progress, now, seed, cache(), EntryDetails(person(None))
             )
     else:
-        done = reproduction.run_lab(lab, folder, _show_progress, now, seed, cache(), today())
-    print_report(report_in(options).run(done.lab.name, done.environments, options.output, options.case or "", done.recorded))
-    return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in done.environments) else MET
+        lab_run = reproduction.run_lab(lab, folder, _show_progress, now, seed, cache(), today())
+    print_report(report_in(options).run(lab_run.lab.name, lab_run.environments, options.output, options.case or "", lab_run.recorded))
+    return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in lab_run.environments) else MET
 
 
 def _show_progress(state: Progress) -> None:
     """Show the progress bar. Warnings are printed even without a terminal."""
     if state.sentence:
         print_note(f"{state.environment}: {state.sentence}")
-    done = 20 * state.finished // max(1, state.at_most)
-    progress(f"[{'#' * done}{'.' * (20 - done)}] {state.finished} of at most {state.at_most}  {state.environment}: {state.step}")
+    filled = 20 * state.finished // max(1, state.at_most)
+    progress(f"[{'#' * filled}{'.' * (20 - filled)}] {state.finished} of at most {state.at_most}  {state.environment}: {state.step}")
 
 
 def _attribute_arguments(parser: argparse.ArgumentParser) -> None:

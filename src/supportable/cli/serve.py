@@ -89,7 +89,7 @@ def _start_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--no-link", action="store_true", help="print no link, as for a service whose output is logged")
 
 
-def _who(options: argparse.Namespace, default: str = "me") -> Who:
+def _current_user(options: argparse.Namespace, default: str = "me") -> Who:
     from supportable.case.entries import person
 
     return Who(person(options.person) or default)
@@ -98,12 +98,12 @@ def _who(options: argparse.Namespace, default: str = "me") -> Who:
 def _require_libraries(names: tuple[str, ...] = _LIBRARIES, extra: str = "serve") -> None:
     missing = [name for name in names if find_spec(name) is None]
     if missing:
-        raise SupportableError(f"the console needs the package `{missing[0]}`", None, f"install it: {install_command(extra)}")
+        raise SupportableError(f"the console needs the package `{missing[0]}`", hint=f"install it: {install_command(extra)}")
 
 
-def _port(options: argparse.Namespace) -> int:
+def _checked_port(options: argparse.Namespace) -> int:
     if not 0 <= options.port <= 65535:
-        raise UsageError(f"{options.port} is not a port", None, "specify a number from 0 to 65535")
+        raise UsageError(f"{options.port} is not a port", hint="specify a number from 0 to 65535")
     return int(options.port)
 
 
@@ -115,7 +115,7 @@ def _settings(options: argparse.Namespace) -> Settings:
     if options.host not in _LOOPBACK and not settings.url.startswith("https:"):
         tunnel = f"ssh -L {options.port}:127.0.0.1:{options.port} HOST"
         hint = f"for a team, see docs/guide/team.md; for yourself, use `{tunnel}` or `--in-container`"
-        raise UsageError(f"without `--url https://...` the console listens on this machine only, not on `{options.host}`", None, hint)
+        raise UsageError(f"without `--url https://...` the console listens on this machine only, not on `{options.host}`", hint=hint)
     if isinstance(settings.sign_in, OpenId):
         _require_libraries(("authlib",), "team")
     return settings
@@ -137,14 +137,14 @@ def _start(options: argparse.Namespace) -> int:
             listening = f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
             print_report(f"The console listens on {listening} for {settings.url}, with its data in {folder.shown}. Ctrl-C stops it.\n")
         else:
-            _greet(options, folder)
+            _print_start_message(options, folder)
         sys.stdout.flush()
 
-    run_server(folder, question, settings, host=host, port=_port(options), print_note=print_note, ready=ready)
+    run_server(folder, question, settings, host=host, port=_checked_port(options), print_note=print_note, ready=ready)
     return MET
 
 
-def _greet(options: argparse.Namespace, folder: Folder) -> None:
+def _print_start_message(options: argparse.Namespace, folder: Folder) -> None:
     where = "on every address of this container" if options.in_container else "on this machine only"
     print_report(f"The console runs {where}, with its data in {folder.shown}. Ctrl-C stops it.\n")
     if not options.no_link:
@@ -162,8 +162,8 @@ def _greet(options: argparse.Namespace, folder: Folder) -> None:
 def _new_link(options: argparse.Namespace, folder: Folder) -> str:
     with open_database(folder.database) as database:
         if url := database.setting("url"):
-            raise UsageError("links do not sign in to a team server", None, f"open {url}")
-        link = f"{database.setting('origin')}/sign-in?key={keys.make_link(database, _who(options))}"
+            raise UsageError("links do not sign in to a team server", hint=f"open {url}")
+        link = f"{database.setting('origin')}/sign-in?key={keys.make_link(database, _current_user(options))}"
         database.commit()
     return link
 
@@ -198,18 +198,18 @@ def _token(options: argparse.Namespace) -> int:
     require_choice(options.may, tuple(TOKEN_RIGHTS), "right")
     if (options.may == "send") != bool(options.deployment):
         raise UsageError(
-            "`--may send` and `--deployment` must be used together", None, "specify both, or use `--may enrol` for all clusters"
+            "`--may send` and `--deployment` must be used together", hint="specify both, or use `--may enrol` for all clusters"
         )
     scope = {name: " ".join((getattr(options, name) or "").split()) for name in ("deployment", "owner")}
     if len(scope["deployment"]) > 120 or len(scope["owner"]) > 200:
-        raise UsageError("the name is too long", None, "a deployment has up to 120 characters, an owner up to 200")
+        raise UsageError("the name is too long", hint="a deployment has up to 120 characters, an owner up to 200")
     folder = folder_of(options)
     schema_version = require_console(folder)
     has_current_schema = schema_version == len(STEPS)
-    who = _who(options, options.name)
+    who = _current_user(options, options.name)
     needs_current_schema = any(scope.values()) or options.may == "enrol"
     if needs_current_schema and not has_current_schema:
-        raise UsageError("the data is from an earlier version", None, "start `supportable serve` once, which migrates it")
+        raise UsageError("the data is from an earlier version", hint="start `supportable serve` once, which migrates it")
     with open_database(folder.database) as database:
         token, detail = tokens.create(database, who._replace(may=UNLIMITED), may=options.may, name=options.name, days=options.days, **scope)
         if has_current_schema:
@@ -253,7 +253,7 @@ def _site(options: argparse.Namespace) -> int:
 def _unit(options: argparse.Namespace) -> int:
     from supportable.serve.running.unit import unit_for
 
-    command = [*launch_command(), "serve", "--no-link", f"--port={_port(options)}", *folder_options(folder_of(options))]
+    command = [*launch_command(), "serve", "--no-link", f"--port={_checked_port(options)}", *folder_options(folder_of(options))]
     url = _settings(options).url
     if url:
         command += [f"--url={url}", f"--host={options.host}"]

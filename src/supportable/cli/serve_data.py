@@ -66,7 +66,7 @@ def _database_url(options: argparse.Namespace) -> str:
     if url and not url.startswith(SCHEMES):
         # The value is not repeated, because it may contain a password.
         name = DATABASE_VARIABLE if options.database is None else "`--database`"
-        raise UsageError(f"{name} is not a PostgreSQL URL", None, f"write `{URL_FORM}`; for SQLite, specify a folder with `--data`")
+        raise UsageError(f"{name} is not a PostgreSQL URL", hint=f"write `{URL_FORM}`; for SQLite, specify a folder with `--data`")
     return url
 
 
@@ -84,7 +84,7 @@ def _folder(options: argparse.Namespace, url: str) -> Folder:
     return Folder(path, store, url)
 
 
-def _as_last_run(options: argparse.Namespace, folder: Folder) -> Folder:
+def _with_last_used_store(options: argparse.Namespace, folder: Folder) -> Folder:
     """Return a folder with the case store that the console last used, so that no copy misses the cases."""
     from supportable.serve.storage.backup import with_last_store
 
@@ -122,7 +122,7 @@ def _backup_arguments(parser: argparse.ArgumentParser) -> None:
 def _backup(options: argparse.Namespace) -> int:
     from supportable.serve.storage.backup import save_backup
 
-    folder = _as_last_run(options, folder_of(options))
+    folder = _with_last_used_store(options, folder_of(options))
     contents = save_backup(folder, Path(options.file), replace=options.force)
     print_report(f"{options.file}: {_describe_contents(contents)}, from {folder.shown}\n")
     return MET
@@ -154,7 +154,7 @@ def _restore(options: argparse.Namespace) -> int:
 def _check(options: argparse.Namespace) -> int:
     from supportable.serve.storage.backup import check_folder
 
-    folder = _as_last_run(options, folder_of(options))
+    folder = _with_last_used_store(options, folder_of(options))
     contents = check_folder(folder)
     upgrade = f"The next start {'' if folder.url else 'copies it, then '}upgrades it to schema {len(STEPS)}"
     print_report(
@@ -167,8 +167,8 @@ def _move(options: argparse.Namespace) -> int:
     from supportable.serve.storage.backup import move_to_postgresql
 
     if not (url := _database_url(options)):
-        raise UsageError("no database to move to was given", None, f"specify it with `--database {URL_FORM}`, or in {DATABASE_VARIABLE}")
-    source = _as_last_run(options, _folder(options, ""))
+        raise UsageError("no database to move to was given", hint=f"specify it with `--database {URL_FORM}`, or in {DATABASE_VARIABLE}")
+    source = _with_last_used_store(options, _folder(options, ""))
     contents = move_to_postgresql(source, url)
     print_report(
         f"{source._replace(url=url).shown}: {_describe_contents(contents)}. Tokens and sign-ins remain valid.\n"

@@ -17,7 +17,7 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
 
 def _run(options: argparse.Namespace) -> int:
     if find_spec("httpx2") is None:
-        raise SupportableError("notifications need the package `httpx2`", None, f"install it: {install_command('serve')}")
+        raise SupportableError("notifications need the package `httpx2`", hint=f"install it: {install_command('serve')}")
     from supportable.serve.config import read_config
     from supportable.serve.notify.content import trial_payload
     from supportable.serve.notify.notifier import deliver

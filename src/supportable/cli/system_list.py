@@ -80,50 +80,54 @@ class SystemList:
         self._suites: list[Element] = []
         self._json_lines: list[str] = []
 
-    def check(self, given: Input, reading: Reading) -> None:
+    def check(self, system_input: Input, reading: Reading) -> None:
         """Add each system of a reading, and name its inventories, whose systems get no row."""
         for inventory in reading.inventories:
-            print_note(describe_inventory(inventory, given.files))
+            print_note(describe_inventory(inventory, system_input.files))
         if not reading.systems:
-            files = given.files if given.name == given.files[0] else []
-            self._add(self._judge(reading), given.name, files, given)
+            files = system_input.files if system_input.name == system_input.files[0] else []
+            self._add(self._judge(reading), system_input.name, files, system_input)
             return
-        _note_unread(reading, given)
+        _note_unread(reading, system_input)
         for number, (part, judgement) in enumerate(judge_systems(reading, self._judge), 1):
-            progress(f"checking {number} of {len(reading.systems)} in {printable(given.name) or 'the input'}")
+            progress(f"checking {number} of {len(reading.systems)} in {printable(system_input.name) or 'the input'}")
             if any(part is whole for whole in reading.together):
                 # A plain `check` reads these files as one system, so that reading gets a row too.
-                self._add(judgement, f"{given.name or 'all files'} (read together)", [], given)
+                self._add(judgement, f"{system_input.name or 'all files'} (read together)", [], system_input)
             else:
-                name, own_files = _name_part(part, given)
-                self._add(judgement, name, own_files, given)
+                name, own_files = _name_part(part, system_input)
+                self._add(judgement, name, own_files, system_input)
 
     def _judge(self, reading: Reading) -> Judgement:
         return check_reading(reading, self._query, issuers=self._options.issuer)
 
-    def _add(self, judgement: Judgement, name: str, files: Sequence[str], given: Input) -> None:
+    def _add(self, judgement: Judgement, name: str, files: Sequence[str], system_input: Input) -> None:
         options = self._options
         result = answer_meets(judgement, options.require, accept_assumptions=options.accept_assumptions, fail_on=options.fail_on)
-        named = judgement._replace(deployment=judgement.deployment.with_name(name))
+        named_judgement = judgement._replace(deployment=judgement.deployment.with_name(name))
         row = make_row(judgement.answer)._replace(names=(name,)) if judgement.answer else None
-        self.systems.append(CheckedSystem(files, result, one_line(named), row, describe_beyond_limits(judgement, result)))
+        self.systems.append(CheckedSystem(files, result, one_line(named_judgement), row, describe_beyond_limits(judgement, result)))
 
-        path = files[0] if files else given.path
+        path = files[0] if files else system_input.path
         if "sarif" in self._formats:
-            self._runs.append(sarif.run_of(judgement, options.full, evidence_paths(given.files, judgement), result, _report_path(path)))
+            self._runs.append(
+                sarif.run_of(judgement, options.full, evidence_paths(system_input.files, judgement), result, _report_path(path))
+            )
         if "junit" in self._formats:
-            self._suites.append(junit.make_system_suite(name, judgement, result, evidence_paths(given.files, judgement), full=options.full))
+            self._suites.append(
+                junit.make_system_suite(name, judgement, result, evidence_paths(system_input.files, judgement), full=options.full)
+            )
         if "jsonl" in self._formats:
             self._json_lines.append(json_lines.render(judgement, path))
         if "text" in self._formats and not files:
-            self.whole_answers.append(render(named, "text", width=width(), colour=colour(), full=options.full))
+            self.whole_answers.append(render(named_judgement, "text", width=width(), colour=colour(), full=options.full))
 
-    def add_error(self, given: Input, error: SupportableError) -> None:
+    def add_error(self, system_input: Input, error: SupportableError) -> None:
         """Add an input that could not be checked, so that no report looks complete without it."""
-        self.errors.append(printable(f"{given.name}: could not be checked: {str(error).splitlines()[0]}"))
-        self._runs.append(sarif.failed_run(_report_path(given.path), error))
-        self._suites.append(junit.make_failed_suite(given.name, _report_path(given.path), error))
-        self._json_lines.append(json_lines.render_failure(given.path, error, self._query.as_of))
+        self.errors.append(printable(f"{system_input.name}: could not be checked: {str(error).splitlines()[0]}"))
+        self._runs.append(sarif.failed_run(_report_path(system_input.path), error))
+        self._suites.append(junit.make_failed_suite(system_input.name, _report_path(system_input.path), error))
+        self._json_lines.append(json_lines.render_failure(system_input.path, error, self._query.as_of))
 
     def sort_by_urgency(self) -> list[CheckedSystem]:
         """Return the systems with the most urgent first, and those without an answer last."""
@@ -152,7 +156,7 @@ class SystemList:
         return [system.line.rstrip("\n") for system in self.systems if system.row is None]
 
 
-def _note_unread(reading: Reading, given: Input) -> None:
+def _note_unread(reading: Reading, system_input: Input) -> None:
     """Name the files among several systems that were not read. Their rows have no room for that."""
     # The first entry only says that there are several systems.
     unread = reading.unread[1:]
@@ -160,21 +164,21 @@ def _note_unread(reading: Reading, given: Input) -> None:
     not_spare = [file for file, reason in unread if reason != SPARE_COPY]
     files = [file for file in not_spare if file not in reading.inventories]
     if files:
-        names = joined(shortened([find_file(file, given.files) for file in files], _UNREAD_MAX))
+        names = joined(shortened([find_file(file, system_input.files) for file in files], _UNREAD_MAX))
         print_note(printable(f"Not fully read: {names}. To see why: `supportable facts FILE`."))
 
 
-def _name_part(system: Reading, given: Input) -> tuple[str, Sequence[str]]:
+def _name_part(system: Reading, system_input: Input) -> tuple[str, Sequence[str]]:
     """Return the name of one of the systems in an input, and its own paths if it consists of deployment and waiver files."""
-    deployment_files = [find_file(file, given.files) for file, reader in system.read if reader == "deployment-file"]
-    waiver_files = [find_file(file, given.files) for file, reader in system.read if reader == "waiver-file"]
+    deployment_files = [find_file(file, system_input.files) for file, reader in system.read if reader == "deployment-file"]
+    waiver_files = [find_file(file, system_input.files) for file, reader in system.read if reader == "waiver-file"]
     files = deployment_files + waiver_files
     has_nothing_else = bool(deployment_files) and len(files) == len(system.read)
     # A file inside an archive has no path that `check` could be given.
     if has_nothing_else and all(Path(file).is_file() for file in files):
         return files[0], files
     title = system_title(system.deployment)
-    return f"{given.name} ({title})" if given.name else title, []
+    return f"{system_input.name} ({title})" if system_input.name else title, []
 
 
 def _report_path(path: str) -> str:

@@ -63,18 +63,18 @@ class Parser(argparse.ArgumentParser):
         # argparse would import `shutil` to ask for the width, for every argument that is added.
         return self.formatter_class(self.prog, width=width())  # type: ignore[call-arg]
 
-    _mixing = False
+    _is_parsing_intermixed = False
 
     def parse_known_args(self, args: Any = None, namespace: Any = None) -> Any:
         """Parse arguments. If the command sets `words_last`, free text may follow the options."""
-        if self._mixing or not self.get_default("words_last"):
+        if self._is_parsing_intermixed or not self.get_default("words_last"):
             return super().parse_known_args(args, namespace)
         # `parse_known_intermixed_args` calls this method again, twice.
-        self._mixing = True
+        self._is_parsing_intermixed = True
         try:
             return self.parse_known_intermixed_args(args, namespace)
         finally:
-            self._mixing = False
+            self._is_parsing_intermixed = False
 
     def parse_args(self, args: Any = None, namespace: Any = None) -> Any:
         """Parse all arguments. On Windows, expand the wildcards in paths."""
@@ -87,7 +87,7 @@ class Parser(argparse.ArgumentParser):
 
     def error(self, message: str) -> NoReturn:
         """Raise `UsageError`."""
-        raise UsageError(message[:1].lower() + message[1:], None, f"`{self.prog} --help` shows the usage")
+        raise UsageError(message[:1].lower() + message[1:], hint=f"`{self.prog} --help` shows the usage")
 
 
 class Command(NamedTuple):
@@ -103,14 +103,14 @@ def no_arguments(_parser: argparse.ArgumentParser) -> None:
     """Take no arguments."""
 
 
-def run_chosen_command(program: str, about: str, commands: Mapping[str, Command], given: Sequence[str]) -> int:
+def run_chosen_command(program: str, about: str, commands: Mapping[str, Command], argv: Sequence[str]) -> int:
     """Run the command that the first word names, and return its exit code. Without a word, list the commands."""
-    if given and given[0] in commands:
-        return _run_command(f"{program} {given[0]}", commands[given[0]], given[1:])
-    if given and not given[0].startswith("-"):
-        near = nearest(given[0], commands)
+    if argv and argv[0] in commands:
+        return _run_command(f"{program} {argv[0]}", commands[argv[0]], argv[1:])
+    if argv and not argv[0].startswith("-"):
+        near = nearest(argv[0], commands)
         hint = f"did you mean `{near}`?" if near else f"commands: {', '.join(commands)}"
-        raise UsageError(f"unknown command `{given[0]}`", None, hint)
+        raise UsageError(f"unknown command `{argv[0]}`", hint=hint)
     descriptions = {name: command.help for name, command in commands.items()}
     parser = Parser(
         prog=program,
@@ -119,9 +119,9 @@ def run_chosen_command(program: str, about: str, commands: Mapping[str, Command]
         epilog=f"`{program} COMMAND --help` shows a command's options.",
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
-    parser.parse_args(given)
+    parser.parse_args(argv)
     parser.print_help()
-    return MET if given else USAGE_ERROR
+    return MET if argv else USAGE_ERROR
 
 
 def _run_command(name: str, command: Command, arguments: Sequence[str]) -> int:
@@ -157,7 +157,7 @@ _lines: list[Line] = []
 
 
 @contextmanager
-def _progress_shown(doing: str) -> Iterator[None]:
+def _progress_shown(activity: str) -> Iterator[None]:
     """Show a progress line if standard error is a terminal and the work takes more than a second."""
     if not sys.stderr.isatty():
         yield
@@ -165,7 +165,7 @@ def _progress_shown(doing: str) -> Iterator[None]:
     # Imported here so that scripts do not pay for importing `threading`.
     from supportable.cli.progress import Line
 
-    _lines[:] = [Line(doing, width)]
+    _lines[:] = [Line(activity, width)]
     try:
         yield
     finally:
@@ -238,7 +238,7 @@ def output(text: str, by_suffix: Mapping[str, str]) -> tuple[str, Path]:
     suffix = Path(text).suffix.lower()
     if suffix not in by_suffix:
         hint = f"use FORMAT:FILE, for example `json:{text}`, or one of the extensions {', '.join(by_suffix)}"
-        raise UsageError(f"cannot tell the format of `{text}` from its extension", None, hint)
+        raise UsageError(f"cannot tell the format of `{text}` from its extension", hint=hint)
     return by_suffix[suffix], Path(text)
 
 

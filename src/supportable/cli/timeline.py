@@ -12,7 +12,7 @@ from supportable.cli.question import question_arguments, question_of
 from supportable.cli.terminal import MET, NOTHING, output, parse_date, print_report, require_choice, width
 from supportable.errors import UsageError
 
-_BY_SUFFIX = {".txt": "text", ".json": "json", ".html": "html", ".ics": "ics"}
+_FORMAT_BY_SUFFIX = {".txt": "text", ".json": "json", ".html": "html", ".ics": "ics"}
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
@@ -49,12 +49,12 @@ def run(options: argparse.Namespace) -> int:
     from supportable.verdict.spans import EACH_DAY
 
     require_choice(options.format, make.FORMATS, "format")
-    outputs = [output(argument, _BY_SUFFIX) for argument in options.output]
+    outputs = [output(argument, _FORMAT_BY_SUFFIX) for argument in options.output]
     question = question_of(options, known_words=(EACH_DAY,))
     since = None if options.since is None else parse_date(options.since)
     until = None if options.until is None else parse_date(options.until)
     if since is not None and until is not None and until < since:
-        raise UsageError(f"`--until {until}` is before `--from {since}`", None, "swap the two dates")
+        raise UsageError(f"`--until {until}` is before `--from {since}`", hint="swap the two dates")
     requested = read_requested_plan(options.paths, question)
     reading = requested.reading if requested else read_system(options.paths, question)
     timeline = make.timeline_of(reading, question, since=since, until=until)

@@ -38,23 +38,23 @@ def is_waiver_file(path: Path) -> bool:
 
 def covers(waiver_file: str, deployment: str) -> bool:
     """Return whether a deployment is in the folder of a waiver file, or below it."""
-    return _place_of(deployment).is_relative_to(_place_of(waiver_file).parent)
+    return _location_of(deployment).is_relative_to(_location_of(waiver_file).parent)
 
 
 def waivers_to_add(deployment: str, waiver_files: Sequence[str]) -> list[str]:
     """Return the files that cover a deployment. Those inside its own folder of evidence are read with that folder."""
     covering = [file for file in waiver_files if covers(file, deployment)]
-    return [file for file in covering if not _place_of(file).is_relative_to(_place_of(deployment))]
+    return [file for file in covering if not _location_of(file).is_relative_to(_location_of(deployment))]
 
 
 def unnamed_beside(deployment: str, waiver_files: Sequence[str]) -> list[str]:
     """Return the waiver files next to a deployment that are not among the named ones."""
-    named = set(map(_place_of, waiver_files))
-    beside = sorted(Path(deployment).parent.glob("*"))
-    return [file.as_posix() for file in filter(is_waiver_file, beside) if _place_of(str(file)) not in named]
+    named = set(map(_location_of, waiver_files))
+    siblings = sorted(Path(deployment).parent.glob("*"))
+    return [file.as_posix() for file in filter(is_waiver_file, siblings) if _location_of(str(file)) not in named]
 
 
-def _place_of(path: str) -> Path:
+def _location_of(path: str) -> Path:
     """Return where a path is. A file that is a link counts where the link is, not where it leads."""
-    given = Path(path)
-    return given.resolve() if given.is_dir() else given.parent.resolve() / given.name
+    unresolved = Path(path)
+    return unresolved.resolve() if unresolved.is_dir() else unresolved.parent.resolve() / unresolved.name
