@@ -74,7 +74,7 @@ class Manifest(NamedTuple):
 
 def plain(manifest: Manifest) -> dict[str, Any]:
     """Return a manifest as JSON-compatible values, in output order."""
-    head = {"schema": SCHEMA, **{name: getattr(manifest, name) for name in ("tool", "system", "host", "node", "when")}}
+    origin = {"tool": manifest.tool, "system": manifest.system, "host": manifest.host, "node": manifest.node, "when": manifest.when}
     items = [
         {
             "name": item.name,
@@ -90,7 +90,7 @@ def plain(manifest: Manifest) -> dict[str, Any]:
         }
         for item in manifest.items
     ]
-    return {**head, "items": items}
+    return {"schema": SCHEMA, **origin, "items": items}
 
 
 def written(manifest: Manifest) -> str:
