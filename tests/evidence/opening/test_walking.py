@@ -104,7 +104,7 @@ def test_an_empty_directory_yields_nothing(tmp_path: Path) -> None:
 @pytest.mark.parametrize("path", [".", "..", "/"])
 def test_a_path_without_a_name_never_gives_an_absolute_name(path: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`.` and `..` are named after the directory they refer to, and `/` gets a placeholder name."""
-    monkeypatch.setattr(walking, "_listed", lambda where: ([], 0))
+    monkeypatch.setattr(walking, "_list_directory", lambda disk_path: ([], 0))
     (tmp_path / "outer" / "inner").mkdir(parents=True)
     monkeypatch.chdir(tmp_path / "outer" / "inner")
     assert opened(Path(path)) == []

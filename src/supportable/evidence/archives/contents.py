@@ -31,12 +31,12 @@ class Contents(NamedTuple):
 
 def contents_by_machine(archive: SupportArchive) -> list[Contents]:
     """Return the contents of each machine. Files in the top folder belong to all."""
-    whole = Contents(list(_list_with_paths(archive)))
+    all_contents = Contents(list(_list_with_paths(archive)))
     machines = []
-    for node in _node_folders(whole, archive.layout):
-        files = [(path, file) for path, file in whole.files if posixpath.dirname(path) in ("", node)]
+    for node in _node_folders(all_contents, archive.layout):
+        files = [(path, file) for path, file in all_contents.files if posixpath.dirname(path) in ("", node)]
         machines.append(Contents(files, node))
-    return machines or [whole]
+    return machines or [all_contents]
 
 
 def _list_with_paths(archive: SupportArchive) -> Iterator[tuple[str, KeptFile]]:
@@ -62,16 +62,16 @@ def _follow_links(file: KeptFile, by_name: dict[str, KeptFile], root: str) -> Ke
     return None
 
 
-def _node_folders(whole: Contents, layout: Layout) -> list[str]:
+def _node_folders(all_contents: Contents, layout: Layout) -> list[str]:
     """Return the folders that the list of nodes names, or that have a file such as `RUNNING`. If there is none, return all folders."""
     if not layout.node_markers:
         return []
-    listed = {name for file in whole.at(layout.node_list) for name in file.text.split()}
+    listed_nodes = {name for file in all_contents.at(layout.node_list) for name in file.text.split()}
     folders, nodes = set(), set()
-    for path, _ in whole.files:
+    for path, _ in all_contents.files:
         if matches("*/*", path):
             folder = posixpath.dirname(path)
             folders.add(folder)
-            if folder in listed or any(matches(marker, path) for marker in layout.node_markers):
+            if folder in listed_nodes or any(matches(marker, path) for marker in layout.node_markers):
                 nodes.add(folder)
     return sorted(nodes or folders)

@@ -43,7 +43,7 @@ class Effort:
         self._packed_position: Callable[[], int] | None = None
 
     def enter(self, packed: BinaryIO) -> None:
-        """Begin a packed file that is not inside another: raise the limit by its size, and let `guarded` watch how much of it is read."""
+        """Begin a packed file that is not inside another: raise the limit by its size, and watch how much of it is read."""
         self._unpacked_max += RATIO_MAX * packed.seek(0, 2)
         packed.seek(0)
         self._packed_position = packed.tell

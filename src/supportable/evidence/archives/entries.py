@@ -1,6 +1,6 @@
 """Lists the files and links in a tar or zip file for `survey.py`, in one pass and without reading those that nobody opens.
 
-The member `etc/os-release` of `a.tgz` becomes an `Entry` named `a.tgz/etc/os-release`, with a function that opens it. Members with
+The member `etc/os-release` of `a.tgz` becomes a `ListedFile` named `a.tgz/etc/os-release`, with a function that opens it. Members with
 unsafe names are left out silently: `tars.py` and `zips.py` report them when they read the same archive as loose files.
 """
 
@@ -29,7 +29,7 @@ _DAMAGED = f"the archive is {CUT}"
 
 
 def packed_entries(file: BinaryIO, kind: str, name: str, effort: Effort) -> Iterator[Entry]:
-    """Yield the files and links of an archive. Each can be opened only until the next is requested. Raise `Refused` at any damage."""
+    """Yield the files and links of an archive. Each can be opened only until the next is requested. Raise `FileRefused` at any damage."""
     try:
         if kind == "zip":
             yield from _zip_entries(file, name, effort)
@@ -47,7 +47,7 @@ def packed_entries(file: BinaryIO, kind: str, name: str, effort: Effort) -> Iter
 
 
 class _ReadAdapter(io.RawIOBase):
-    """Makes a raw file of a `read` function, and turns the errors of the decompressors into `Refused`."""
+    """Makes a raw file of a `read` function, and turns the errors of the decompressors into `FileRefused`."""
 
     def __init__(self, read: Callable[[int], bytes]) -> None:
         self._read = read
@@ -113,14 +113,14 @@ def _tar_entries(tar: _Tar, name: str) -> Iterator[Entry]:
     for header in headers(tar):
         if header.kind not in (FILE, SYMBOLIC_LINK, HARD_LINK):
             continue
-        inner, refusal = inside(name, header.name, backslash_separates=False)
+        member_name, refusal = inside(name, header.name, backslash_separates=False)
         if refusal:
             continue
         link = header.link
         if header.kind == HARD_LINK:
             # A hard link's target is relative to the archive's top. Make it relative to the link's folder, like a symbolic one.
             link = posixpath.relpath(f"/{link}", posixpath.dirname(f"/{header.name}"))
-        yield Entry(inner, partial(tar.open, header), link)
+        yield Entry(member_name, partial(tar.open, header), link)
 
 
 def _zip_entries(file: BinaryIO, name: str, effort: Effort) -> Iterator[Entry]:
@@ -130,14 +130,14 @@ def _zip_entries(file: BinaryIO, name: str, effort: Effort) -> Iterator[Entry]:
     with ZipFile(zips.CountingFile(file, _CONTENTS_BYTES_MAX)) as archive:
         for info in archive.infolist():
             effort.step()
-            inner, refusal = inside(name, info.orig_filename, backslash_separates=True)
+            member_name, refusal = inside(name, info.orig_filename, backslash_separates=True)
             if refusal or info.orig_filename.endswith(("/", "\\")):
                 continue
             open_member = partial(_open_in_zip, archive, info, effort)
             is_link = stat.S_ISLNK(info.external_attr >> 16) and not zips.why_unreadable(info)
             # A zip stores the target of a link as the member's content.
             link = open_member().read(NAME_CHARS_MAX).decode("utf-8", "replace") if is_link else ""
-            yield Entry(inner, open_member, link)
+            yield Entry(member_name, open_member, link)
 
 
 def _open_in_zip(archive: ZipFile, info: ZipInfo, effort: Effort) -> BinaryIO:

@@ -1,7 +1,7 @@
 """Decides which missing files of a support archive are worth reporting, and what to call them.
 
 An archive's layout lists many items (things to read, such as the package list), and most archives lack some. A missing `cib.xml`
-matters only if the other files show that the machine may have Pacemaker. Items are told apart by their `Role`.
+matters only if the other files show that the machine may have Pacemaker. Items are told apart by their `ItemRole`.
 """
 
 from __future__ import annotations
@@ -16,14 +16,14 @@ NAMES = {Role.PACKAGES: "the package list", Role.CIB: "cib.xml"}
 """The items whose files have different names from one system to the next."""
 
 
-def expected_roles(found: Sequence[Found]) -> set[Role]:
+def expected_roles(records: Sequence[Found]) -> set[Role]:
     """Return the roles of the items that an archive should have, given what the readers found in it.
 
     An item is not expected if another file gave its main fact, as `pcs config` shows the CIB's setting for fencing.
     """
     # A field also counts as shown if its value is "absent", or is one that no policy knows.
-    fields = {entry.field for entry in found if isinstance(entry, Observation) or is_unknown_value(entry)}
-    values = {(entry.field, entry.value) for entry in found if type(entry) is Observation}
+    fields = {entry.field for entry in records if isinstance(entry, Observation) or is_unknown_value(entry)}
+    values = {(entry.field, entry.value) for entry in records if type(entry) is Observation}
     present_fields = {field for field, value in values if value is not ABSENT}
     runs_corosync = ("cluster.stack", "corosync") in values
     has_pacemaker = "nodes.cluster_stack_version" in present_fields or ("cluster.service", "pacemaker") in values

@@ -32,7 +32,7 @@ _SECTIONS = [path for path in _PATHS if SECTION in path]
 _FILES = list(dict.fromkeys(path.partition(SECTION)[0] for path in _PATHS))
 _FILES_WITH_SECTIONS = {path.partition(SECTION)[0] for path in _SECTIONS}
 _LOGS = [path for layout in LAYOUTS for item in layout.items if item.role is Role.START_OF_LOG for path in item.paths]
-_ONLY_BEGINNING = (*_LOGS, *(path for layout in LAYOUTS for path in layout.dates))
+_PATHS_READ_PARTLY = (*_LOGS, *(path for layout in LAYOUTS for path in layout.dates))
 
 
 class KeptFile(NamedTuple):
@@ -70,7 +70,7 @@ def _ends_like(pattern: str, name: str) -> bool:
 
 
 def kept_parts(entry: Entry, effort: Effort) -> Iterator[KeptFile]:
-    """Yield a file, or those of its sections that a layout lists. Only `Stopped`, which ends the whole archive, is raised."""
+    """Yield a file, or those of its sections that a layout lists. Only `ArchiveStopped`, which ends the whole archive, is raised."""
     if entry.link:
         yield KeptFile(entry.name, link=entry.link)
         return
@@ -79,14 +79,14 @@ def kept_parts(entry: Entry, effort: Effort) -> Iterator[KeptFile]:
         with entry.open() as file:
             if base_name in _FILES_WITH_SECTIONS:
                 yield from _listed_sections(file, entry.name, effort)
-            elif any(_ends_like(path, entry.name) for path in _ONLY_BEGINNING):
+            elif any(_ends_like(path, entry.name) for path in _PATHS_READ_PARTLY):
                 yield KeptFile(entry.name, text_of_beginning(file.read(BEGINNING_BYTES)))
             else:
                 yield _read_whole(entry.name, _chunks(file), effort, text_of)
     except Stopped:
         raise
-    except Refused as refused:
-        yield KeptFile(entry.name, problem=FileProblem.DAMAGED, reason=str(refused))
+    except Refused as refusal:
+        yield KeptFile(entry.name, problem=FileProblem.DAMAGED, reason=str(refusal))
     except OSError as error:
         yield KeptFile(entry.name, problem=FileProblem.DAMAGED, reason=f"cannot be read: {reason_of(error)}")
 
@@ -104,27 +104,27 @@ def _chunks(file: BinaryIO) -> Iterator[bytes]:
 
 
 def _read_whole(name: str, chunks: Iterator[bytes], effort: Effort, as_text: Callable[[bytes], str]) -> KeptFile:
-    guarded = filter(None, effort.guarded(chunks))
+    checked_chunks = filter(None, effort.guarded(chunks))
     try:
         # The chunks already have their size, so the size that `read_limited` asks for is ignored.
-        return KeptFile(name, as_text(read_limited(lambda _: next(guarded, b""))))
-    except TooLarge as refused:
-        return KeptFile(name, problem=FileProblem.TOO_LARGE, reason=str(refused))
+        return KeptFile(name, as_text(read_limited(lambda _: next(checked_chunks, b""))))
+    except TooLarge as refusal:
+        return KeptFile(name, problem=FileProblem.TOO_LARGE, reason=str(refusal))
 
 
 def _listed_sections(file: BinaryIO, name: str, effort: Effort) -> Iterator[KeptFile]:
     base_name = name.rpartition("/")[2]
-    listed = [path for path in _SECTIONS if path.startswith(base_name)]
-    for section, pieces in sections(_as_text(_chunks(file))):
+    listed_sections = [path for path in _SECTIONS if path.startswith(base_name)]
+    for section, pieces in sections(_decode_chunks(_chunks(file))):
         effort.step()
-        if any(matches(path, f"{base_name}{SECTION}{section.title}") for path in listed):
+        if any(matches(path, f"{base_name}{SECTION}{section.title}") for path in listed_sections):
             # The limits count bytes.
-            kept = _read_whole(name, map(str.encode, pieces), effort, bytes.decode)
-            text, lines_before = trimmed(section, kept.text)
-            yield kept._replace(text=text, title=section.title, lines_before=lines_before)
+            kept_file = _read_whole(name, map(str.encode, pieces), effort, bytes.decode)
+            text, lines_before = trimmed(section, kept_file.text)
+            yield kept_file._replace(text=text, title=section.title, lines_before=lines_before)
 
 
-def _as_text(chunks: Iterator[bytes]) -> Iterator[str]:
+def _decode_chunks(chunks: Iterator[bytes]) -> Iterator[str]:
     """Yield a file's text piece by piece, in the encoding of its first chunk, and undo what an editor did to the line breaks."""
     first = next(chunks, b"")
     encoding = find_encoding(first)

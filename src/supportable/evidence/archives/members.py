@@ -22,7 +22,7 @@ FILE_BYTES_MAX = 64 * MIB
 BYTES_MAX = 1024 * MIB
 FILES_MAX = 20_000
 WANTED_FILES_MAX = 2_000
-"""Files with one of the names in `_WANTED` that are read beyond `FILES_MAX`."""
+"""Files with one of the names in `_WANTED_PATHS` that are read beyond `FILES_MAX`."""
 BEGINNING_BYTES = 256 * 1024
 """How much is read of a log, or of a file that is too large."""
 DEPTH_MAX = 64
@@ -50,9 +50,9 @@ _MAGIC = {
 _BZIP2_BLOCKS = (b"1AY&SY", b"\x17rE8P\x90")
 
 
-_LATE = ("log", "logs", "journal", "crash", "cores", "coredump", "spool", "cache", "tmp", "proc", "sys")
+_FOLDERS_READ_LAST = ("log", "logs", "journal", "crash", "cores", "coredump", "spool", "cache", "tmp", "proc", "sys")
 """Folders that are read last, because they are large and hold logs or other data that no policy needs."""
-_WANTED = (
+_WANTED_PATHS = (
     "/commands/", "/files/", "/dmi/id/", "/etc/corosync/", "/etc/cluster/", "/etc/patroni", "/sysconfig/sbd", "-release", "installed-rpms",
     "rpm_-qa", "dpkg_-l", "dmidecode", "/uname", "cib.xml", "cib.txt", "crm_mon", "sysinfo.txt", "corosync.conf", "/ha.txt", "/rpm.txt",
     "basic-environment.txt", "ERRORLOG", "MANIFEST.json",
@@ -61,12 +61,12 @@ _WANTED = (
 
 
 def reading_order(*folders: str) -> tuple[tuple[bool, str], ...]:
-    """Return the sort key for reading files: by name, with the `_LATE` folders last among their siblings.
+    """Return the sort key for reading files: by name, with the `_FOLDERS_READ_LAST` folders last among their siblings.
 
     >>> sorted(["logs", "n1", "etc"], key=reading_order)
     ['etc', 'n1', 'logs']
     """
-    return tuple((name.casefold() in _LATE, name) for name in folders)
+    return tuple((name.casefold() in _FOLDERS_READ_LAST, name) for name in folders)
 
 
 class Entry(NamedTuple):
@@ -103,8 +103,8 @@ class OverLimit(Stopped):
 class Quota:
     """Tracks how many more files and bytes may be read from one path, and how many files were skipped.
 
-    Call `admits` once before each file, `spend` for its bytes, and `rest` at the end. Once a limit is reached, only `_WANTED` files are
-    admitted. `covered` tells the files and folders that were already read as parts of support archives. They are passed at no cost.
+    Call `admits` once before each file, `spend` for its bytes, and `describe_skipped` at the end. Past a limit, only `_WANTED_PATHS` files
+    are admitted. `covered` tells the files and folders that were already read as parts of support archives. They are passed at no cost.
     """
 
     __slots__ = ("_bytes_left", "_files_left", "_is_count_exact", "_limit_reached", "_skipped", "_wanted_left", "bytes_max", "covered")
@@ -126,7 +126,7 @@ class Quota:
         if self._limit_reached is not None:
             path = "/" + name.replace("\\", "/")
             has_room_for_wanted = self._wanted_left and self._bytes_left >= 0
-            if has_room_for_wanted and any(part in path for part in _WANTED):
+            if has_room_for_wanted and any(part in path for part in _WANTED_PATHS):
                 self._wanted_left -= 1
                 return True
             self._skipped += 1
@@ -135,7 +135,7 @@ class Quota:
         return True
 
     def spend(self, count: int) -> None:
-        """Count bytes read or extracted. Raise `Stopped` if the limit is exceeded."""
+        """Count bytes read or extracted. Raise `ArchiveStopped` if the limit is exceeded."""
         self._bytes_left -= count
         if self._bytes_left < 0:
             self._limit_reached = self._limit_reached or f"{size_text(self.bytes_max)} in total"
@@ -209,15 +209,15 @@ def inside(archive: str, name: str, *, backslash_separates: bool) -> tuple[str, 
     slashed = name.replace("\\", "/")
     path = slashed if backslash_separates else name
     parts = [part for part in path.split("/") if part not in ("", ".")]
-    tidy = f"{archive}/{shown('/'.join(parts))}"
+    display_name = f"{archive}/{shown('/'.join(parts))}"
     if len(name) > NAME_CHARS_MAX:
-        return tidy, f"its name is longer than {NAME_CHARS_MAX:,} characters"
+        return display_name, f"its name is longer than {NAME_CHARS_MAX:,} characters"
     has_drive_letter = slashed[1:2] == ":" and slashed[0].isascii() and slashed[0].isalpha()
     if slashed.startswith("/") or has_drive_letter or ".." in slashed.split("/"):
         return f"{archive}/{shown(name)}", "its path points outside the archive"
     if not parts:
         return f"{archive}/{shown(name)}", "it has no name"
-    return tidy, None
+    return display_name, None
 
 
 def _is_plain(name: str) -> bool:
@@ -260,14 +260,14 @@ def nested(data: bytes) -> str | None:
 
 
 def read_limited(read: Callable[[int], bytes]) -> bytes:
-    """Read a file in chunks, and raise `Refused` as soon as it exceeds the size limit, regardless of its header."""
+    """Read a file in chunks, and raise `FileRefused` as soon as it exceeds the size limit, regardless of its header."""
     # BytesIO hands over its buffer without a copy, which joining the chunks would make.
-    whole = BytesIO()
+    buffer = BytesIO()
     while chunk := read(CHUNK_BYTES):
-        if whole.tell() + len(chunk) > FILE_BYTES_MAX:
+        if buffer.tell() + len(chunk) > FILE_BYTES_MAX:
             raise TooLarge(f"it expands to more than {size_text(FILE_BYTES_MAX)}, the limit for one file")
-        whole.write(chunk)
-    return whole.getvalue()
+        buffer.write(chunk)
+    return buffer.getvalue()
 
 
 def may_unpack(packed: int, unpacked: int) -> bool:

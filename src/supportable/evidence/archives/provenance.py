@@ -20,15 +20,15 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import Collected
 
 
-def add_provenance(record: Collected, archive: SupportArchive, contents: Contents, found: Findings) -> Collected:
+def add_provenance(report: Collected, archive: SupportArchive, contents: Contents, records: Findings) -> Collected:
     """Return the record with its node and time. File times are not used, because copying changes them."""
-    record = identify(add_time(record, _list_dated_lines(archive, contents)), found)
+    report = identify(add_time(report, _list_dated_lines(archive, contents)), records)
     host_in_name = machine_name(_in_folder_name(archive, "host").partition(".")[0])
-    members = found.members()
+    members = records.members()
     # A folder's name may include a label, so it never adds a node to a cluster.
-    if not record.machine and (not members or find_member([host_in_name], members)):
-        record = record._replace(machine=host_in_name)
-    return record._replace(host=record.host or record.machine)
+    if not report.machine and (not members or find_member([host_in_name], members)):
+        report = report._replace(machine=host_in_name)
+    return report._replace(host=report.host or report.machine)
 
 
 def _list_dated_lines(archive: SupportArchive, contents: Contents) -> Iterator[str]:

@@ -1,10 +1,10 @@
-"""Turns the files of a vendor's support archive, such as a sosreport, into findings: what the readers report about each file.
+"""Turns the files of a vendor's support archive, such as a sosreport, into records: what the readers report about each file.
 
 The archive's layout lists items, each with the paths that may hold it. The package list of a sosreport, for example, is
 `installed-rpms` or else `sos_commands/rpm/package-data`. For each machine and item, the best path is read.
 
 Nothing in an archive raises an error. A file that is damaged, too large, or expected but missing becomes a gap (`FileGap`) in the
-machine's `Collected` record, which also says when and where the archive was made.
+machine's `NodeReport` record, which also says when and where the archive was made.
 """
 
 from __future__ import annotations
@@ -46,12 +46,12 @@ _Results = list[tuple[KeptFile, FileResult]]
 class ArchiveReading:
     """Reads an archive when it is created. The results are in `read`, `unread` and these attributes:
 
-    - `found`: the findings, and a `Collected` record for each machine.
+    - `found`: the records, and a `NodeReport` record for each machine.
     - `items`: a description of each file or section that was used.
     - `names`: by file, the names that occur in it, such as those of hosts.
     - `own_files`: the deployment files and waiver files that the user put into the top folder. The caller reads them.
 
-    A fragment is one file that was taken out of a supportconfig. Nothing is missing from it, and it gets no `Collected` record.
+    A fragment is one file that was taken out of a supportconfig. Nothing is missing from it, and it gets no `NodeReport` record.
     """
 
     def __init__(self, archive: SupportArchive, *, is_fragment: bool = False) -> None:
@@ -61,16 +61,16 @@ class ArchiveReading:
         self.own_files: list[Evidence] = []
         self._archive = archive
         self._is_fragment = is_fragment
-        self._used: set[KeptFile] = set()
+        self._recorded_files: set[KeptFile] = set()
         # Both are by file name. The inner dictionaries serve as ordered sets.
         self._readers: dict[str, dict[str, None]] = {}
         self._reasons: dict[str, dict[str, None]] = {}
         machines = contents_by_machine(archive)
-        running = [contents.node for contents in machines if not contents.at(archive.layout.stopped_marker)]
+        running_nodes = [contents.node for contents in machines if not contents.at(archive.layout.stopped_marker)]
         for contents in machines:
             items = list(archive.layout.items)
             # Pacemaker's configuration (the CIB) on a stopped node's disk is out of date while other nodes run.
-            if running and contents.node not in running:
+            if running_nodes and contents.node not in running_nodes:
                 items = [item for item in items if item.role is not Role.CIB]
             folder = f"{archive.root}/{contents.node}" if len(machines) > 1 else archive.root
             self._read_machine(contents, items, folder)
@@ -87,9 +87,9 @@ class ArchiveReading:
         return [Unread(file, "; ".join(reasons)) for file, reasons in self._reasons.items()]
 
     def _read_machine(self, contents: Contents, items: list[Item], folder: str) -> None:
-        """Read the items of one machine, and add its `Collected` record."""
+        """Read the items of one machine, and add its `NodeReport` record."""
         host = machine_name(contents.node)
-        found: list[Found] = []
+        records: list[Found] = []
         gaps: list[FileGap] = []
         items_without_result: list[Item] = []
         if fault := self._archive.fault:
@@ -99,17 +99,17 @@ class ArchiveReading:
             if not results:
                 items_without_result.append(item)
             for file, result in results:
-                findings = result.found
+                file_records = result.found
                 if item.role is Role.HOST:
-                    host = host or _host_in(findings)
-                    findings = _with_host_name(findings, host)
-                found += findings
-                gaps += self._record_file(file, result._replace(found=findings), item.role)
+                    host = host or _find_host_name(file_records)
+                    file_records = _with_host_name(file_records, host)
+                records += file_records
+                gaps += self._record_file(file, result._replace(found=file_records), item.role)
         if self._is_fragment:
             return
-        expected = expected_roles(found)
-        gaps += [self._record_missing(item, contents, folder) for item in items_without_result if item.role in expected]
-        record = Collected(
+        roles_expected = expected_roles(records)
+        gaps += [self._record_missing(item, contents, folder) for item in items_without_result if item.role in roles_expected]
+        report = Collected(
             machine=host,
             source=Source(f"{folder}/"),
             host=host,
@@ -118,13 +118,13 @@ class ArchiveReading:
         )
         for gap in gaps:
             if gap.problem is not FileProblem.MISSING:
-                record = lose_item(record, gap.name, f"{gap.name} is {gap.problem.value}")
-        self.found.append(add_provenance(record, self._archive, contents, Findings(found)))
+                report = lose_item(report, gap.name, f"{gap.name} is {gap.problem.value}")
+        self.found.append(add_provenance(report, self._archive, contents, Findings(records)))
 
     def _record_file(self, file: KeptFile, result: FileResult, role: Role) -> list[FileGap]:
         """Record the result for a file, once even if several machines share it. Return its gap, if it has one."""
-        if file not in self._used:
-            self._used.add(file)
+        if file not in self._recorded_files:
+            self._recorded_files.add(file)
             result, groups = result.split_names()
             self.found += result.found
             self.names.setdefault(file.name, []).extend(names_in_output(file.text, groups) if result.known else ())
@@ -145,12 +145,12 @@ class ArchiveReading:
             for file in contents.at(path):
                 reason = f"{name} was expected here, but the text is empty or was not recognised"
                 return self._record_gap(file.name, FileProblem.DAMAGED, reason, name)
-        usual = usual_file(item)
+        usual_path = usual_file(item)
         # If a supportconfig lacks all of `ha.txt`, name that file instead of the section in it.
-        if SECTION in item.paths[0] and not contents.at(f"{usual}{SECTION}*"):
-            name = usual
+        if SECTION in item.paths[0] and not contents.at(f"{usual_path}{SECTION}*"):
+            name = usual_path
         reason = f"{name} is missing from the {self._archive.layout.kind.value}"
-        return self._record_gap(f"{folder}/{usual}", FileProblem.MISSING, reason, name)
+        return self._record_gap(f"{folder}/{usual_path}", FileProblem.MISSING, reason, name)
 
     def _record_gap(self, file: str, problem: FileProblem, reason: str, name: str = "") -> FileGap:
         """Add a reason to those that `unread` lists for a file, and return the gap."""
@@ -205,18 +205,18 @@ def _read_kept_file(file: KeptFile, role: Role) -> FileResult:
     return result._replace(reason=None) if role is Role.MIXED else result
 
 
-def _host_in(found: list[Found]) -> str:
-    """Return the first machine that the findings name."""
-    for entry in found:
+def _find_host_name(records: list[Found]) -> str:
+    """Return the first machine that the records name."""
+    for entry in records:
         if type(entry) is Observation and entry.field == "nodes":
             return str(entry.value)
     return THIS_MACHINE
 
 
-def _with_host_name(found: list[Found], host: str) -> list[Found]:
-    """Return findings with one name for the machine. Its files can disagree on that, such as after it was renamed."""
+def _with_host_name(records: list[Found], host: str) -> list[Found]:
+    """Return records with one name for the machine. Its files can disagree on that, such as after it was renamed."""
     renamed: list[Found] = []
-    for entry in found:
+    for entry in records:
         if not isinstance(entry, Observation | Hint | Unsettled) or not entry.field.startswith("nodes"):
             renamed.append(entry)
         elif entry.field == "nodes":

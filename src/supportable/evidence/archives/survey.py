@@ -26,7 +26,7 @@ NESTING_MAX = 3
 _SUPPORTED_KINDS = ("zip", "tar", "gzip", "bzip2", "xz")
 _PACKED_NAMES = (".zip", ".tar", ".tgz", ".tbz", ".tbz2", ".txz", ".gz", ".bz2", ".xz")
 _TAR_NAME = re.compile(r"(?i)\.t(?:ar\b|gz|bz|xz)[^/]*$")
-_NEAR_TOP = 2
+_NEAR_TOP_DEPTH = 2
 """Down to this depth, a packed file is found under any name."""
 _FOLDERS_MAX = 100_000
 _COMPANION = re.compile(COMPANIONS)
@@ -58,7 +58,7 @@ class Survey:
             self._visit(self._count_entries(entries), "", 0, set())
         except Stopped as stopped:
             self._faults.update(dict.fromkeys(self._roots.layouts, str(stopped)))
-            self.losses.update({root: _exceed_limit(root) for root in self._roots.layouts})
+            self.losses.update({root: _make_over_limit_loss(root) for root in self._roots.layouts})
         self._covered.update(self._roots.layouts)
 
     def archives(self) -> list[SupportArchive]:
@@ -67,12 +67,12 @@ class Survey:
         archives = {}
         for root in sorted(layouts):
             if outermost(root, layouts) == root:
-                damaged = outermost(root, self._faults)
-                fault = Unread(damaged, self._faults[damaged]) if damaged else None
+                damaged_name = outermost(root, self._faults)
+                fault = Unread(damaged_name, self._faults[damaged_name]) if damaged_name else None
                 archives[root] = SupportArchive(root, layouts[root], [], fault)
         for name in sorted(self._kept):
-            if holder := outermost(name, archives):
-                archives[holder].files.extend(self._kept[name])
+            if root_of_file := outermost(name, archives):
+                archives[root_of_file].files.extend(self._kept[name])
         return list(archives.values())
 
     def covers(self, name: str) -> bool:
@@ -91,13 +91,13 @@ class Survey:
             self._effort.step()
             yield entry
 
-    def _visit(self, entries: Iterable[Entry], container: str, nesting: int, outside: set[str]) -> None:
+    def _visit(self, entries: Iterable[Entry], container: str, nesting: int, loose_folders: set[str]) -> None:
         """Look at each entry of the path, or of the packed file `container`, which is `nesting` packed files deep.
 
-        Add to `outside` the folders of the files that were in no known root when they came. Such a root may still be recognised later.
+        Add to `loose_folders` the folders of the files that were in no known root when they came. Their root may be recognised later.
         """
         # Entries mostly come folder by folder, so `root` and `is_near_top` are computed again only when the folder changes.
-        current_folder = last_outside = root = None
+        current_folder = last_loose_folder = root = None
         is_near_top = True
         for entry in entries:
             folder, _, base_name = entry.name.rpartition("/")
@@ -105,7 +105,7 @@ class Survey:
                 continue
             if folder != current_folder:
                 current_folder = folder
-                is_near_top = folder.count("/", len(container)) <= _NEAR_TOP
+                is_near_top = folder.count("/", len(container)) <= _NEAR_TOP_DEPTH
                 root = self._find_root(folder)
             if root is None and base_name in MARKER_NAMES:
                 self._roots.see_file(entry.name)
@@ -118,10 +118,10 @@ class Survey:
                 self._keep(entry.name, kept_if_small(entry))
             elif root is None and (is_near_top or base_name.endswith(_PACKED_NAMES)):
                 self._look_inside(entry, nesting)
-            is_new_outside = root is None and folder != last_outside
-            if is_new_outside and entry.name not in self._covered and not _COMPANION.search(entry.name):
-                last_outside = folder
-                _add_folder(outside, folder, container)
+            is_new_loose_folder = root is None and folder != last_loose_folder
+            if is_new_loose_folder and entry.name not in self._covered and not _COMPANION.search(entry.name):
+                last_loose_folder = folder
+                _add_folder(loose_folders, folder, container)
 
     def _find_root(self, folder: str) -> str | None:
         """Return the root that holds a folder. If none is known yet, note the markers in the folder's path, which may complete one."""
@@ -154,27 +154,27 @@ class Survey:
 
         layouts = self._roots.layouts
         roots_before = len(layouts)
-        outside: set[str] = set()
+        loose_folders: set[str] = set()
         fault = ""
         if nesting == 0:
             self._effort.enter(file)
         try:
-            self._visit(packed_entries(file, kind, name, self._effort), name, nesting + 1, outside)
-        except (OverLimit, TooLarge) as refused:
-            fault = str(refused)
+            self._visit(packed_entries(file, kind, name, self._effort), name, nesting + 1, loose_folders)
+        except (OverLimit, TooLarge) as refusal:
+            fault = str(refusal)
             if len(layouts) > roots_before:
-                self.losses[name] = _exceed_limit(name)
-        except Refused as refused:
-            fault = str(refused)
+                self.losses[name] = _make_over_limit_loss(name)
+        except Refused as refusal:
+            fault = str(refusal)
             # A compressed log is refused too, because it holds no tar. That is no damaged archive.
-            had_members = bool(outside) or len(layouts) > roots_before
+            had_members = bool(loose_folders) or len(layouts) > roots_before
             if kind in ("zip", "tar") or had_members or _TAR_NAME.search(name):
                 self.losses[name] = lose_archive(name)
         if nesting == 0:
             self._effort.leave()
         if len(layouts) == roots_before:
             return  # It holds no support archive.
-        has_loose_files = any(outermost(folder, layouts) is None for folder in outside)
+        has_loose_files = any(outermost(folder, layouts) is None for folder in loose_folders)
         if fault:
             self._faults[name] = fault
         elif has_loose_files and nesting == 0:
@@ -184,7 +184,7 @@ class Survey:
         self._covered.add(name)
 
 
-def _exceed_limit(name: str) -> Loss:
+def _make_over_limit_loss(name: str) -> Loss:
     return Loss(name, "is too large to be read to its end", "Extract it, remove the logs, and check the folder.")
 
 

@@ -58,15 +58,15 @@ class Stream(Protocol):
 
 
 def headers(stream: Stream) -> Iterator[Header]:
-    """Yield the entries up to the end marker. Raise `Stopped` if there is none, because the archive may be truncated."""
-    extended: dict[bytes, bytes] = {}
+    """Yield the entries up to the end marker. Raise `ArchiveStopped` if there is none, because the archive may be truncated."""
+    extensions: dict[bytes, bytes] = {}
     while (block := _read_exactly(stream, BLOCK)) != _END:
         size, kind = _checked_size(block), block[156]
         if kind in _EXTENSION_KINDS:
-            extended |= _read_extension(stream, kind, size)
+            extensions |= _read_extension(stream, kind, size)
             continue
-        if b"size" in extended:
-            size = int(extended[b"size"])
+        if b"size" in extensions:
+            size = int(extensions[b"size"])
         # As in GNU tar and `tarfile`, an entry of unknown type is assumed to have data.
         if kind in _KINDS_WITHOUT_DATA:
             size = 0
@@ -74,23 +74,23 @@ def headers(stream: Stream) -> Iterator[Header]:
             raise Stopped(_DAMAGED)
         if kind == SPARSE:
             _skip_sparse_map(stream, block)
-        header = _parse_header(block, extended, stream.position, size)
+        header = _parse_header(block, extensions, stream.position, size)
         yield header
         padding = -size % BLOCK
         stream.go(header.start + size + padding)
-        extended = {}
+        extensions = {}
 
 
-def _parse_header(block: bytes, extended: dict[bytes, bytes], start: int, size: int) -> Header:
+def _parse_header(block: bytes, extensions: dict[bytes, bytes], start: int, size: int) -> Header:
     kind, link = block[156], b""
-    extended_name = extended.get(b"GNU.sparse.name") or extended.get(b"path") or extended.get(b"long name")
+    extended_name = extensions.get(b"GNU.sparse.name") or extensions.get(b"path") or extensions.get(b"long name")
     name = extended_name or _short_name(block)
-    if b"GNU.sparse.size" in extended or b"GNU.sparse.major" in extended:
+    if b"GNU.sparse.size" in extensions or b"GNU.sparse.major" in extensions:
         kind = SPARSE
     elif kind in _FILE_KINDS:
         kind = DIRECTORY if size == 0 and name.endswith(b"/") else FILE
     elif kind in (HARD_LINK, SYMBOLIC_LINK):
-        link = extended.get(b"linkpath") or extended.get(b"long link") or block[157:257].partition(b"\0")[0]
+        link = extensions.get(b"linkpath") or extensions.get(b"long link") or block[157:257].partition(b"\0")[0]
     return Header(name.decode("utf-8", "surrogateescape"), kind, start, size, link.decode("utf-8", "surrogateescape"))
 
 
@@ -101,14 +101,14 @@ def _short_name(block: bytes) -> bytes:
 
 
 def _checked_size(block: bytes) -> int:
-    """Return the size that a header states; raise `Stopped` if its checksum is wrong."""
+    """Return the size that a header states; raise `ArchiveStopped` if its checksum is wrong."""
     checksum = block[148:156]
     try:
-        stated, size = _parse_number(checksum), _parse_number(block[124:136])
+        stated_checksum, size = _parse_number(checksum), _parse_number(block[124:136])
     except ValueError:
         raise Stopped(_DAMAGED) from None
     # The checksum is the sum of all bytes, with spaces in its own place. The low half of Adler-32 is that sum, ten times as fast.
-    difference = (adler32(block, 0) & 0xFFFF) - sum(checksum) + 8 * ord(" ") - stated
+    difference = (adler32(block, 0) & 0xFFFF) - sum(checksum) + 8 * ord(" ") - stated_checksum
     if difference % _ADLER_MODULUS:
         # Some old programs add the bytes with their signs.
         difference -= 256 * sum(byte > 127 for byte in block)
@@ -146,16 +146,16 @@ def _read_extension(stream: Stream, kind: int, size: int) -> dict[bytes, bytes]:
 def _parse_pax(body: bytes) -> dict[bytes, bytes]:
     """Read records of the form `<length> <key>=<value>\\n`, where the length counts itself (POSIX pax, "Extended Header")."""
     records = {}
-    at = 0
-    while at < len(body) and body[at]:
-        space = body.index(b" ", at, at + 20)
-        end = at + int(body[at:space])
+    position = 0
+    while position < len(body) and body[position]:
+        space = body.index(b" ", position, position + 20)
+        end = position + int(body[position:space])
         if not space < end <= len(body):
             raise ValueError
         key, _, value = body[space + 1 : end - 1].partition(b"=")
         if key in _PAX_KEYS:
             records[key] = value
-        at = end
+        position = end
     return records
 
 

@@ -1,6 +1,6 @@
 """Reads all files of a tar archive: an uncompressed one in name order, a compressed one in archive order.
 
-Each file becomes a `Member` with its bytes, named such as `a.tar/etc/os-release`, or an `Unopened` with the reason why it was not read.
+Each file becomes a `LoadedFile` with its bytes, named such as `a.tar/etc/os-release`, or an `Unopened` with the reason why it was not read.
 The `Quota` limits the files and bytes of the whole path that the user gave.
 
 `_UncompressedTar` and `_CompressedTar` have the same methods. They differ in what counts against the quota: for the first, only the
@@ -46,7 +46,7 @@ if TYPE_CHECKING:
 # `xz -9` needs 65 MiB; a header may ask for 4 GiB.
 _XZ_MEMORY_BYTES_MAX = 80 * MIB
 FAULTS = (zlib.error, lzma.LZMAError, struct.error, EOFError, OSError, RuntimeError, ValueError, ArithmeticError, LookupError)
-_NOT_READ = {
+_SKIP_REASON_BY_KIND = {
     tar_headers.SYMBOLIC_LINK: "a symbolic link, which is not followed",
     tar_headers.HARD_LINK: "a hard link, which is not followed",
     tar_headers.CHARACTER_DEVICE: "a device, which is not read",
@@ -184,70 +184,70 @@ def decompressed(file: BinaryIO, kind: str) -> BinaryIO:
 def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota) -> Iterator[Member | Unopened]:
     """Yield the members, and last the damage that ended the archive, if any. The members before the damage are still read."""
     to_read_later: list[Header] = []
-    seen: set[str] = set()
+    seen_names: set[str] = set()
     fault: str | None = None
     try:
-        for entry in headers(stream):
-            if quota.covered(inside(name, entry.name, backslash_separates=False)[0]):
-                stream.skip_without_cost(entry.size)
+        for header in headers(stream):
+            if quota.covered(inside(name, header.name, backslash_separates=False)[0]):
+                stream.skip_without_cost(header.size)
                 continue
-            if entry.kind == tar_headers.DIRECTORY or not quota.admits(entry.name):
+            if header.kind == tar_headers.DIRECTORY or not quota.admits(header.name):
                 continue
             if stream.can_sort:
-                to_read_later.append(entry)
+                to_read_later.append(header)
             else:
-                yield _read_member(stream, entry, name, seen)
+                yield _read_member(stream, header, name, seen_names)
         _check_end(stream)
-    except Refused as refused:
-        fault = str(refused)
+    except Refused as refusal:
+        fault = str(refusal)
     except FAULTS:
         fault = f"the archive is {CUT}"
-    for entry in sorted(to_read_later, key=lambda entry: reading_order(*entry.name.split("/"))):
+    for header in sorted(to_read_later, key=lambda header: reading_order(*header.name.split("/"))):
         try:
-            stream.go(entry.start)
-            yield _read_member(stream, entry, name, seen)
+            stream.go(header.start)
+            yield _read_member(stream, header, name, seen_names)
         except (Refused, *FAULTS) as error:
-            inner, _ = inside(name, entry.name, backslash_separates=False)
-            yield Unopened(inner, str(error) if isinstance(error, Refused) else CUT)
+            member_name, _ = inside(name, header.name, backslash_separates=False)
+            yield Unopened(member_name, str(error) if isinstance(error, Refused) else CUT)
     if fault:
         yield Unopened(name, fault)
 
 
-def _read_member(stream: _UncompressedTar | _CompressedTar, entry: Header, name: str, seen: set[str]) -> Member | Unopened:
-    """Read the entry at the stream's position in the archive `name`, and add its name to `seen`."""
-    inner, reason = inside(name, entry.name, backslash_separates=False)
-    if not reason and inner in seen:
+def _read_member(stream: _UncompressedTar | _CompressedTar, header: Header, name: str, seen_names: set[str]) -> Member | Unopened:
+    """Read the entry at the stream's position in the archive `name`, and add its name to `seen_names`."""
+    member_name, reason = inside(name, header.name, backslash_separates=False)
+    if not reason and member_name in seen_names:
         reason = "its name appears twice in the archive, and only the first entry was read"
-    seen.add(inner)
-    if not reason and entry.kind != tar_headers.FILE:
-        reason = _NOT_READ.get(entry.kind, "neither a file nor a directory")
-    if not reason and entry.size > FILE_BYTES_MAX:
+    seen_names.add(member_name)
+    if not reason and header.kind != tar_headers.FILE:
+        reason = _SKIP_REASON_BY_KIND.get(header.kind, "neither a file nor a directory")
+    if not reason and header.size > FILE_BYTES_MAX:
         stream.spend(BEGINNING_BYTES)
-        return too_big(inner, entry.size, stream.read(BEGINNING_BYTES))
+        return too_big(member_name, header.size, stream.read(BEGINNING_BYTES))
     if reason:
-        return Unopened(inner, reason, has_content=entry.kind == tar_headers.FILE)
+        return Unopened(member_name, reason, has_content=header.kind == tar_headers.FILE)
     try:
-        data = _read_data(stream, entry)
+        data = _read_data(stream, header)
     except Stopped:
         raise
-    except Refused as refused:
-        return Unopened(inner, str(refused))
+    except Refused as refusal:
+        return Unopened(member_name, str(refusal))
     reason = nested(data)
-    return Unopened(inner, reason) if reason else Member(inner, data)
+    return Unopened(member_name, reason) if reason else Member(member_name, data)
 
 
-def _read_data(stream: _UncompressedTar | _CompressedTar, entry: Header) -> bytes:
-    """Return an entry's bytes. Raise `Refused` as soon as they expand like a zip bomb."""
-    end = entry.start + entry.size
+def _read_data(stream: _UncompressedTar | _CompressedTar, header: Header) -> bytes:
+    """Return an entry's bytes. Raise `FileRefused` as soon as they expand like a zip bomb."""
+    end = header.start + header.size
     # Allow for the decompressor's read-ahead of one chunk, or the first bytes of a file would have an infinite ratio.
-    before = stream.packed_position() - CHUNK_BYTES
+    packed_start = stream.packed_position() - CHUNK_BYTES
 
     def read(count: int) -> bytes:
         chunk = stream.read(min(count, end - stream.position))
         if not chunk and stream.position < end:
             raise Stopped(f"the archive is {CUT}")
         stream.spend(len(chunk))
-        if not may_unpack(stream.packed_position() - before, stream.position - entry.start):
+        if not may_unpack(stream.packed_position() - packed_start, stream.position - header.start):
             raise Refused(BOMB)
         return chunk
 
@@ -255,7 +255,7 @@ def _read_data(stream: _UncompressedTar | _CompressedTar, entry: Header) -> byte
 
 
 def _check_end(stream: _UncompressedTar | _CompressedTar) -> None:
-    """Raise `Stopped` if anything but zeros follows the end marker."""
+    """Raise `ArchiveStopped` if anything but zeros follows the end marker."""
     while rest := stream.read(CHUNK_BYTES):
         if rest.strip(b"\0"):
             raise Stopped("data after the end of the archive was not read")

@@ -1,6 +1,6 @@
 """Reads all files of a zip archive in name order.
 
-Each file becomes a `Member` with its bytes, named such as `a.zip/etc/os-release`, or an `Unopened` with the reason why it was not read.
+Each file becomes a `LoadedFile` with its bytes, named such as `a.zip/etc/os-release`, or an `Unopened` with the reason why it was not read.
 The `Quota` limits the files and bytes of the whole path that the user gave.
 
 Only stored and deflated members are read, because the standard library decompresses other methods without a memory limit. Backslashes in
@@ -65,46 +65,46 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[Member | Un
     counting_file = CountingFile(file)
     try:
         archive = ZipFile(counting_file)
-    except Refused as refused:
-        yield Unopened(name, str(refused))
+    except Refused as refusal:
+        yield Unopened(name, str(refusal))
         return
     except FAULTS:
         yield Unopened(name, "a zip archive that is truncated or damaged")
         return
-    seen: set[str] = set()
+    seen_names: set[str] = set()
     with archive:
         # `filename` is cut at a NUL byte; `orig_filename` is the name as stored.
         for info in sorted(archive.infolist(), key=lambda info: reading_order(*info.orig_filename.replace("\\", "/").split("/"))):
             if info.orig_filename.endswith(("/", "\\")) and info.file_size == 0:
                 continue
-            inner, _ = inside(name, info.orig_filename, backslash_separates=True)
-            if not quota.covered(inner) and quota.admits(info.orig_filename):
-                yield _read_member(archive, info, name, counting_file, quota, seen)
+            member_name, _ = inside(name, info.orig_filename, backslash_separates=True)
+            if not quota.covered(member_name) and quota.admits(info.orig_filename):
+                yield _read_member(archive, info, name, counting_file, quota, seen_names)
 
 
 def _read_member(
-    archive: ZipFile, info: ZipInfo, name: str, counting_file: CountingFile, quota: Quota, seen: set[str]
+    archive: ZipFile, info: ZipInfo, name: str, counting_file: CountingFile, quota: Quota, seen_names: set[str]
 ) -> Member | Unopened:
-    """Read one member of the archive `name`, and add its name to `seen`."""
-    inner, reason = inside(name, info.orig_filename, backslash_separates=True)
-    if not reason and inner in seen:
+    """Read one member of the archive `name`, and add its name to `seen_names`."""
+    member_name, reason = inside(name, info.orig_filename, backslash_separates=True)
+    if not reason and member_name in seen_names:
         reason = "its name appears twice in the archive, and only the first entry was read"
     reason = reason or _find_refusal(info)
-    seen.add(inner)
+    seen_names.add(member_name)
     if reason:
-        return Unopened(inner, reason, has_content=stat.S_IFMT(info.external_attr >> 16) in (0, stat.S_IFREG))
+        return Unopened(member_name, reason, has_content=stat.S_IFMT(info.external_attr >> 16) in (0, stat.S_IFREG))
     try:
         if info.file_size > FILE_BYTES_MAX:
             quota.spend(BEGINNING_BYTES)
             with archive.open(info) as member:
-                return too_big(inner, info.file_size, member.read(BEGINNING_BYTES))
+                return too_big(member_name, info.file_size, member.read(BEGINNING_BYTES))
         data = _read_data(archive, info, counting_file, quota)
-    except Refused as refused:
-        return Unopened(inner, str(refused))
+    except Refused as refusal:
+        return Unopened(member_name, str(refusal))
     except FAULTS:
-        return Unopened(inner, "damaged: the contents do not match the archive's header", damaged_archive=name)
+        return Unopened(member_name, "damaged: the contents do not match the archive's header", damaged_archive=name)
     reason = nested(data)
-    return Unopened(inner, reason) if reason else Member(inner, data)
+    return Unopened(member_name, reason) if reason else Member(member_name, data)
 
 
 def _find_refusal(info: ZipInfo) -> str | None:
@@ -127,17 +127,17 @@ def why_unreadable(info: ZipInfo) -> str | None:
 
 
 def _read_data(archive: ZipFile, info: ZipInfo, counting_file: CountingFile, quota: Quota) -> bytes:
-    """Return a member's bytes. Raise `Refused` as soon as they expand like a zip bomb, measured by the packed bytes really read."""
+    """Return a member's bytes. Raise `FileRefused` as soon as they expand like a zip bomb, measured by the packed bytes really read."""
     counting_file.count = 0
-    unpacked = 0
+    unpacked_size = 0
     with archive.open(info) as member:
 
         def read(size: int) -> bytes:
-            nonlocal unpacked
+            nonlocal unpacked_size
             chunk = member.read(size)
-            unpacked += len(chunk)
+            unpacked_size += len(chunk)
             quota.spend(len(chunk))
-            if not may_unpack(counting_file.count, unpacked):
+            if not may_unpack(counting_file.count, unpacked_size):
                 raise Refused(BOMB)
             return chunk
 

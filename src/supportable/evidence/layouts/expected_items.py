@@ -1,8 +1,8 @@
 """Records which field a file should have shown, if the file is damaged or could not be collected.
 
-A damaged `cib.xml` should have shown whether fencing is enabled. The `Unsettled` record that is made here keeps the answer from assuming
+A damaged `cib.xml` should have shown whether fencing is enabled. The `UnclearInput` record that is made here keeps the answer from assuming
 the usual value for that field, and tells the user what to do. A file may be loose, or be an item of a report: the evidence that was
-collected on one machine at one time (`Collected`).
+collected on one machine at one time (`NodeReport`).
 """
 
 from __future__ import annotations
@@ -44,7 +44,7 @@ def lose_archive(name: str) -> Loss:
 
 
 def lose_item(report: Collected, file: str, reason: str, remedy: str = COLLECT_AGAIN) -> Collected:
-    """Return the report with an `Unsettled` record for one of its files that could not be read, if that file is in `EXPECTED`."""
+    """Return the report with an `UnclearInput` record for one of its files that could not be read, if that file has an expected field."""
     name = file.rpartition("/")[2]
     if name not in EXPECTED:
         return report

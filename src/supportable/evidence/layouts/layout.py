@@ -1,7 +1,7 @@
 """The types in which `vendor_archives` describes a kind of support archive, and the matching of its path patterns.
 
-A `Layout` says how to recognise the archive, and lists the items to read. `Item("etc/os-release", "usr/lib/os-release")` reads the first
-of the two files that gives facts.
+A `Layout` says how to recognise the archive, and lists the items to read. `LayoutItem("etc/os-release", "usr/lib/os-release")` reads the
+first of the two files that gives facts.
 """
 
 import re
@@ -78,7 +78,7 @@ class Layout(NamedTuple):
             yield self.node_list
 
 
-def _expression(pattern: str) -> str:
+def _translate_to_regex(pattern: str) -> str:
     """Return the regular expression for a path of a layout. A name with `*` never stands for a hidden file or a backup."""
     file, separator, title = pattern.partition(SECTION)
     names = []
@@ -97,9 +97,9 @@ def matches(pattern: str, path: str) -> bool:
     start, wildcard, _ = pattern.partition("*")
     if not wildcard:
         return path == pattern
-    return path.startswith(start) and _compiled(pattern).fullmatch(path) is not None
+    return path.startswith(start) and _compile_pattern(pattern).fullmatch(path) is not None
 
 
 @cache
-def _compiled(pattern: str) -> re.Pattern[str]:
-    return re.compile(_expression(pattern))
+def _compile_pattern(pattern: str) -> re.Pattern[str]:
+    return re.compile(_translate_to_regex(pattern))

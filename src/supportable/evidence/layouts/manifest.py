@@ -106,9 +106,9 @@ def parse_manifest(text: str) -> Manifest:
     tree = json.loads(text)
     if not isinstance(tree, dict) or tree.get("schema") != SCHEMA:
         raise ValueError(f"its schema is not `{SCHEMA}`")
-    tool, system, host, node, when = (_text(tree, name) for name in ("tool", "system", "host", "node", "when"))
-    listed = tree.get("items", [])
-    items = tuple(_parse_item(entry) for entry in (listed if isinstance(listed, list) else [listed]))
+    tool, system, host, node, when = (_read_text(tree, name) for name in ("tool", "system", "host", "node", "when"))
+    raw_items = tree.get("items", [])
+    items = tuple(_parse_item(entry) for entry in (raw_items if isinstance(raw_items, list) else [raw_items]))
     names = [item.name for item in items if item.outcome == "collected"]
     if len(set(names)) < len(names):
         raise ValueError("it lists a file twice")
@@ -118,7 +118,7 @@ def parse_manifest(text: str) -> Manifest:
 def _parse_item(tree: Any) -> CollectedItem:
     if not isinstance(tree, dict):
         raise ValueError("one of its items is not an object")
-    name, outcome, digest = _text(tree, "name"), _text(tree, "outcome"), _text(tree, "sha256").lower()
+    name, outcome, digest = _read_text(tree, "name"), _read_text(tree, "outcome"), _read_text(tree, "sha256").lower()
     if outcome not in OUTCOMES:
         raise ValueError(f"`{outcome[:40]}` is not a valid outcome")
     if outcome == "collected" and not re.fullmatch("[0-9a-f]{64}", digest):
@@ -126,19 +126,19 @@ def _parse_item(tree: Any) -> CollectedItem:
     code = tree.get("exit_code")
     return CollectedItem(
         name=name.replace("\\", "/"),
-        how=_text(tree, "how"),
+        how=_read_text(tree, "how"),
         outcome=outcome,
-        reason=_text(tree, "reason"),
+        reason=_read_text(tree, "reason"),
         exit_code=code if isinstance(code, int) else None,
-        seconds=float(_number(tree, "seconds")),
-        size=int(_number(tree, "bytes")),
+        seconds=float(_read_number(tree, "seconds")),
+        size=int(_read_number(tree, "bytes")),
         sha256=digest,
-        redacted=int(_number(tree, "redacted")),
-        remedy=_text(tree, "remedy"),
+        redacted=int(_read_number(tree, "redacted")),
+        remedy=_read_text(tree, "remedy"),
     )
 
 
-def _text(tree: dict[str, Any], name: str) -> str:
+def _read_text(tree: dict[str, Any], name: str) -> str:
     value = tree.get(name)
     if value is None:
         return ""
@@ -147,7 +147,7 @@ def _text(tree: dict[str, Any], name: str) -> str:
     return value
 
 
-def _number(tree: dict[str, Any], name: str) -> float:
+def _read_number(tree: dict[str, Any], name: str) -> float:
     value = tree.get(name)
     if value is None:
         return 0
@@ -159,13 +159,13 @@ def _number(tree: dict[str, Any], name: str) -> float:
 def lacking(file: str, manifest: Manifest) -> tuple[tuple[str, str], ...]:
     """Return (file, reason) for each failed or incomplete item, and one entry for all items not found on the machine."""
     folder = file.rpartition("/")[0]
-    inside = f"{folder}/" if folder else ""
+    prefix = f"{folder}/" if folder else ""
     gaps = []
     for item in manifest.items:
         if item.outcome not in ("collected", "not-here") and not _is_harmless_failure(item):
-            gaps.append((f"{inside}{item.name}", f"not collected: {item.reason or item.outcome}"))
+            gaps.append((f"{prefix}{item.name}", f"not collected: {item.reason or item.outcome}"))
     gaps += [
-        (f"{inside}{item.name}", f"incomplete, so missing entries are treated as unknown: {item.reason}")
+        (f"{prefix}{item.name}", f"incomplete, so missing entries are treated as unknown: {item.reason}")
         for item in manifest.collected_items
         if item.reason
     ]

@@ -31,7 +31,7 @@ def sections(chunks: Iterable[str]) -> Iterator[tuple[Section, Iterator[str]]]:
     >>> [(section.title, "".join(text)) for section, text in sections(["#==[ Command ]==#\\n# /bin/una", "me -m\\nx86_64\\n"])]
     [('uname -m', '\\nx86_64\\n')]
     """
-    for section, pieces in groupby(_pieces(chunks), key=itemgetter(0)):
+    for section, pieces in groupby(_split_pieces(chunks), key=itemgetter(0)):
         if section is not None:
             yield section, map(itemgetter(1), pieces)
 
@@ -52,7 +52,7 @@ def file_name(title: str) -> str:
     return title.removeprefix("cat ").partition(" ")[0].lstrip("/") or "part"
 
 
-def _pieces(chunks: Iterable[str]) -> Iterator[tuple[Section | None, str]]:
+def _split_pieces(chunks: Iterable[str]) -> Iterator[tuple[Section | None, str]]:
     """Yield the text in pieces, each with the section that it belongs to: `None` before the first header."""
     section = None
     line = 0
@@ -64,7 +64,7 @@ def _pieces(chunks: Iterable[str]) -> Iterator[tuple[Section | None, str]]:
         for header in _HEADER.finditer(text):
             yield section, text[start : header.start()]
             line += text.count("\n", start, header.end())
-            section = _section(header[1], header[2], line)
+            section = _make_section(header[1], header[2], line)
             start = header.end()
         # The next chunk may complete a header.
         end = max(start, len(text) - _HEADER_CHARS_MAX) if chunk else len(text)
@@ -73,7 +73,7 @@ def _pieces(chunks: Iterable[str]) -> Iterator[tuple[Section | None, str]]:
         text = text[end:]
 
 
-def _section(kind: str, title: str, line: int) -> Section:
+def _make_section(kind: str, title: str, line: int) -> Section:
     words = title.split()
     if kind == "Command" and words:
         words[0] = words[0].rpartition("/")[2]

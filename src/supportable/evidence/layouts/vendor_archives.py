@@ -2,8 +2,8 @@
 
 An archive also holds examples and history, which is why only files outside archives are recognised by content.
 
-Each `Item` lists alternatives, of which the first that gives facts is used. `*` stands for any part of a name, and `ha.txt#cibadmin -Q`
-is the section of `ha.txt` with that title. A folder is recognised as an archive if it has one path from each group of `markers`.
+Each `LayoutItem` lists alternatives, of which the first that gives facts is used. `*` stands for any part of a name, and
+`ha.txt#cibadmin -Q` is the section of `ha.txt` with that title. A folder is such an archive if it has a path from each group of `markers`.
 """
 
 from __future__ import annotations

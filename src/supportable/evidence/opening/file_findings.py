@@ -1,6 +1,6 @@
 """Passes files and archives to the readers one by one, and keeps what each gave or why it gave nothing.
 
-A finding is anything that a reader reports, with its file and line: from `etc/os-release`, for example, that the release is RHEL 9.
+A record is anything that a reader reports, with its file and line: from `etc/os-release`, for example, that the release is RHEL 9.
 Vendors' support archives, such as a sosreport, are read by their known paths. All other files are loose files, which the readers
 recognise by content. A deployment file is the YAML in which a user describes a system.
 """
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
 
 
 class WrittenFile(NamedTuple):
-    """What a deployment file gave besides the findings that cite it: its deployment's name, notes on its keys, and the implied facts."""
+    """What a deployment file gave besides the records that cite it: its deployment's name, notes on its keys, and the implied facts."""
 
     name: str | None
     keys: KeyNotes
@@ -64,33 +64,33 @@ class FileFindings:
     def only(self, names: set[str]) -> FileFindings:
         """Return what was found in some of the files."""
         part = FileFindings()
-        # Inferred findings cite no file. They are added below, with the deployment file that implies them.
+        # Inferred records cite no file. They are added below, with the deployment file that implies them.
         part.found = [entry for entry in self.found if entry.source.file in names and entry.source is not INFERRED]
         part.read = [entry for entry in self.read if entry[0] in names]
         part.unread = [entry for entry in self.unread if entry.file in names]
         part.items = [item for item in self.items if item.file in names]
         part.remarks = [remark for remark in self.remarks if remark.source.file in names]
-        part.names = {file: named for file, named in self.names.items() if file in names}
-        for file, written in self.written.items():
+        part.names = {file: file_names for file, file_names in self.names.items() if file in names}
+        for file, written_file in self.written.items():
             if file in names:
-                part._add_written(file, written)
-                part.found += written.inferred
+                part._add_deployment_file(file, written_file)
+                part.found += written_file.inferred
         part.unplaced = self.unplaced
         # A file that gave nothing may be from any of the systems.
-        of_others = {entry.source.file for entry in self.found} - names if self.unopened else set()
-        part.unopened = [record for record in self.unopened if record.source.file not in of_others]
+        other_systems_files = {entry.source.file for entry in self.found} - names if self.unopened else set()
+        part.unopened = [record for record in self.unopened if record.source.file not in other_systems_files]
         return part
 
     def set_aside_copies(self) -> None:
         """Drop what was found in the backups and examples of files that were read whole. What a user wrote always counts."""
-        whole = [file for file, readers in self.read if readers not in NEVER_QUOTED]
-        if not whole:
+        whole_files = [file for file, readers in self.read if readers not in NEVER_QUOTED]
+        if not whole_files:
             return
         # Imported lazily for fast startup: a deployment file needs none of it.
         from supportable.evidence.opening.spare_copies import find_spare_copies
 
-        with_facts = {entry.source.file for entry in self.found}.intersection(whole)
-        copies = set(find_spare_copies([*whole, *(entry.file for entry in self.unread)], with_facts))
+        files_with_facts = {entry.source.file for entry in self.found}.intersection(whole_files)
+        copies = set(find_spare_copies([*whole_files, *(entry.file for entry in self.unread)], files_with_facts))
         self.found = [entry for entry in self.found if entry.source.file not in copies]
         self.read = [entry for entry in self.read if entry[0] not in copies]
         self.items = [item for item in self.items if item.file not in copies]
@@ -101,7 +101,7 @@ class FileFindings:
 
     def add(self, survey: Survey, loose_files: Callable[[], Iterable[Member | Unopened]]) -> None:
         """Read one path: its support archives by their layouts, and then its loose files by content."""
-        first = len(self.found)
+        first_record = len(self.found)
         for archive in survey.archives():
             self._add_archive(archive)
         self.unread += survey.unread
@@ -109,7 +109,7 @@ class FileFindings:
             self._add_unopened(Unopened(file, reason))
         losses = survey.losses | self.add_loose_files(loose_files, survey)
         if losses:
-            self._record_losses(losses, first)
+            self._record_losses(losses, first_record)
 
     def add_loose_files(self, loose_files: Callable[[], Iterable[Member | Unopened]], survey: Survey | None = None) -> dict[str, Loss]:
         """Read files by their content, and return the archives among them that are damaged."""
@@ -128,7 +128,7 @@ class FileFindings:
                     continue
                 # Some formats have their facts at the start, as a server's log does.
                 result = read_oversized(beginning, member.reason)
-                self._add_findings(beginning, result)
+                self._add_records(beginning, result)
                 self.unread.append(Unread(member.name, result.reason or member.reason))
                 if member.damaged_archive:
                     losses[member.damaged_archive] = lose_archive(member.damaged_archive)
@@ -147,7 +147,7 @@ class FileFindings:
         fields_to_skip = {record.field for record in self.unopened} if len(self.unopened) > RECORDS_MAX else ()
         self.unopened += [record for record in describe_unopened(file, beginning) if record.field not in fields_to_skip]
 
-    def _record_losses(self, losses: Mapping[str, Loss], first: int) -> None:
+    def _record_losses(self, losses: Mapping[str, Loss], first_record: int) -> None:
         """Note on each machine's report, from `self.found[first]` on, if it is inside one of the damaged archives in `losses`.
 
         A damaged archive without any report gets a record of its own in `unplaced`.
@@ -156,7 +156,7 @@ class FileFindings:
 
         self.unopened = [record for record in self.unopened if not outermost(record.source.file, losses)]
         unplaced = {name for name in losses if outermost(name, losses) == name}
-        for place, entry in enumerate(self.found[first:], first):
+        for place, entry in enumerate(self.found[first_record:], first_record):
             if type(entry) is Collected and (archive := outermost(entry.folder, losses)):
                 self.found[place] = entry._replace(losses=(losses[archive],))
                 unplaced.discard(archive)
@@ -189,13 +189,13 @@ class FileFindings:
         return True
 
     def _add_file(self, evidence: Evidence) -> list[Found]:
-        """Read one whole file, record the result, and return its findings."""
+        """Read one whole file, keep the result, and return its records."""
         result = read_file(evidence)
-        readers, findings, fault = result
+        readers, records, fault = result
         if not readers and self._add_inventory(evidence):
             return []
-        self.remarks += _remarks(evidence, result, len(self.remarks))
-        self._add_findings(evidence, result)
+        self.remarks += _list_remarks(evidence, result, len(self.remarks))
+        self._add_records(evidence, result)
         if fault is not None:
             self.unread.append(Unread(evidence.name, fault))
             self.unopened += describe_damaged(evidence.name, fault)
@@ -203,18 +203,18 @@ class FileFindings:
             self.read.append((evidence.name, ", ".join(readers)))
         if readers == ("deployment-file",):
             reader = open_reader("deployment_file")
-            inferred = [entry for entry in findings if entry.source is INFERRED]
-            self._add_written(evidence.name, WrittenFile(reader.deployment_name(evidence), reader.key_notes(evidence), inferred))
+            inferred = [entry for entry in records if entry.source is INFERRED]
+            self._add_deployment_file(evidence.name, WrittenFile(reader.deployment_name(evidence), reader.key_notes(evidence), inferred))
             self.names[evidence.name] = list(reader.own_names(evidence))
-        return findings
+        return records
 
-    def _add_written(self, file: str, written: WrittenFile) -> None:
-        self.written[file] = written
-        self.keys = self.keys.join(written.keys)
-        self.name = self.name or written.name
+    def _add_deployment_file(self, file: str, written_file: WrittenFile) -> None:
+        self.written[file] = written_file
+        self.keys = self.keys.join(written_file.keys)
+        self.name = self.name or written_file.name
 
-    def _add_findings(self, evidence: Evidence, result: FileResult) -> None:
-        """Keep a file's findings. If it is a program's output, also keep its description and the names in it."""
+    def _add_records(self, evidence: Evidence, result: FileResult) -> None:
+        """Keep a file's records. If it is a program's output, also keep its description and the names in it."""
         result, groups = result.split_names()
         self.found += result.found
         if not result.known or result.known[0] in NEVER_QUOTED:
@@ -231,7 +231,7 @@ class FileFindings:
             self.found.append(record)
 
 
-def _remarks(evidence: Evidence, result: FileResult, count: int) -> Iterable[Remark]:
+def _list_remarks(evidence: Evidence, result: FileResult, count: int) -> Iterable[Remark]:
     """Return the file's prose lines, up to `REMARKS_MAX` over all files. Earlier files gave `count` of them."""
     if result.known == ("deployment-file",):
         return ()

@@ -1,7 +1,7 @@
 """Verifies the files of a bundle against its manifest, and reports the items that were not collected.
 
-A bundle is what `supportable collect` saves of one machine. Its `MANIFEST.json`, which a reader turns into a `Collected` record, has
-the hash of each file. If `commands/cib.xml` was edited afterwards, its findings (what the readers reported) are discarded, and it is
+A bundle is what `supportable collect` saves of one machine. Its `MANIFEST.json`, which a reader turns into a `NodeReport` record, has
+the hash of each file. If `commands/cib.xml` was edited afterwards, its records (what the readers reported) are discarded, and it is
 listed as "modified after collection".
 
 A bundle starts with its manifest, so only files in bundles are hashed. If a repacked bundle has its manifest later, the earlier files are
@@ -20,23 +20,23 @@ from supportable.facts.field_names import SERVICE
 
 FOLDERS = ("commands/", "files/")
 """The bundle folders that may contain only files written by `collect`."""
-_SERVICES, _NODES, _CLUSTER = "commands/Get-Service.xml", "commands/Get-ClusterNode.xml", "commands/Failover Clustering"
+_SERVICES_ITEM, _NODES_ITEM, _CLUSTER_ITEM = "commands/Get-Service.xml", "commands/Get-ClusterNode.xml", "commands/Failover Clustering"
 _REASON = "its nodes, quorum and resources need the cluster cmdlets"
 _REMEDY = "Add the cluster cmdlets with `Install-WindowsFeature RSAT-Clustering-PowerShell`, and collect again."
 
 
 class ManifestVerifier:
-    """Tracks the manifests in one path and the hashes of their files. Call `see` for each file, then `settle`. `again` reopens the path."""
+    """Tracks the manifests in one path and the hashes of their files. Call `see` for each file, then `drop_unverified`."""
 
-    def __init__(self, again: Callable[[], Iterable[Member | Unopened]]) -> None:
-        self._reopen = again
+    def __init__(self, reopen: Callable[[], Iterable[Member | Unopened]]) -> None:
+        self._reopen = reopen
         self._manifests: list[Collected] = []
         self._unhashed_names: set[str] = set()
         self._digests: dict[str, str] = {}
 
-    def see(self, member: Member, found: Iterable[Found]) -> None:
+    def see(self, member: Member, records: Iterable[Found]) -> None:
         """Record a file, and hash it if it is in the folder of a manifest seen so far."""
-        self._manifests += [entry for entry in found if isinstance(entry, Collected)]
+        self._manifests += [entry for entry in records if isinstance(entry, Collected)]
         if self._is_in_bundle(member.name):
             self._digests[member.name] = _sha256(member.data)
         else:
@@ -46,23 +46,23 @@ class ManifestVerifier:
         return any(name.startswith(_folder_prefix(manifest)) for manifest in self._manifests)
 
     def settle(
-        self, found: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[Unread]
+        self, records: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[Unread]
     ) -> tuple[list[Found], list[tuple[str, str]], list[Unread]]:
-        """Return the findings, read files and unread files, with files that fail verification moved to the unread ones."""
+        """Return the records, read files and unread files, with files that fail verification moved to the unread ones."""
         if not self._manifests:
-            return list(found), list(read), list(unread)
-        found = self._complete_manifests(found)
+            return list(records), list(read), list(unread)
+        records = self._complete_manifests(records)
         self._hash_early_files()
-        broken = {file: reason for manifest in self._manifests for file, reason in mismatches(manifest, self._digests).items()}
-        found = [_add_losses(entry, broken) if isinstance(entry, Collected) else entry for entry in found]
-        still_read = [(file, readers) for file, readers in read if file not in broken]
-        return self._keep_verified(found, broken), still_read, self._list_unread(unread, broken)
+        broken_files = {file: reason for manifest in self._manifests for file, reason in mismatches(manifest, self._digests).items()}
+        records = [_add_losses(entry, broken_files) if isinstance(entry, Collected) else entry for entry in records]
+        still_read = [(file, readers) for file, readers in read if file not in broken_files]
+        return self._keep_verified(records, broken_files), still_read, self._list_unread(unread, broken_files)
 
-    def _complete_manifests(self, found: Sequence[Found]) -> list[Found]:
-        """Add the gaps that the collector did not record to each manifest. Return the findings with these manifests."""
-        completed = {manifest.source: _with_unrecorded_gaps(manifest, found) for manifest in self._manifests}
+    def _complete_manifests(self, records: Sequence[Found]) -> list[Found]:
+        """Add the gaps that the collector did not record to each manifest. Return the records with these manifests."""
+        completed = {manifest.source: _with_unrecorded_gaps(manifest, records) for manifest in self._manifests}
         self._manifests = list(completed.values())
-        return [completed.get(entry.source, entry) if isinstance(entry, Collected) else entry for entry in found]
+        return [completed.get(entry.source, entry) if isinstance(entry, Collected) else entry for entry in records]
 
     def _hash_early_files(self) -> None:
         """Reopen the path to hash the files that came before their manifest, if there are any."""
@@ -73,40 +73,40 @@ class ManifestVerifier:
             if isinstance(member, Member) and member.name in unhashed:
                 self._digests[member.name] = _sha256(member.data)
 
-    def _keep_verified(self, found: Sequence[Found], broken: dict[str, str]) -> list[Found]:
-        """Drop the findings of broken files. Of an incomplete file, keep only what a part of a text can show."""
+    def _keep_verified(self, records: Sequence[Found], broken_files: dict[str, str]) -> list[Found]:
+        """Drop the records of broken files. Of an incomplete file, keep only what a part of a text can show."""
         # Imported lazily: most runs read no bundle with a manifest.
         from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 
         # Failed items have no file, so an item that is both reported as lacking and present is incomplete.
         incomplete = {file for manifest in self._manifests for file, _ in manifest.lacking if file in self._digests}
-        kept: list[Found] = []
-        for entry in found:
-            if entry.source.file in broken:
+        kept_records: list[Found] = []
+        for entry in records:
+            if entry.source.file in broken_files:
                 continue
             if entry.source.file in incomplete:
-                kept += valid_for_partial_text([entry])
+                kept_records += valid_for_partial_text([entry])
             else:
-                kept.append(entry)
-        return kept
+                kept_records.append(entry)
+        return kept_records
 
-    def _list_unread(self, unread: Sequence[Unread], broken: dict[str, str]) -> list[Unread]:
+    def _list_unread(self, unread: Sequence[Unread], broken_files: dict[str, str]) -> list[Unread]:
         """Add the items that were not collected and the broken files to the unread ones.
 
         That a file was modified or added replaces any earlier reason. A file that could not be opened keeps its earlier reason.
         """
-        altered = broken.keys() & self._digests.keys()
+        altered = broken_files.keys() & self._digests.keys()
         earlier = [entry for entry in unread if entry.file not in altered]
         with_reason = {entry.file for entry in earlier}
         not_collected = [Unread(file, reason) for manifest in self._manifests for file, reason in manifest.lacking]
-        mismatched = [Unread(file, reason) for file, reason in broken.items() if file not in with_reason]
+        mismatched = [Unread(file, reason) for file, reason in broken_files.items() if file not in with_reason]
         return earlier + not_collected + mismatched
 
 
-def _add_losses(manifest: Collected, broken: dict[str, str]) -> Collected:
+def _add_losses(manifest: Collected, broken_files: dict[str, str]) -> Collected:
     """Return a manifest that also records the fields which its broken files should have shown."""
     for name, _ in manifest.file_hashes:
-        if _folder_prefix(manifest) + name in broken:
+        if _folder_prefix(manifest) + name in broken_files:
             manifest = lose_item(manifest, name, f"{name} is missing from the bundle, or was changed")
     return manifest
 
@@ -116,8 +116,8 @@ def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
 
     Unlisted files are allowed next to the manifest, but not in `FOLDERS`.
     """
-    inside, file = _folder_prefix(manifest), manifest.source.file
-    expected = {f"{inside}{name}": digest for name, digest in manifest.file_hashes}
+    prefix, file = _folder_prefix(manifest), manifest.source.file
+    expected = {f"{prefix}{name}": digest for name, digest in manifest.file_hashes}
     reasons: dict[str, str] = {}
     for name, digest in expected.items():
         if name not in digests:
@@ -125,7 +125,7 @@ def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
         elif digests[name] != digest:
             reasons[name] = f"modified after collection: its hash does not match `{file}`, so it was not read"
     for name in digests:
-        if name not in expected and name.startswith(tuple(f"{inside}{folder}" for folder in FOLDERS)):
+        if name not in expected and name.startswith(tuple(f"{prefix}{folder}" for folder in FOLDERS)):
             reasons[name] = f"added after collection: it is not listed in `{file}`, so it was not read"
     return reasons
 
@@ -141,21 +141,21 @@ def _sha256(data: bytes) -> str:
     return sha256(data).hexdigest()
 
 
-def _with_unrecorded_gaps(bundle: Collected, found: Sequence[Found]) -> Collected:
+def _with_unrecorded_gaps(bundle: Collected, records: Sequence[Found]) -> Collected:
     """Return a bundle's entry with the missing cmdlets as a failure, if its list of services shows a running Windows cluster.
 
     Earlier Windows collectors took missing cluster cmdlets for a machine without a cluster. Such a bundle has `Get-Service.xml` with a
     running cluster service, but neither `Get-ClusterNode.xml` nor a failure to collect it.
     """
-    inside = _folder_prefix(bundle)
-    recorded = {name for name, _ in bundle.file_hashes} | {file.removeprefix(inside) for file, _ in bundle.lacking}
-    if _SERVICES not in recorded or recorded & {_NODES, _CLUSTER}:
+    prefix = _folder_prefix(bundle)
+    recorded = {name for name, _ in bundle.file_hashes} | {file.removeprefix(prefix) for file, _ in bundle.lacking}
+    if _SERVICES_ITEM not in recorded or recorded & {_NODES_ITEM, _CLUSTER_ITEM}:
         return bundle
-    observations = [entry for entry in found if type(entry) is Observation]
-    service_facts = {(entry.field, entry.value) for entry in observations if entry.source.file == inside + _SERVICES}
+    observations = [entry for entry in records if type(entry) is Observation]
+    service_facts = {(entry.field, entry.value) for entry in observations if entry.source.file == prefix + _SERVICES_ITEM}
     if (SERVICE, "mscs") not in service_facts:
         return bundle
-    return lose_item(bundle, _CLUSTER, _REASON, _REMEDY)._replace(
-        lacking=(*bundle.lacking, (inside + _CLUSTER, f"not collected: {_REASON}")),
+    return lose_item(bundle, _CLUSTER_ITEM, _REASON, _REMEDY)._replace(
+        lacking=(*bundle.lacking, (prefix + _CLUSTER_ITEM, f"not collected: {_REASON}")),
         remedies=(*bundle.remedies, _REMEDY),
     )

@@ -21,17 +21,17 @@ from supportable.facts.restating import product_of
 
 _PLACES_MAX = 200
 """The number of different places in a file that are read. Each may take some milliseconds."""
-_NEAR = 80
+_CONTEXT_CHARS = 80
 _NAME_AND_VERSION = re.compile(r'(?i)(name\W{1,9}[a-z][a-z ]{1,30})(?=["<](?:/name>)?(?:(?!name)[^{}]){0,300}?version\W{1,9}(\d[\d.]*))')
 """A record of JSON or XML that has them apart: `"name": "MySQL", "version": "5.7.44"`."""
 _AS_PEOPLE_WRITE = re.compile(r"[A-Z]\w*(?: [\w.]+)+")
 """Neither the host `hana1`, nor the package `mariadb-5.5.68`, nor the client `psql (PostgreSQL) 12.4`."""
 
 
-def find_other_applications(evidence: Evidence, found: list[Found]) -> Iterator[Program]:
-    """Yield the releases that a file names, if it gave an application. `found` are its findings."""
-    taken = {entry.value for entry in found if type(entry) is Observation and entry.field in (PRODUCT, RELEASE, NODE_RELEASE)}
-    if not taken:
+def find_other_applications(evidence: Evidence, records: list[Found]) -> Iterator[Program]:
+    """Yield the releases that a file names, if it gave an application. `records` are those that its reader yielded."""
+    known_values = {entry.value for entry in records if type(entry) is Observation and entry.field in (PRODUCT, RELEASE, NODE_RELEASE)}
+    if not known_values:
         return
     products = [product for product in FIELDS[PRODUCT].values if FIELDS[RELEASE].family(product)]
     text = evidence.text
@@ -39,28 +39,28 @@ def find_other_applications(evidence: Evidence, found: list[Found]) -> Iterator[
         text = _NAME_AND_VERSION.sub(r"\1 \2", text)
     else:
         # A log also names other releases of its own product, such as those that can join it.
-        products = [product for product in products if product not in taken]
-    for words, line in islice(_find_places(text, products), _PLACES_MAX):
+        products = [product for product in products if product not in known_values]
+    for passage, line in islice(_find_places(text, products), _PLACES_MAX):
         # Imported lazily for fast startup: most outputs name one application.
         from supportable.evidence.names.running_releases import list_running
 
-        for named in list_running(words):
-            release = named.releases[0].get(RELEASE)
-            if release not in taken and product_of(release) in products and _AS_PEOPLE_WRITE.fullmatch(named.name):
-                yield Program(named.name, Source(evidence.name, line), Presence.MENTIONED)
+        for named_release in list_running(passage):
+            release = named_release.releases[0].get(RELEASE)
+            if release not in known_values and product_of(release) in products and _AS_PEOPLE_WRITE.fullmatch(named_release.name):
+                yield Program(named_release.name, Source(evidence.name, line), Presence.MENTIONED)
 
 
 def _find_places(text: str, products: list[str]) -> Iterator[tuple[str, int]]:
     """Yield the words around each different place where a number follows a product, with their line."""
     beginnings = {word[: len("Postgres")] for product in products for word in name_of(PRODUCT, product).split()} - {"Server", "Database"}
-    seen = set()
+    seen_passages = set()
     line, counted_to = 1, 0
     for match in re.finditer(rf"(?i)\b(?:MS)?(?:{'|'.join(sorted(beginnings))})[a-z ]{{0,30}} \d", text):
-        before = text[max(match.start() - _NEAR, 0) : match.start()].rpartition("\n")[2].rpartition('"')[2]
-        after = text[match.start() : match.end() + _NEAR].partition("\n")[0].partition('"')[0].partition("<")[0]
-        words = before.rpartition(">")[2] + after
-        if words not in seen:
-            seen.add(words)
+        before = text[max(match.start() - _CONTEXT_CHARS, 0) : match.start()].rpartition("\n")[2].rpartition('"')[2]
+        after = text[match.start() : match.end() + _CONTEXT_CHARS].partition("\n")[0].partition('"')[0].partition("<")[0]
+        passage = before.rpartition(">")[2] + after
+        if passage not in seen_passages:
+            seen_passages.add(passage)
             line += text.count("\n", counted_to, match.start())
             counted_to = match.start()
-            yield words, line
+            yield passage, line

@@ -22,13 +22,13 @@ def find_spare_copies(files: Iterable[str], with_facts: Container[str]) -> list[
     copies = []
     for file in files:
         folder, slash, name = file.rpartition("/")
-        live = _name_live_file(name)
-        if live and folder + slash + live in with_facts:
+        live_name = _find_live_name(name)
+        if live_name and folder + slash + live_name in with_facts:
             copies.append(file)
     return copies
 
 
-def _name_live_file(name: str) -> str:
+def _find_live_name(name: str) -> str:
     if _BESIDE_CIB.fullmatch(name):
         return "cib.xml"
     copy = _COPY.fullmatch(name)

@@ -1,6 +1,6 @@
 """Guesses which facts a file that was not opened might have shown, so that no usual value is assumed for them.
 
-The result is an `Unsettled` record for each field. A known name tells the field: a skipped `corosync.conf` leaves `cluster.transport`
+The result is an `UnclearInput` record for each field. A known name tells the field: a skipped `corosync.conf` leaves `cluster.transport`
 open. Any other file that may be evidence leaves open the fields of all such names, except the list of nodes.
 A file such as `a.log` or `a.png` leaves none.
 """

@@ -2,8 +2,8 @@
 
 A path is walked twice:
 
-1. `list_bundle` yields an `Entry` for each file without opening it, so that `archives/survey.py` can find vendors' support archives.
-2. `open_bundle` reads the files that those archives do not cover, and yields a `Member` with the bytes of each.
+1. `list_bundle` yields a `ListedFile` for each file without opening it, so that `archives/survey.py` can find vendors' support archives.
+2. `open_bundle` reads the files that those archives do not cover, and yields a `LoadedFile` with the bytes of each.
 
 Every skipped file is yielded as `Unopened` with a reason, so that it cannot be mistaken for a checked one. Iteration is lazy, and nothing
 is written. Below, `where` is a path on disk, and `name` is what the user is shown: `/tmp/case/n1/cib.xml` is `case/n1/cib.xml`.
@@ -61,8 +61,8 @@ def name_paths(paths: Sequence[Path]) -> list[str]:
     places: dict[str, list[int]] = {}
     for place, name in enumerate(names):
         places.setdefault(name, []).append(place)
-    for alike in places.values():
-        parts = {place: Path(os.path.abspath(paths[place])).parts[1:] for place in alike}  # noqa: PTH100  # follows no link
+    for same_name_places in places.values():
+        parts = {place: Path(os.path.abspath(paths[place])).parts[1:] for place in same_name_places}  # noqa: PTH100  # follows no link
         length = 1
         while len({path[-length:] for path in parts.values()}) < len(set(parts.values())):
             length += 1
@@ -78,14 +78,14 @@ def name_files(files: Iterable[tuple[str, bytes]]) -> list[tuple[str, bytes]]:
     [('a', b'x'), ('(2)/a', b'y'), ('a', b'x')]
     """
     versions: dict[str, list[bytes]] = {}
-    named = []
+    named_files = []
     for name, data in files:
         contents = versions.setdefault(name, [])
         if data not in contents:
             contents.append(data)
         number = contents.index(data) + 1
-        named.append((f"({number})/{name}" if number > 1 else name, data))
-    return named
+        named_files.append((f"({number})/{name}" if number > 1 else name, data))
+    return named_files
 
 
 def is_yaml_file(path: Path) -> bool:
@@ -103,30 +103,32 @@ def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: 
     Only problems with `path` itself are raised: `UsageError` if it is missing or is neither a file nor a directory, and `EvidenceError` if
     it cannot be opened. What is `covered` is left out.
     """
-    where, quota = os.fspath(path), Quota(covered=covered)
+    disk_path, quota = os.fspath(path), Quota(covered=covered)
     try:
         name = name or shown(_basename(path))
-        status = os.stat(where)  # noqa: PTH116  # the rest of this module needs `os` as well
+        status = os.stat(disk_path)  # noqa: PTH116  # the rest of this module needs `os` as well
         if quota.covered(name):
             return
         if stat.S_ISDIR(status.st_mode):
-            members = _read_directory(where, _listed(where), name, quota, 1)
+            members = _read_directory(disk_path, _list_directory(disk_path), name, quota, 1)
         elif stat.S_ISREG(status.st_mode):
-            members = _read_file_or_archive(_open_checked(where, status, _FLAGS), name, quota)
+            members = _read_file_or_archive(_open_checked(disk_path, status, _FLAGS), name, quota)
         else:
             raise UsageError(
-                f"`{shown(where)}` is {_describe_special(status.st_mode)}", hint="save its contents to a file and specify that file"
+                f"`{shown(disk_path)}` is {_describe_special(status.st_mode)}", hint="save its contents to a file and specify that file"
             )
     except (FileNotFoundError, NotADirectoryError, ValueError) as error:
-        advice = "standard input is not read: save it to a file, and name that" if shown(where) == "-" else "check the spelling of the path"
-        raise UsageError(f"no such file or directory: `{shown(where)}`", hint=advice) from error
+        advice = (
+            "standard input is not read: save it to a file, and name that" if shown(disk_path) == "-" else "check the spelling of the path"
+        )
+        raise UsageError(f"no such file or directory: `{shown(disk_path)}`", hint=advice) from error
     except Refused as refused:
         raise EvidenceError(
-            f"`{shown(where)}` was not read: {refused}", hint="try again when no other program is writing to it"
+            f"`{shown(disk_path)}` was not read: {refused}", hint="try again when no other program is writing to it"
         ) from refused
     except OSError as error:
         hint = "ask its owner for read permission" if isinstance(error, PermissionError) else None
-        raise EvidenceError(f"`{shown(where)}` {_describe_read_error(error)}", hint=hint) from error
+        raise EvidenceError(f"`{shown(disk_path)}` {_describe_read_error(error)}", hint=hint) from error
     yield from members
     if rest := quota.rest(name):
         yield rest
@@ -138,48 +140,48 @@ def open_files(
     """Like `open_bundle`, but for in-memory files given as names and bytes."""
     quota = Quota(bytes_max, covered)
     for name, data in files:
-        if not quota.covered(_given_name(name)) and quota.admits(name):
-            yield from _read_file_or_archive(BytesIO(data), _given_name(name), quota)
+        if not quota.covered(_display_name(name)) and quota.admits(name):
+            yield from _read_file_or_archive(BytesIO(data), _display_name(name), quota)
     if rest := quota.rest("(all files)"):
         yield rest
 
 
 def list_bundle(path: Path, name: str = "") -> Iterator[Entry]:
     """Yield the files and links in `path` without opening them. What cannot be listed is left for `open_bundle` to report."""
-    where = os.fspath(path)
+    disk_path = os.fspath(path)
     with suppress(OSError, ValueError):
         name, status = name or shown(_basename(path)), path.stat()
         if stat.S_ISDIR(status.st_mode):
-            yield from _directory_entries(where, name, 1)
+            yield from _directory_entries(disk_path, name, 1)
         elif stat.S_ISREG(status.st_mode):
-            yield Entry(name, partial(_open_checked, where, status, _FLAGS))
+            yield Entry(name, partial(_open_checked, disk_path, status, _FLAGS))
 
 
 def list_files(files: Iterable[tuple[str, bytes]]) -> Iterator[Entry]:
     """Like `list_bundle`, but for in-memory files."""
     for name, data in files:
-        yield Entry(_given_name(name), partial(BufferedReader, BytesIO(data)))
+        yield Entry(_display_name(name), partial(BufferedReader, BytesIO(data)))
 
 
-def _directory_entries(where: str, name: str, depth: int) -> Iterator[Entry]:
+def _directory_entries(disk_path: str, name: str, depth: int) -> Iterator[Entry]:
     with suppress(OSError):
-        with os.scandir(where) as listing:
+        with os.scandir(disk_path) as listing:
             children = nsmallest(entries_max(), listing, key=lambda child: child.name)
         for child in children:
-            inner = f"{name}/{shown(child.name)}"
+            child_name = f"{name}/{shown(child.name)}"
             if child.is_symlink():
-                yield Entry(inner, BytesIO, os.readlink(child.path).replace(os.sep, "/"))  # noqa: PTH115
+                yield Entry(child_name, BytesIO, os.readlink(child.path).replace(os.sep, "/"))  # noqa: PTH115
             elif child.is_file():
-                yield Entry(inner, partial(_open_without_following, child.path))
+                yield Entry(child_name, partial(_open_without_following, child.path))
             elif child.is_dir() and depth < DEPTH_MAX:
-                yield from _directory_entries(child.path, inner, depth + 1)
+                yield from _directory_entries(child.path, child_name, depth + 1)
 
 
-def _open_without_following(where: str) -> BinaryIO:
-    return _open_checked(where, os.lstat(where), _FLAGS | _NOFOLLOW)
+def _open_without_following(disk_path: str) -> BinaryIO:
+    return _open_checked(disk_path, os.lstat(disk_path), _FLAGS | _NOFOLLOW)
 
 
-def _given_name(name: str) -> str:
+def _display_name(name: str) -> str:
     return shown(name.lstrip("/")) or "(unnamed file)"
 
 
@@ -188,51 +190,51 @@ def _basename(path: Path) -> str:
     return (path.name if path.name not in ("", "..") else path.resolve().name) or "root"
 
 
-def _listed(where: str) -> tuple[list[str], int]:
+def _list_directory(disk_path: str) -> tuple[list[str], int]:
     """Return the first names of a directory in reading order, and how many were omitted. A directory can hold millions of entries."""
-    kept: list[str] = []
-    left = 0
+    names: list[str] = []
+    omitted_count = 0
     # One more than the limit, to distinguish a directory that is exactly at the limit from one that exceeds it.
     limit = entries_max()
-    with os.scandir(where) as listing:
+    with os.scandir(disk_path) as listing:
         for entry in listing:
-            kept.append(entry.name)
-            if len(kept) > 2 * limit:
-                left += _shorten(kept, limit)
-    left += _shorten(kept, limit)
-    return kept, left
+            names.append(entry.name)
+            if len(names) > 2 * limit:
+                omitted_count += _shorten(names, limit)
+    omitted_count += _shorten(names, limit)
+    return names, omitted_count
 
 
 def _shorten(names: list[str], limit: int) -> int:
     """Sort `names` and cut it to `limit`, in place. Return how many were dropped."""
     names.sort(key=reading_order)
-    left = max(0, len(names) - limit)
+    omitted_count = max(0, len(names) - limit)
     del names[limit:]
-    return left
+    return omitted_count
 
 
-def _read_directory(where: str, listed: tuple[list[str], int], name: str, quota: Quota, depth: int) -> Iterator[Member | Unopened]:
-    entries, omitted = listed
+def _read_directory(disk_path: str, listing: tuple[list[str], int], name: str, quota: Quota, depth: int) -> Iterator[Member | Unopened]:
+    entries, omitted = listing
     for entry in entries:
-        inner_where, inner = os.path.join(where, entry), f"{name}/{shown(entry)}"  # noqa: PTH118  # 20,000 `Path`s take a second
-        if quota.covered(inner):
+        child_path, child_name = os.path.join(disk_path, entry), f"{name}/{shown(entry)}"  # noqa: PTH118  # 20,000 `Path`s take a second
+        if quota.covered(child_name):
             continue
         try:
-            status = os.lstat(inner_where)
+            status = os.lstat(child_path)
             if not stat.S_ISDIR(status.st_mode):
-                members = _read_entry(inner_where, status, inner, quota)
+                members = _read_entry(child_path, status, child_name, quota)
             elif depth >= DEPTH_MAX:
-                members = iter([Unopened(inner, f"a directory more than {DEPTH_MAX} levels deep, which was not searched")])
+                members = iter([Unopened(child_name, f"a directory more than {DEPTH_MAX} levels deep, which was not searched")])
             else:
-                members = _read_directory(inner_where, _listed(inner_where), inner, quota, depth + 1)
+                members = _read_directory(child_path, _list_directory(child_path), child_name, quota, depth + 1)
         except OSError as error:
-            members = iter([Unopened(inner, _describe_read_error(error))])
+            members = iter([Unopened(child_name, _describe_read_error(error))])
         yield from members
     if omitted:
         quota.leave(omitted)
 
 
-def _read_entry(where: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[Member | Unopened]:
+def _read_entry(disk_path: str, status: os.stat_result, name: str, quota: Quota) -> Iterator[Member | Unopened]:
     """Yield the contents of one directory entry. Links and special files are never opened."""
     if not quota.admits(name):
         return
@@ -242,7 +244,7 @@ def _read_entry(where: str, status: os.stat_result, name: str, quota: Quota) -> 
         yield Unopened(name, f"{_describe_special(status.st_mode)}, which is not read", has_content=False)
     else:
         try:
-            file = _open_checked(where, status, _FLAGS | _NOFOLLOW)
+            file = _open_checked(disk_path, status, _FLAGS | _NOFOLLOW)
         except Refused as refused:
             yield Unopened(name, str(refused))
         except OSError as error:
@@ -251,11 +253,11 @@ def _read_entry(where: str, status: os.stat_result, name: str, quota: Quota) -> 
             yield from _read_file_or_archive(file, name, quota)
 
 
-def _open_checked(where: str, seen: os.stat_result, flags: int) -> BinaryIO:
-    """Open a file that was already checked with `stat`. Raise `Refused` if it has been replaced since."""
-    file = os.fdopen(os.open(where, flags), "rb")
+def _open_checked(disk_path: str, checked_status: os.stat_result, flags: int) -> BinaryIO:
+    """Open a file that was already checked with `stat`. Raise `FileRefused` if it has been replaced since."""
+    file = os.fdopen(os.open(disk_path, flags), "rb")
     status = os.fstat(file.fileno())
-    if not stat.S_ISREG(status.st_mode) or not os.path.samestat(status, seen):
+    if not stat.S_ISREG(status.st_mode) or not os.path.samestat(status, checked_status):
         file.close()
         raise Refused("the file was replaced while it was being opened")
     return file

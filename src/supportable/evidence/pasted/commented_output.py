@@ -5,7 +5,7 @@
     # Stack: corosync
 
 In a configuration file, `#` turns a setting off instead. So comments count as output only if all other lines of the text are commands
-(`uncommented`), and if their format is not that of such a file (`is_output`).
+(`uncomment_blocks`), and if their format is not that of such a file (`is_output`).
 """
 
 from __future__ import annotations
@@ -24,12 +24,12 @@ _PRINTED_BY_CLUSTER_TOOLS = ("crm-configure", "pacemaker-option-lines")
 def uncommented(output: Output) -> list[Output]:
     """Return each block of comments without its signs, as the output of the command above it. Other text gives nothing."""
     all_lines = output.text.split("\n")
-    filled = [(at, line.strip()) for at, line in enumerate(all_lines) if line.strip()]
-    if not all(line.startswith("#") or _COMMAND.match(line) for _, line in filled):
+    filled_lines = [(index, line.strip()) for index, line in enumerate(all_lines) if line.strip()]
+    if not all(line.startswith("#") or _COMMAND.match(line) for _, line in filled_lines):
         return []
     command = output.command
     pieces = []
-    for is_comment, group in groupby(filled, key=lambda entry: entry[1].startswith("#")):
+    for is_comment, group in groupby(filled_lines, key=lambda entry: entry[1].startswith("#")):
         numbers, texts = zip(*group, strict=True)
         if not is_comment:
             command = texts[-1].removeprefix("sudo ")

@@ -1,7 +1,7 @@
 """Restores the line breaks of output that a web form, a chat or a log joined into one line.
 
 Breaks that were written as `\\n` are restored exactly. Breaks that became spaces can only be guessed, in a few formats, from the words
-that begin their lines. Such a result is marked with `Doubt.BREAKS`, because other breaks may be missing.
+that begin their lines. Such a result is marked with `OutputDoubt.BREAKS`, because other breaks may be missing.
 
 >>> _restore_breaks("NAME=SLES VERSION=15 VERSION_ID=15.5 ID=sles")[0].splitlines()
 ['NAME=SLES', 'VERSION=15', 'VERSION_ID=15.5', 'ID=sles']
@@ -55,18 +55,18 @@ def with_breaks(output: Output) -> list[Output]:
     if restored is not None:
         session, _ = restored
         command, _, text = session.partition("\n")
-        joined = output._replace(text=text + "\n", lines_before=output.lines_before - 1, command=command)
-        pieces.append(joined._replace(doubt=Doubt.BREAKS, was_one_line=True))
+        restored_output = output._replace(text=text + "\n", lines_before=output.lines_before - 1, command=command)
+        pieces.append(restored_output._replace(doubt=Doubt.BREAKS, was_one_line=True))
         output = output._replace(command="")
-    for at, line in enumerate(lines):
+    for index, line in enumerate(lines):
         restored = _restore_breaks(line.strip())
         if restored is None:
             continue
         text, doubt = restored
-        pieces.append(output._replace(text="\n".join(lines[start:at]), lines_before=output.lines_before + start))
-        joined = output._replace(text=text + "\n", lines_before=output.lines_before + at, was_one_line=True)
-        pieces.append(joined._replace(doubt=output.doubt or doubt))
-        start = at + 1
+        pieces.append(output._replace(text="\n".join(lines[start:index]), lines_before=output.lines_before + start))
+        restored_output = output._replace(text=text + "\n", lines_before=output.lines_before + index, was_one_line=True)
+        pieces.append(restored_output._replace(doubt=output.doubt or doubt))
+        start = index + 1
     if pieces:
         pieces.append(output._replace(text="\n".join(lines[start:]), lines_before=output.lines_before + start))
     return [piece for piece in pieces if piece.text.strip()]

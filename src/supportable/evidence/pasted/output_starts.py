@@ -29,17 +29,17 @@ def output_starts(text: str, *, known: bool) -> list[int]:
     # The output that is being read: its kind ("" between outputs), and the opening lines that it has had.
     current_kind = ""
     seen_prefixes: set[str] = set()
-    for at, line in enumerate(lines):
+    for index, line in enumerate(lines):
         if not line.lstrip().startswith(_PREFIXES):
             if _has_ended(current_kind, line):
-                starts.append(at)
+                starts.append(index)
                 if current_kind in _ONE_LINE_KINDS:
                     output_count += 1
                 current_kind = ""
             continue
         prefix = next(opening for opening in _OPENINGS if line.lstrip().startswith(opening))
         opening = _OPENINGS[prefix]
-        if not _confirms_kind(opening.kind, lines, at, current_kind):
+        if not _confirms_kind(opening.kind, lines, index, current_kind):
             continue
         if current_kind in opening.section_of or opening.only_after not in ("", current_kind):
             continue
@@ -48,9 +48,9 @@ def output_starts(text: str, *, known: bool) -> list[int]:
         starts_again = prefix in seen_prefixes and opening.once
         if kind != current_kind or starts_again:
             previous_start = starts[-1] if starts else 0
-            starts.append(_find_top(kind, lines, range(previous_start, at)))
+            starts.append(_find_top(kind, lines, range(previous_start, index)))
             output_count += 1
-            if kind in _ONE_LINE_KINDS and any(map(str.strip, lines[:at])):
+            if kind in _ONE_LINE_KINDS and any(map(str.strip, lines[:index])):
                 # The reader of a single line takes no other, so what stands above it is a further output.
                 output_count += 1
             current_kind, seen_prefixes = kind, set()
@@ -60,14 +60,14 @@ def output_starts(text: str, *, known: bool) -> list[int]:
     return [] if known and output_count < 2 else starts
 
 
-def _confirms_kind(kind: str, lines: list[str], at: int, current_kind: str) -> bool:
-    """Return whether line `at` really opens this kind of output. For some kinds, its first words are not enough."""
+def _confirms_kind(kind: str, lines: list[str], index: int, current_kind: str) -> bool:
+    """Return whether line `index` really opens this kind of output. For some kinds, its first words are not enough."""
     if kind == "uname":
-        return lines[at].rstrip().endswith("GNU/Linux")
+        return lines[index].rstrip().endswith("GNU/Linux")
     if kind == "validation":
-        return " - Validate " in lines[at]
+        return " - Validate " in lines[index]
     if kind == "table":
-        below = "".join(lines[at + 1 : at + 2])
+        below = "".join(lines[index + 1 : index + 2])
         return current_kind != "health checker" and below.lstrip().startswith("----")
     return True
 
@@ -98,8 +98,8 @@ def _find_top(kind: str, lines: list[str], above: range) -> int:
     if kind == "cib" and above and lines[above[-1]].lstrip().startswith("<?xml"):
         return above[-1]
     if kind == "crm configure":
-        for at in above:
-            is_other_format = "{" in lines[at] or " link " in lines[at]
-            if lines[at].lstrip().startswith("node ") and not is_other_format:
-                return at
+        for index in above:
+            is_other_format = "{" in lines[index] or " link " in lines[index]
+            if lines[index].lstrip().startswith("node ") and not is_other_format:
+                return index
     return above.stop

@@ -91,16 +91,16 @@ def find_spans(evidence: Evidence, find_reader: FindReader) -> list[Span]:
     """Return the parts of a text, or nothing if it has only one."""
     if len(evidence.text) > PASTED_CHARS_MAX or "\0" in evidence.head:
         return []
-    spans = list(_Text(evidence, find_reader).split())
+    spans = list(_ParagraphSplitter(evidence, find_reader).split())
     return spans if len(spans) > 1 else []
 
 
 def is_words(evidence: Evidence) -> bool:
     """Return whether a text begins with a sentence, and has no output."""
-    return _Text(evidence, lambda _: None).is_words()
+    return _ParagraphSplitter(evidence, lambda _: None).is_words()
 
 
-class _Text:
+class _ParagraphSplitter:
     """A text with its paragraphs. A sentence is a paragraph by itself, and so is an XML or JSON document.
 
     A paragraph is known by the number of its first line, counted from 0. `_starts` has all of them, `_sentences` those that a person
@@ -110,7 +110,7 @@ class _Text:
     def __init__(self, evidence: Evidence, find_reader: FindReader) -> None:
         self._name, self._find_reader = evidence.name, find_reader
         self._lines = evidence.text.split("\n")
-        self._texts = [line.rstrip() for line in self._lines]
+        self._stripped_lines = [line.rstrip() for line in self._lines]
         self._sentences: set[int] = set()
         self._openings = output_starts(evidence.text, known=False)
         self._starts = self._find_paragraphs()
@@ -119,29 +119,31 @@ class _Text:
     def _find_paragraphs(self) -> list[int]:
         starts: list[int] = []
         in_paragraph, document_end = False, 0
-        for at, text in enumerate(self._texts):
+        for index, text in enumerate(self._stripped_lines):
             follows_opening = bool(starts) and starts[-1] in self._openings
-            if at < document_end or not text or len(starts) > _PARAGRAPHS_MAX:
+            if index < document_end or not text or len(starts) > _PARAGRAPHS_MAX:
                 in_paragraph = False
-            elif follows_opening and text.lstrip() in HEADINGS and at not in self._openings:
+            elif follows_opening and text.lstrip() in HEADINGS and index not in self._openings:
                 # The heading of a section continues its output, also below an empty line.
                 in_paragraph = True
             elif is_sentence(text, stands_apart=not in_paragraph):
-                self._sentences.add(at)
-                starts.append(at)
+                self._sentences.add(index)
+                starts.append(index)
                 in_paragraph = False
-            elif not in_paragraph or at in self._openings or self._may_begin(at):
-                starts.append(at)
-                document_end = at + find_document_end("\n".join(self._lines[at:]))
-                in_paragraph = document_end == at
+            elif not in_paragraph or index in self._openings or self._may_begin(index):
+                starts.append(index)
+                document_end = index + find_document_end("\n".join(self._lines[index:]))
+                in_paragraph = document_end == index
         return starts
 
-    def _may_begin(self, at: int) -> bool:
+    def _may_begin(self, index: int) -> bool:
         """Return whether an output may begin directly below another."""
-        above, text = self._texts[at - 1 : at + 1]
-        below = "".join(self._texts[at + 1 : at + 2])
+        above, text = self._stripped_lines[index - 1 : index + 1]
+        below = "".join(self._stripped_lines[index + 1 : index + 2])
         # A second line of dashes closes a table.
-        is_below_titles = above.startswith("--") and not any(line.startswith("--") for line in self._texts[max(at - 20, 0) : at - 1])
+        is_below_titles = above.startswith("--") and not any(
+            line.startswith("--") for line in self._stripped_lines[max(index - 20, 0) : index - 1]
+        )
         # Each of these may be the first line of an output, unless the line above shows that the same output goes on.
         if text.startswith(FIRST_LINES):
             return text[:4] != above[:4] and not is_below_titles
@@ -159,13 +161,13 @@ class _Text:
         # The titles of a table's columns are underlined with dashes.
         return below.startswith("----") and " " in text and not text.startswith(" ")
 
-    def _cut(self, start: int, end: int) -> Evidence:
+    def _extract_lines(self, start: int, end: int) -> Evidence:
         # Readers also go by the name of the file or command, which fits only the first output. A final `/` hides it from them.
         name = self._name if start <= self._first_output < end else f"{self._name}/"
         return unwrapped(Evidence(name, "\n".join(self._lines[start:end]) + "\n"))
 
     def _recognise(self, start: int, end: int) -> Reader | None:
-        return self._find_reader(self._cut(start, end))
+        return self._find_reader(self._extract_lines(start, end))
 
     def _recognise_beginning(self, start: int) -> Reader | None:
         """Return the reader of an output whose first paragraph is only a title."""
@@ -213,20 +215,22 @@ class _Text:
 
     def _continues_configuration(self, devices_start: int, start: int) -> bool:
         """Return whether a list of devices is the middle of a `pcs config` that lost its top, and perhaps some devices with it."""
-        return self._texts[start].startswith("Cluster Properties:") and "Fencing Levels:" in self._texts[devices_start:start]
+        return (
+            self._stripped_lines[start].startswith("Cluster Properties:") and "Fencing Levels:" in self._stripped_lines[devices_start:start]
+        )
 
     def _trim(self, start: int, end: int, readers: dict[int, Reader]) -> Iterator[Span]:
         """Yield the output in these lines, and the text above and below it as spans of their own."""
-        paragraphs = [at for at in self._starts if start <= at < end]
-        recognised = [at for at in paragraphs if at in readers]
-        if any(readers[at].name in WITH_SENTENCES for at in recognised):
+        paragraphs = [index for index in self._starts if start <= index < end]
+        recognised = [index for index in paragraphs if index in readers]
+        if any(readers[index].name in WITH_SENTENCES for index in recognised):
             # This format has sentences of its own, which cannot be told from a person's.
             yield Span(start, end)
             return
         # The body is what lies between the person's opening and closing words.
-        body_start = next((at for at in paragraphs if at not in self._sentences), start)
-        below = [at for at in paragraphs if at > max(recognised, default=body_start)]
-        body_end = next((at for at in below if self._are_words(at, end)), end)
+        body_start = next((index for index in paragraphs if index not in self._sentences), start)
+        below = [index for index in paragraphs if index > max(recognised, default=body_start)]
+        body_end = next((index for index in below if self._are_words(index, end)), end)
 
         output = Span(body_start, body_end)
         if not self._is_one_output(body_start, body_end):
@@ -250,16 +254,16 @@ class _Text:
         if reader is None or reader.name != "command-value":
             return reader is not None
         # That reader goes by the command alone. A value ends at an empty line, but a file with comments may not.
-        texts = self._texts[start:end]
+        texts = self._stripped_lines[start:end]
         return texts[0].startswith("#") or "" not in texts or not any(texts[texts.index("") :])
 
     def _narrow(self, start: int, end: int) -> Span:
         """Return the output that begins with the recognised paragraph at `start`: all up to `end`, or else only that paragraph."""
         if self._is_one_output(start, end):
             return Span(start, end)
-        following = min((at for at in self._starts if start < at < end), default=end)
+        following = min((index for index in self._starts if start < index < end), default=end)
         return Span(start, following, Content.BEGINNING)
 
     def _are_words(self, start: int, end: int) -> bool:
         """Return whether a sentence begins here, below which no output goes on."""
-        return start in self._sentences and not any(map(_OUTPUT_LAYOUT.search, self._texts[start:end]))
+        return start in self._sentences and not any(map(_OUTPUT_LAYOUT.search, self._stripped_lines[start:end]))

@@ -1,7 +1,7 @@
 """Splits the output of a command that ran on several machines: Ansible's ad hoc commands, a shell loop over `ssh`, `pdsh` and `clush`.
 
 Each piece gets the command that ran remotely and its machine. Where the text does not show which machine printed a line, the piece is
-marked with `Doubt.MACHINE`, so that it is never taken for the output of the machine in the prompt.
+marked with `OutputDoubt.MACHINE`, so that it is never taken for the output of the machine in the prompt.
 
 >>> output = Output("a.txt", "n1: 5.14.0\\nn2: 4.18.0\\n", 0, command="pdsh -w n1,n2 uname -r")
 >>> [(piece.machine, piece.command, piece.text) for piece in by_machine(output)]
@@ -75,17 +75,17 @@ def _group_by_host(output: Output, lines: Sequence[_Line], command: str) -> list
 
 def _split_ansible(output: Output) -> list[Output]:
     lines = _lines(output)
-    headers = [(at, header) for at, line in enumerate(lines) if (header := _ANSIBLE_HOST.fullmatch(line))]
+    headers = [(index, header) for index, line in enumerate(lines) if (header := _ANSIBLE_HOST.fullmatch(line))]
     if not headers:
         return []
     above = lines[: headers[0][0]]
     command = _ansible_command([output.command, *above]) or ""
     is_other_output = any(above) and "ansible" not in output.command
     pieces = [output._replace(text="".join(f"{line}\n" for line in above))] if is_other_output else []
-    ends = [*(at for at, _ in headers[1:]), len(lines)]
+    ends = [*(index for index, _ in headers[1:]), len(lines)]
     for (start, header), end in zip(headers, ends, strict=True):
         host, below = header["host"], lines[start + 1 : end]
-        host_lines = [_Line(at, host, line) for at, line in enumerate(_printed_by_host(below), start + 1)]
+        host_lines = [_Line(index, host, line) for index, line in enumerate(_printed_by_host(below), start + 1)]
         if header["result"] is not None:
             pieces.append(_make_piece(output, [_Line(start, host, header["result"].strip()), *host_lines], command or "ansible"))
         elif header["line"] is not None:
@@ -110,15 +110,15 @@ def _ansible_command(lines: Sequence[str]) -> str | None:
 
 def _printed_by_host(lines: list[str]) -> list[str]:
     """Return the lines up to Ansible's next notice or call, without the comment above that."""
-    end = next((at for at, line in enumerate(lines) if line.startswith(_AFTER_OUTPUT)), None)
+    end = next((index for index, line in enumerate(lines) if line.startswith(_AFTER_OUTPUT)), None)
     if end is None:
         return lines
     return lines[: end - 1] if end and lines[end - 1].startswith("# ") else lines[:end]
 
 
 def _split_parallel_shell(output: Output, command: str) -> list[Output]:
-    lines = [(at, _PREFIXED.fullmatch(line), line) for at, line in enumerate(_lines(output)) if line]
-    host_lines = [_Line(at, match["host"], match["text"]) if match else _Line(at, None, line) for at, match, line in lines]
+    lines = [(index, _PREFIXED.fullmatch(line), line) for index, line in enumerate(_lines(output)) if line]
+    host_lines = [_Line(index, match["host"], match["text"]) if match else _Line(index, None, line) for index, match, line in lines]
     pieces = _group_by_host(output, host_lines, command)
     is_interleaved = len(pieces) > len({piece.machine for piece in pieces})
     if is_interleaved:
@@ -184,7 +184,7 @@ def _whole_loop(command: str, lines: list[str]) -> tuple[str, list[_Line]]:
         if re.search(r"\bdone\b", typed[-1]):
             break
         typed.append(line.removeprefix(">").strip()[:200])
-    printed = [_Line(at, None, line) for at, line in enumerate(lines)][len(typed) - 1 :]
+    printed = [_Line(index, None, line) for index, line in enumerate(lines)][len(typed) - 1 :]
     return re.sub(r"\bdo; ", "do ", "; ".join(text.rstrip(";") for text in typed)), printed
 
 

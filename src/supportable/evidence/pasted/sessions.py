@@ -6,7 +6,7 @@ Each output records the command and machine from its prompt:
 >>> [(output.machine, output.command, output.text) for output in outputs(session)]
 [('n1', 'uname -r', '5.14.0\\n'), ('n2', 'uname -r', '4.18.0\\n')]
 
-A reader then parses each output into findings: the facts and lists that it shows. `Output` also limits those to what the text proves.
+A reader then parses each output into records: the facts and lists that it shows. `CommandOutput` also limits those to what the text proves.
 After `| grep`, for example, lines are missing, so nothing may be inferred from what the output lacks.
 """
 
@@ -53,7 +53,7 @@ _CMDLET = r"(?P<cmdlet>(?:Get-[A-Z]|get-(?i:cluster|exchange|database))\w{2,60}(
 _FENCE = r"(?P<fence>(?:```|~~~)[^\n`]{0,40})"
 # Any of the above: what ends one output and begins the next. A tag may share its line with the prompt or the output, so a line also
 # begins after one.
-_MARK = re.compile(
+_BOUNDARY = re.compile(
     r"(?:^|(?<=code[]}>])|(?<=CODE\])|(?<=<pre>)|(?<=format\}))"  # The start of a line, or the end of a tag.
     rf"(?:(?P<margin>[ \t]{{0,12}})(?:{_PROMPT}|{_FENCE})|{_SHORT_PROMPT}|{_CMDLET})$\n?"  # Only a prompt or fence may be indented.
     rf"|(?P<tag>{_TAG})(?:\r?\n)?",  # Or else a tag, anywhere.
@@ -90,8 +90,8 @@ _SHOWS_A_PART = re.compile(
     r"|-replica\b",
     re.IGNORECASE,
 )
-_MACHINE_FINDINGS = (Observation, Unsettled, Hint, Interface, DevicesFound)
-_TYPED_MAX = 150
+_MACHINE_RECORDS = (Observation, Unsettled, Hint, Interface, DevicesFound)
+_COMMAND_CHARS_MAX = 150
 """A longer command may have its output on the same line."""
 _WMI_CLASS = re.compile(r"\bWin32_\w{1,60}", re.IGNORECASE)
 
@@ -125,36 +125,36 @@ class Output(NamedTuple):
             name=_name_output(self.name, command), text=text, lines_before=self.lines_before + lines_before, command=command
         )
 
-    def proven(self, found: Iterable[Found]) -> Iterator[Found]:
-        """Yield the findings that this output supports. Partial output gives no complete list, no count and no absence."""
+    def proven(self, records: Iterable[Found]) -> Iterator[Found]:
+        """Yield the records that this output supports. Partial output gives no complete list, no count and no absence."""
         is_partial = self.doubt is not None or _SHOWS_A_PART.search(self.command)
-        return valid_for_partial_text(found) if is_partial else iter(found)
+        return valid_for_partial_text(records) if is_partial else iter(records)
 
     @property
     def is_from_container(self) -> bool:
         """Whether the command ran in a container, whose system and name are not those of a node."""
-        entered = _IN_CONTAINER.match(self.command) is not None and _BACK_ON_HOST.match(self.command) is None
-        return entered or _CONTAINER_ID.fullmatch(self.machine) is not None
+        runs_in_container = _IN_CONTAINER.match(self.command) is not None and _BACK_ON_HOST.match(self.command) is None
+        return runs_in_container or _CONTAINER_ID.fullmatch(self.machine) is not None
 
     def placed(self, entry: Found) -> Found:
-        """Assign a finding about `THIS_MACHINE` (whichever printed it), or a version of the application, to the machine in the prompt."""
-        if self.machine and isinstance(entry, _MACHINE_FINDINGS) and entry.item == THIS_MACHINE:
+        """Assign a record about `THIS_MACHINE` (whichever printed it), or a version of the application, to the machine in the prompt."""
+        if self.machine and isinstance(entry, _MACHINE_RECORDS) and entry.item == THIS_MACHINE:
             return entry._replace(item=self.machine)
         if isinstance(entry, Observation | Hint) and entry.field in VERSION_ON_NODE and not self.is_from_container:
             return entry._replace(seen_on=entry.seen_on or self.machine)
         return entry
 
 
-def without_own_machine(found: Sequence[Found]) -> list[Found]:
+def without_own_machine(records: Sequence[Found]) -> list[Found]:
     """Return what an output of a container says about the application and its members, without what it says about the container."""
-    if all(isinstance(entry, _MACHINE_FINDINGS) and entry.item is not None for entry in found):
+    if all(isinstance(entry, _MACHINE_RECORDS) and entry.item is not None for entry in records):
         return []
-    return without_unnamed_machine(found)
+    return without_unnamed_machine(records)
 
 
-def without_unnamed_machine(found: Sequence[Found]) -> list[Found]:
-    """Return the findings without those about the machine that printed them, unless they name it."""
-    return [entry for entry in found if not (isinstance(entry, _MACHINE_FINDINGS) and entry.item == THIS_MACHINE)]
+def without_unnamed_machine(records: Sequence[Found]) -> list[Found]:
+    """Return the records without those about the machine that printed them, unless they name it."""
+    return [entry for entry in records if not (isinstance(entry, _MACHINE_RECORDS) and entry.item == THIS_MACHINE)]
 
 
 def over_ssh(command: str) -> tuple[str, str] | None:
@@ -171,42 +171,42 @@ def over_ssh(command: str) -> tuple[str, str] | None:
 
 def outputs(evidence: Evidence, within: int = 8192) -> tuple[Output, ...] | None:
     """Split a text into outputs, or return `None` if there is no prompt or fence `within` its first characters."""
-    if _MARK.search(evidence.text, 0, within) is None:
+    if _BOUNDARY.search(evidence.text, 0, within) is None:
         return None
     session, pieces = evidence.text, []
-    # What the last mark said about the text below it, which begins at the byte `start`.
+    # What the last prompt or fence said about the text below it, which begins at the offset `start`.
     start, lines_before = 0, 0
     command, machine, is_fenced, margin = "", THIS_MACHINE, False, ""
-    for mark in [*_MARK.finditer(session), None]:
-        end = len(session) if mark is None else mark.start()
+    for boundary in [*_BOUNDARY.finditer(session), None]:
+        end = len(session) if boundary is None else boundary.start()
         text, prose = _split_at_margin(margin, session[start:end])
         # A command that changes the cluster counts even if it prints nothing.
-        if text.strip() or changes_cluster(command) or len(command) > _TYPED_MAX:
+        if text.strip() or changes_cluster(command) or len(command) > _COMMAND_CHARS_MAX:
             # Text outside fences is prose, so the file name must not be used to recognise it. A final `/` hides it from the readers.
             name = _name_output(evidence.name if command or is_fenced else f"{evidence.name}/", command)
             pieces.append(Output(name=name, text=text, lines_before=lines_before, command=command, machine=machine))
         if prose.strip():
             pieces.append(Output(name=f"{evidence.name}/", text=prose, lines_before=lines_before + text.count("\n")))
-        if mark is None:
+        if boundary is None:
             break
-        lines_before += session.count("\n", start, mark.end())
-        start = mark.end()
-        if mark["fence"] or mark["tag"]:
+        lines_before += session.count("\n", start, boundary.end())
+        start = boundary.end()
+        if boundary["fence"] or boundary["tag"]:
             is_fenced = not is_fenced
-        margin = "" if is_fenced else mark["margin"] or ""
-        machine, command = _read_prompt(mark)
+        margin = "" if is_fenced else boundary["margin"] or ""
+        machine, command = _read_prompt(boundary)
     return tuple(pieces)
 
 
-def _read_prompt(mark: re.Match[str]) -> tuple[str, str]:
+def _read_prompt(boundary: re.Match[str]) -> tuple[str, str]:
     """Return the machine and the command of a prompt; after `ssh`, the remote ones. A fence has neither."""
-    typed = _first_group(mark, ("command", "unprompted", "cmdlet")).strip().removeprefix("sudo ")
-    host, command = over_ssh(typed) or (_first_group(mark, _HOST_GROUPS), typed)
+    typed = _first_group(boundary, ("command", "unprompted", "cmdlet")).strip().removeprefix("sudo ")
+    host, command = over_ssh(typed) or (_first_group(boundary, _HOST_GROUPS), typed)
     return machine_name(host), command
 
 
-def _first_group(mark: re.Match[str], names: Sequence[str]) -> str:
-    return next(filter(None, (mark[name] for name in names)), "")
+def _first_group(boundary: re.Match[str], names: Sequence[str]) -> str:
+    return next(filter(None, (boundary[name] for name in names)), "")
 
 
 def split_output(output: Output, starts: list[int]) -> Iterator[Output]:
@@ -214,13 +214,13 @@ def split_output(output: Output, starts: list[int]) -> Iterator[Output]:
     lines = output.text.split("\n")
     # An output may begin below a line such as "Printing status". An empty line shows that the text above is the command's own.
     is_apart = starts[0] > 1 and not lines[starts[0] - 1].strip() and any(map(str.strip, lines[: starts[0]]))
-    last_own = 0 if is_apart and output.command else starts[0]  # The start of the last piece that the prompt's command printed.
+    last_own_start = 0 if is_apart and output.command else starts[0]  # The start of the last piece that the prompt's command printed.
     for start, end in zip([0, *starts], [*starts, None], strict=True):
         text = "\n".join(lines[start:end]) + "\n" * (end is not None)
         if not text.strip():
             continue
         piece = output._replace(text=text, lines_before=output.lines_before + (0 if output.was_one_line else start))
-        yield piece if start <= last_own else piece._replace(name=f"{output.name}/", machine=THIS_MACHINE)
+        yield piece if start <= last_own_start else piece._replace(name=f"{output.name}/", machine=THIS_MACHINE)
 
 
 def cut_spans(output: Output, spans: Sequence[Span]) -> Iterator[Output]:

@@ -32,12 +32,12 @@ def single_spaced(text: str) -> tuple[str, list[int]] | None:
     ('a\\nb\\n\\nc\\n', [1, 3, 5, 7])
     """
     lines = text.split("\n")
-    filled = [at for at, line in enumerate(lines) if line.strip()]
-    gaps = [after - at for at, after in pairwise(filled)]
+    filled_indexes = [index for index, line in enumerate(lines) if line.strip()]
+    gaps = [after - index for index, after in pairwise(filled_indexes)]
     # Text is double-spaced if at most a third of its lines follow another directly.
     if len(gaps) < 2 or gaps.count(1) * 3 > len(gaps):
         return None
     # A wider gap was an empty line before the text was double-spaced.
-    empty = [at + 2 for at, gap in zip(filled, gaps, strict=False) if gap > 2]
-    kept = sorted({*filled, *empty})
-    return "".join(lines[at] + "\n" for at in kept), [at + 1 for at in kept]
+    empty = [index + 2 for index, gap in zip(filled_indexes, gaps, strict=False) if gap > 2]
+    kept_indexes = sorted({*filled_indexes, *empty})
+    return "".join(lines[index] + "\n" for index in kept_indexes), [index + 1 for index in kept_indexes]

@@ -200,8 +200,8 @@ def _without_quotation(text: str) -> str:
     if (is_minority or is_short) and not names_author:
         return text
 
-    first = next(at for at, match in enumerate(marks) if match is not None)
-    above = [at for at in range(first) if lines[at].strip()]
+    first = next(index for index, match in enumerate(marks) if match is not None)
+    above = [index for index in range(first) if lines[index].strip()]
     if above and lines[above[-1]].rstrip().endswith(":"):
         lines[above[-1]] = ""
     mark = re.compile("> ?" * min(depths))
@@ -244,9 +244,9 @@ def _strip_from_all(prefix: Callable[[str], re.Match[str] | None], lines: list[s
 
 def lines_of_log(text: str) -> int:
     """Return the number of leading lines that are empty or start with a timestamp, or 0 if all lines are such."""
-    for at, line in enumerate(text.split("\n")):
+    for index, line in enumerate(text.split("\n")):
         if line.strip() and not _has_time(line):
-            return at
+            return index
     return 0
 
 
@@ -255,7 +255,7 @@ def _without_numbers(text: str) -> str:
     lines = text.split("\n")
     matches = [_NUMBER.match(line) for line in lines]
     # Consecutive numbers all differ from their line's index by the same amount.
-    offsets = [int(match[1]) - at for at, match in enumerate(matches) if match is not None]
+    offsets = [int(match[1]) - index for index, match in enumerate(matches) if match is not None]
     # One or two numbers may be data, unless they are formatted as by `cat -n` or `nl`.
     if len(offsets) < 3 and re.match(r" {2,8}1(?:\t|  )\s{0,80}\S", text) is None:
         return text
@@ -268,8 +268,8 @@ def _without_numbers(text: str) -> str:
 def _without_indentation(text: str) -> str:
     """Remove the indentation that all lines share."""
     lines = text.split("\n")
-    filled = [line for line in lines if line.strip()]
-    blanks = filled[0][: len(filled[0]) - len(filled[0].lstrip(" \t"))][:80] if filled else ""
-    while blanks and not all(line.startswith(blanks) for line in filled):
-        blanks = blanks[:-1]
-    return "\n".join(line.removeprefix(blanks) for line in lines) if blanks else text
+    filled_lines = [line for line in lines if line.strip()]
+    indentation = filled_lines[0][: len(filled_lines[0]) - len(filled_lines[0].lstrip(" \t"))][:80] if filled_lines else ""
+    while indentation and not all(line.startswith(indentation) for line in filled_lines):
+        indentation = indentation[:-1]
+    return "\n".join(line.removeprefix(indentation) for line in lines) if indentation else text

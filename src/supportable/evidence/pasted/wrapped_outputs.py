@@ -6,7 +6,7 @@ Before reading, `without_wrapping` undoes three things, in this order:
 2. A guide printed `#` before each line (`commented_output.py`).
 3. A web form joined the lines into one (`joined_lines.py`).
 
-After reading, `in_context` drops the findings (the reader's facts) that the text does not prove. `cat /etc/os-release` in a container,
+After reading, `limit_to_proven` drops the records (the reader's facts) that the text does not prove. `cat /etc/os-release` in a container,
 for example, does not show the system of a node.
 """
 
@@ -20,9 +20,9 @@ from supportable.evidence.pasted.sessions import Doubt, Output, without_own_mach
 from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX
 from supportable.evidence.readers.reader import Found
 
-_CONTAINER = "the system of a container is not that of a node, and was not used"
-_WHICH_MACHINE = "it is not clear which machine printed this: print each name before its output, as in `echo $host; ssh $host ...`"
-_JOINED = f"{LOST_BREAKS}, so lists, counts and missing settings are treated as unknown: {PASTE_AGAIN}"
+_CONTAINER_REASON = "the system of a container is not that of a node, and was not used"
+_UNKNOWN_MACHINE_REASON = "it is not clear which machine printed this: print each name before its output, as in `echo $host; ssh $host ...`"
+_JOINED_REASON = f"{LOST_BREAKS}, so lists, counts and missing settings are treated as unknown: {PASTE_AGAIN}"
 
 
 def without_wrapping(output: Output, reader_of: Callable[[Output], str | None]) -> Iterator[Output]:
@@ -54,25 +54,25 @@ def _by_machine(output: Output) -> list[Output]:
 def why_unread(output: Output) -> str | None:
     """Return the cause, if a wrapping may be why no reader recognises an output."""
     if output.doubt is Doubt.MACHINE:
-        return _WHICH_MACHINE
+        return _UNKNOWN_MACHINE_REASON
     return f"{LOST_BREAKS}: {PASTE_AGAIN}" if looks_joined(output.text) else None
 
 
-def in_context(output: Output, found: list[Found], reason: str | None) -> tuple[list[Found], list[str]]:
-    """Return the findings that the output proves, each on its machine, and why anything was not used. `reason` is the reader's own."""
+def in_context(output: Output, records: list[Found], reason: str | None) -> tuple[list[Found], list[str]]:
+    """Return the records that the output proves, each on its machine, and why anything was not used. `reason` is the reader's own."""
     where = f"line {output.lines_before + 1}"
     reasons = [reason] if reason else []
     if output.doubt is Doubt.BREAKS:
         # The reader's own reason would cite a line that the file does not have.
-        reasons = [f"{where}: {_JOINED}"]
+        reasons = [f"{where}: {_JOINED_REASON}"]
     if output.is_from_container:
-        kept = without_own_machine(found)
-        if len(kept) < len(found):
-            found, reasons = kept, [f"{where}: {_CONTAINER}", *reasons]
+        kept_records = without_own_machine(records)
+        if len(kept_records) < len(records):
+            records, reasons = kept_records, [f"{where}: {_CONTAINER_REASON}", *reasons]
     if output.doubt is Doubt.MACHINE:
-        kept = without_unnamed_machine(found)
-        if len(kept) < len(found):
-            found, reasons = kept, [f"{where}: {_WHICH_MACHINE}", *reasons]
+        kept_records = without_unnamed_machine(records)
+        if len(kept_records) < len(records):
+            records, reasons = kept_records, [f"{where}: {_UNKNOWN_MACHINE_REASON}", *reasons]
     if output.was_one_line:
-        found = [entry._replace(source=entry.source._replace(line=1)) for entry in found]
-    return [output.placed(entry) for entry in output.proven(found)], reasons
+        records = [entry._replace(source=entry.source._replace(line=1)) for entry in records]
+    return [output.placed(entry) for entry in output.proven(records)], reasons
