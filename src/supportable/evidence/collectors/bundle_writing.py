@@ -27,45 +27,45 @@ _ZIP_UNIX = 3  # With this system of origin, the upper 16 bits of a member's att
 _ENDINGS = {".tar.gz": "tar", ".tgz": "tar", ".zip": "zip"}
 
 
-def bundle_format(place: str) -> str:
+def bundle_format(destination: str) -> str:
     """Return the bundle format for a path: `tar`, `zip` or `folder`. Raise `UsageError` for any other extension.
 
     >>> bundle_format("a.tar.gz"), bundle_format("evidence/")
     ('tar', 'folder')
     """
-    if place.endswith("/") or Path(place).is_dir():
+    if destination.endswith("/") or Path(destination).is_dir():
         return "folder"
     for ending, form in _ENDINGS.items():
-        if place.lower().endswith(ending):
+        if destination.lower().endswith(ending):
             return form
     hint = "end the name with .tar.gz or .zip, or with / for a folder"
-    raise UsageError(f"cannot tell the bundle format from the name `{place}`", hint=hint)
+    raise UsageError(f"cannot tell the bundle format from the name `{destination}`", hint=hint)
 
 
-def check_bundle_path(place: str) -> None:
+def check_bundle_path(destination: str) -> None:
     """Raise `UsageError` if a bundle cannot or must not be written to this path. Call this before collecting."""
-    path = Path(place)
-    if bundle_format(place) != "folder":
+    path = Path(destination)
+    if bundle_format(destination) != "folder":
         check_places([path], replace=False)
     elif path.exists() and (not path.is_dir() or any(path.iterdir())):
-        raise UsageError(f"`{place}` already exists and is not empty", hint="specify another folder")
+        raise UsageError(f"`{destination}` already exists and is not empty", hint="specify another folder")
     elif not path.absolute().parent.is_dir():
         raise UsageError(f"`{path.parent}` is not an existing folder", hint="create the folder first, or specify another path")
 
 
-def save_bundle(place: str, members: Members, folder: str, when: float) -> None:
+def save_bundle(destination: str, members: Members, folder: str, when: float) -> None:
     """Write a bundle; in an archive, all members go under `folder`. On failure, write nothing and raise `SupportableError`."""
-    form = bundle_format(place)
-    check_bundle_path(place)
+    form = bundle_format(destination)
+    check_bundle_path(destination)
     if form == "folder":
-        _save_folder(Path(place), members)
+        _save_folder(Path(destination), members)
         return
-    inside = [(f"{folder}/{name}", data) for name, data in members]
-    archive = _tar(inside, when) if form == "tar" else _zip(inside, when)
-    save_files([(Path(place), archive)])
+    archive_members = [(f"{folder}/{name}", data) for name, data in members]
+    archive = _build_tar(archive_members, when) if form == "tar" else _build_zip(archive_members, when)
+    save_files([(Path(destination), archive)])
 
 
-def _tar(members: Members, when: float) -> bytes:
+def _build_tar(members: Members, when: float) -> bytes:
     buffer = BytesIO()
     with (
         gzip.GzipFile("", "wb", fileobj=buffer, mtime=when) as packed,
@@ -78,7 +78,7 @@ def _tar(members: Members, when: float) -> bytes:
     return buffer.getvalue()
 
 
-def _zip(members: Members, when: float) -> bytes:
+def _build_zip(members: Members, when: float) -> bytes:
     buffer = BytesIO()
     with ZipFile(buffer, "w", ZIP_DEFLATED) as file:
         for name, data in members:
@@ -99,10 +99,10 @@ def _save_folder(path: Path, members: Members) -> None:
             file = temporary / name
             file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
             handle = os.open(file, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-            with os.fdopen(handle, "wb") as opened:
-                opened.write(data)
-                opened.flush()
-                os.fsync(opened.fileno())
+            with os.fdopen(handle, "wb") as stream:
+                stream.write(data)
+                stream.flush()
+                os.fsync(stream.fileno())
         # A rename can replace only an empty folder.
         temporary.rename(path)
     except BaseException as error:

@@ -29,14 +29,14 @@ def render(manifest: Manifest, place: str, cluster: bool, is_root: bool, width: 
     node_note = f" (`{manifest.node}` in its cluster)" if manifest.node != manifest.host else ""
     heading = f"Collected on {printable(manifest.host)}{printable(node_note)} at {manifest.when}: {printable(place)}"
     lines = wrap_lines(heading, width, 0, 2)
-    lines += _indent(f"{counted(len(collected), 'item')}, {_size(size)}; {counted(redacted, 'secret')} redacted", width)
-    lines += _failures(manifest.ended("failed", "timed-out", "not-permitted", "too-large"), width)
+    lines += _indent(f"{counted(len(collected), 'item')}, {_format_size(size)}; {counted(redacted, 'secret')} redacted", width)
+    lines += _describe_failures(manifest.ended("failed", "timed-out", "not-permitted", "too-large"), width)
     if skipped_queries := manifest.ended("not-asked"):
         lines += ["", "Database queries skipped"]
         for entry in skipped_queries:
             lines += _indent(entry.reason, width)
-    if absent := manifest.ended("not-here"):
-        commands = ", ".join(dict.fromkeys(entry.how.replace("`", "") for entry in absent))
+    if absent_items := manifest.ended("not-here"):
+        commands = ", ".join(dict.fromkeys(entry.how.replace("`", "") for entry in absent_items))
         lines += ["", "Not found on this machine", *_indent(printable(commands), width)]
     lines += ["", "Next steps"]
     if not cluster:
@@ -54,7 +54,7 @@ def _indent(text: str, width: int) -> list[str]:
     return wrap_lines(text, width, first=2, rest=4)
 
 
-def _failures(entries: Sequence[CollectedItem], width: int) -> Iterator[str]:
+def _describe_failures(entries: Sequence[CollectedItem], width: int) -> Iterator[str]:
     for outcome, hint in _HINTS.items():
         failed = [entry for entry in entries if entry.outcome == outcome]
         if not failed:
@@ -65,7 +65,7 @@ def _failures(entries: Sequence[CollectedItem], width: int) -> Iterator[str]:
         yield from _indent(f"hint: {hint}", width)
 
 
-def _size(count: int) -> str:
+def _format_size(count: int) -> str:
     if count < 10_000:
         return f"{count} bytes"
     if count < 10_000_000:
@@ -75,17 +75,17 @@ def _size(count: int) -> str:
 
 def render_json(manifest: Manifest, place: str) -> str:
     """Return the manifest and the bundle's path as JSON."""
-    whole = plain(manifest)
-    return json.dumps({**whole, "schema": "supportable/collection/1", "bundle": place}, indent=2, ensure_ascii=False) + "\n"
+    manifest_data = plain(manifest)
+    return json.dumps({**manifest_data, "schema": "supportable/collection/1", "bundle": place}, indent=2, ensure_ascii=False) + "\n"
 
 
 def render_table(items: Sequence[Item], width: int) -> str:
     """Return the list of items to collect as text."""
-    about = (
+    introduction = (
         "Each item lists its commands or files, which are tried in order until one succeeds, with their purpose and time limit. All"
         " commands are read-only. Passwords, keys, tokens, logins and email addresses are redacted before anything is saved."
     )
-    lines = wrap_lines(about, width)
+    lines = wrap_lines(introduction, width)
     for item in items:
         lines += ["", item.name]
         for detail in _item_details(item):

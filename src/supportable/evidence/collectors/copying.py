@@ -1,7 +1,7 @@
 """Reads the files that the collector copies, and returns their redacted bytes or the reason for a failure. Nothing is written.
 
-`Copy("/etc/os-release")` gives one result, named `files/etc/os-release`. A path with `*` gives one for each file. `Settings` names files
-that can hold passwords, of which only allowed lines are kept. All paths are taken below `root`, which is `/` except in tests.
+`Copy("/etc/os-release")` gives one result, named `files/etc/os-release`. A path with `*` gives one for each file. `CopySettings` names
+files that can hold passwords, of which only allowed lines are kept. All paths are taken below `root`, which is `/` except in tests.
 """
 
 from __future__ import annotations

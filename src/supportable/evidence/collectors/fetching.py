@@ -68,7 +68,7 @@ def collection_context(
     return CollectionContext(root, {**inherited, "PATH": path, "LC_ALL": "C", "COLUMNS": "400"}, limit_s, login, environment)
 
 
-def fetch(items: Sequence[Item], where: CollectionContext, on_progress: Callable[[str], None]) -> Iterator[Fetched]:
+def fetch(items: Sequence[Item], context: CollectionContext, on_progress: Callable[[str], None]) -> Iterator[Fetched]:
     """Yield the results of each item in order. `on_progress` is called with each command or file before it is tried."""
     # What later items may depend on, by the name of the item.
     available: dict[str, CollectedItem] = {}
@@ -77,10 +77,10 @@ def fetch(items: Sequence[Item], where: CollectionContext, on_progress: Callable
         if item.needs and prerequisite is None:
             continue
         needed_file = prerequisite.how if prerequisite else ""
-        if prerequisite and item.only_if and not has_line(where.root / needed_file.lstrip("/"), item.only_if):
+        if prerequisite and item.only_if and not has_line(context.root / needed_file.lstrip("/"), item.only_if):
             continue
-        attempts = _try_ways(item, needed_file, where, on_progress)
-        if where.login and item.expected_with in available:
+        attempts = _try_ways(item, needed_file, context, on_progress)
+        if context.login and item.expected_with in available:
             # The database is installed and the user asked for a login, so its client should have been found.
             attempts = [_with_missing_client_as_failure(result) for result in attempts]
         for result in _results_to_record(attempts, item):
@@ -89,7 +89,7 @@ def fetch(items: Sequence[Item], where: CollectionContext, on_progress: Callable
             yield result._replace(item=item.name)
 
 
-def _try_ways(item: Item, needed_file: str, where: CollectionContext, on_progress: Callable[[str], None]) -> list[Fetched]:
+def _try_ways(item: Item, needed_file: str, context: CollectionContext, on_progress: Callable[[str], None]) -> list[Fetched]:
     """Try the ways of an item until one succeeds completely, and return the results of all that were tried."""
     attempts: list[Fetched] = []
     for way in item.ways:
@@ -97,11 +97,11 @@ def _try_ways(item: Item, needed_file: str, where: CollectionContext, on_progres
             continue
         on_progress(way.how)
         if isinstance(way, Run):
-            results = list(_run_everywhere(way, item, where, needed_file))
+            results = list(_run_everywhere(way, item, context, needed_file))
         elif isinstance(way, Copy):
-            results = list(copy_files(way, item, where.root))
+            results = list(copy_files(way, item, context.root))
         else:
-            results = list(copy_settings(way, item, where.root))
+            results = list(copy_settings(way, item, context.root))
         attempts += results
         if all(result.data is not None for result in results):
             break
@@ -124,12 +124,12 @@ def _results_to_record(attempts: Sequence[Fetched], item: Item) -> list[Fetched]
 
     If nothing was collected, return the last failure, or a single "not found" entry.
     """
-    present = [result for result in attempts if result.entry.outcome != "not-here"]
-    if not present:
+    relevant_results = [result for result in attempts if result.entry.outcome != "not-here"]
+    if not relevant_results:
         all_ways = " or ".join(dict.fromkeys(result.entry.how for result in attempts))
         return [result._replace(entry=result.entry._replace(how=all_ways)) for result in attempts[:1]]
-    successes = [result for result in present if result.data is not None]
-    failures = [result for result in present if result.data is None]
+    successes = [result for result in relevant_results if result.data is not None]
+    failures = [result for result in relevant_results if result.data is None]
     if not successes:
         # The last alternative is the older command, whose error message is plain text.
         return [failures[-1]]
@@ -138,44 +138,44 @@ def _results_to_record(attempts: Sequence[Fetched], item: Item) -> list[Fetched]
         note = f"; `{first_success.how}` was collected instead" if len(item.ways) > 1 else ""
         return successes + [result._replace(entry=result.entry._replace(reason=result.entry.reason + note)) for result in failures]
     # A command with a full path ran in one of several installations of a product. Success in another does not make up for its failure.
-    return [result for result in present if result.data is not None or result.entry.how.startswith("/")]
+    return [result for result in relevant_results if result.data is not None or result.entry.how.startswith("/")]
 
 
-def _run_everywhere(way: Run, item: Item, where: CollectionContext, needed_file: str) -> Iterator[Fetched]:
+def _run_everywhere(way: Run, item: Item, context: CollectionContext, needed_file: str) -> Iterator[Fetched]:
     """Run a command in each installation that its `home` finds, or else from PATH. `needed_file` takes the place of `FILE`."""
-    paths = existing_paths([_fill_in_file(home, needed_file) for home in way.paths], where.root)
-    placeholders = {FILE: [str(where.root / needed_file.lstrip("/"))], PATHS: paths}
+    paths = existing_paths([_fill_in_file(home, needed_file) for home in way.paths], context.root)
+    placeholders = {FILE: [str(context.root / needed_file.lstrip("/"))], PATHS: paths}
     program, *arguments = (value for word in way.command for value in placeholders.get(word, [word]))
-    executables = programs(program, _fill_in_file(way.home, needed_file), where.root) if way.home else []
-    if not executables and shutil.which(program, path=where.variables["PATH"]) is None:
+    executables = programs(program, _fill_in_file(way.home, needed_file), context.root) if way.home else []
+    if not executables and shutil.which(program, path=context.variables["PATH"]) is None:
         yield Fetched(CollectedItem(way.name, f"`{program}`", "not-here", f"command `{program}` not found"))
     elif way.paths and not paths:
         yield Fetched(CollectedItem(way.name, way.file, "not-here", "none of its paths exists"))
-    elif item.login and not where.login:
+    elif item.login and not context.login:
         yield Fetched(CollectedItem(way.name, way.how, "not-asked", f"`--login` would add {item.why}"))
     elif not executables:
         prefixes = CREDENTIALS.get(program, ())
-        credentials = {name: value for name, value in where.users_variables.items() if name.startswith(prefixes)}
+        credentials = {name: value for name, value in context.users_variables.items() if name.startswith(prefixes)}
         from_path = way._replace(command=(program, *arguments))
-        yield _run(from_path, from_path.how, item, where._replace(variables={**where.variables, **credentials}))
+        yield _run(from_path, from_path.how, item, context._replace(variables={**context.variables, **credentials}))
     stem, _, ending = way.file.rpartition(".")
     for number, executable in enumerate(executables, 1):
         output_file = way.file if number == 1 else f"{stem}-{number}.{ending}"
         from_home = way._replace(file=output_file, command=(str(executable), *arguments))
         as_owner = command_as_owner(from_home.how, executable)
         line = shlex.join(as_owner) if as_owner else from_home.how
-        yield _run(from_home, line, item, where)
+        yield _run(from_home, line, item, context)
 
 
 def _fill_in_file(home: Home, needed_file: str) -> Home:
     return home._replace(named_in=needed_file) if home.named_in == FILE else home
 
 
-def _run(way: Run, line: str, item: Item, where: CollectionContext) -> Fetched:
+def _run(way: Run, line: str, item: Item, context: CollectionContext) -> Fetched:
     """Run the shell command `line`, and record the result as that of `way`."""
-    limit_s = min(item.limit_s, where.limit_s or item.limit_s)
+    limit_s = min(item.limit_s, context.limit_s or item.limit_s)
     stdout, stderr = _Output(BYTES_MAX), _Output(64 * 1024)
-    process = run_process(guarded(line), where.root, where.variables, (stdout, stderr), limit_s, is_cancelled=lambda: False)
+    process = run_process(guarded(line), context.root, context.variables, (stdout, stderr), limit_s, is_cancelled=lambda: False)
     entry = CollectedItem(way.name, way.how, "not-here", exit_code=process.exit_code, seconds=process.seconds)
     if process.timed_out:
         return Fetched(entry._replace(outcome="timed-out", reason=f"`{way.how}` {process.why}"))

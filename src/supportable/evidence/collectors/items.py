@@ -1,7 +1,7 @@
 """The types that define what the collector gathers on a machine. `linux.py` and `products.py` list the instances.
 
-An `Item` is one thing to collect, with alternative *ways*: `Run` a command, `Copy` a file, or keep some `Settings` of a file. Each way has
-a `name`, its path in the *bundle* (the archive that the collector writes), and a `how`, which is shown to the user:
+A `CollectorItem` is one thing to collect, with alternative *ways*: a `RunCommand`, a `Copy` of a whole file, or a `CopySettings`.
+Each way has a `name`, its path in the *bundle* (the archive that the collector writes), and a `how`, which is shown to the user:
 
 >>> [(way.name, way.how) for way in (*outputs("cib.xml"), Copy("/etc/os-release"))]
 [('commands/cib.xml', 'cibadmin --query'), ('files/etc/os-release', '/etc/os-release')]
@@ -26,8 +26,8 @@ PATHS = "PATHS"
 class Home(NamedTuple):
     """The folders that hold a product's programs, if they are not on PATH.
 
-    `Home("/usr/sap/*/HDB[0-9][0-9]")` matches folders directly. `Home("{}/bin", "/etc/oracle/olr.loc", "^crs_home=(/.+)")` takes the `{}`
-    from a line of that file. Python, grep and sed must read the patterns alike.
+    `ProgramLocation("/usr/sap/*/HDB[0-9][0-9]")` matches folders directly. With the folder `{}/bin`, the `{}` is taken from a line of
+    the file `named_in`, by a pattern such as `^crs_home=(/.+)`. Python, grep and sed must read the patterns alike.
     """
 
     folder: str
@@ -49,7 +49,7 @@ class Home(NamedTuple):
 
 
 class Run(NamedTuple):
-    """A command whose output is saved as `commands/<file>`. It succeeds if it prints something and its exit code is in `answers`.
+    """A command whose output is saved as `commands/<file>`. It succeeds if it prints something and has an accepted exit code.
 
     With a `home`, it runs once per folder that contains the program, falling back to PATH. `given` is its standard input.
     A command with `paths` runs only if one of them exists; a file may name several in one value, separated by semicolons.

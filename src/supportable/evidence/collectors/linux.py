@@ -1,8 +1,9 @@
 """What the collector gathers on Linux about cluster services and the machine itself. `products.py` has databases and other products.
 
-Each `Item` gives its purpose, the properties of the system that are read from it, and the ways to collect it. These are tried in order; if
-none succeeds, the collector records why. `outputs("cib.xml")` stands for the commands whose output is saved under that name, and
-`copies("pacemaker_cib")` for the files of that format. Both are declared in `readers/formats.py`; `supportable collect --list` shows all.
+Each `CollectorItem` gives its purpose, the properties of the system that are read from it, and the ways to collect it. These are tried in
+order; if none succeeds, the collector records why. `commands_for("cib.xml")` stands for the commands whose output is saved under that name,
+and `copies("pacemaker_cib")` for the files of that format. Both are declared in `readers/formats.py`; `supportable collect --list` shows
+all.
 
 Both Linux collectors come from `ITEMS`: `shell.py` writes it as a shell script.
 """

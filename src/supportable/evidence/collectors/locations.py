@@ -1,7 +1,7 @@
 """Finds the files and programs that the collector needs, and the account that must run a product's programs.
 
-Some programs are not on PATH, so a `Home` says where to look. For Oracle's `crsctl`, it says: find the line `crs_home=/u01/grid` in
-`/etc/oracle/olr.loc`, then look in `/u01/grid/bin`. All paths are taken below `root`, which is `/` except in tests.
+Some programs are not on PATH, so a `ProgramLocation` says where to look. For Oracle's `crsctl`, it says: find the line `crs_home=/u01/grid`
+in `/etc/oracle/olr.loc`, then look in `/u01/grid/bin`. All paths are taken below `root`, which is `/` except in tests.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
 """What the collector gathers on Linux about databases, and about cluster products that are not based on Pacemaker.
 
-Each `Item` (see `items.py`) gives its purpose, the properties of the system that are read from it, and the ways to collect it.
-`outputs("pveversion.txt")` stands for the commands whose output is saved under that name. A `Home` finds a program that is not on PATH.
+Each `CollectorItem` (see `items.py`) gives its purpose, the properties of the system that are read from it, and the ways to collect it.
+`commands_for("pveversion.txt")` stands for the commands whose output is saved under that name. A `ProgramLocation` finds a program that is
+not on PATH.
 
 Items with `login` run only on request, as the current user, with the client's own configuration files and the variables in `CREDENTIALS`.
 """

@@ -52,28 +52,28 @@ LINUX = {
     "veritas": Script("Veritas Cluster Server", ("veritas",), "hastatus is in /opt/VRTSvcs/bin."),
     "primecluster": Script("PRIMECLUSTER", (), _NO_READER),
 }
-_MACHINE = ("Win32_OperatingSystem", "Win32_ComputerSystem")
-_CLUSTER = (*_MACHINE, "Get-Cluster", "Get-ClusterNode", "Get-ClusterQuorum", "Get-ClusterResource")
+_MACHINE_ITEMS = ("Win32_OperatingSystem", "Win32_ComputerSystem")
+_CLUSTER_ITEMS = (*_MACHINE_ITEMS, "Get-Cluster", "Get-ClusterNode", "Get-ClusterQuorum", "Get-ClusterResource")
 WINDOWS = {
-    "failover-cluster": Script("Windows Server failover cluster", _CLUSTER),
-    "hyper-v": Script("Hyper-V cluster", (*_CLUSTER, "Get-ClusterSharedVolume")),
+    "failover-cluster": Script("Windows Server failover cluster", _CLUSTER_ITEMS),
+    "hyper-v": Script("Hyper-V cluster", (*_CLUSTER_ITEMS, "Get-ClusterSharedVolume")),
     "sql-server": Script(
         "SQL Server on Windows",
-        _CLUSTER,
+        _CLUSTER_ITEMS,
         r"For a named instance, replace localhost with localhost\INSTANCE. For a failover cluster instance, replace it with the"
         r" instance's network name, as NAME or NAME\INSTANCE, and run sqlcmd only on the node that owns the instance.",
     ),
     "exchange": Script(
         "Exchange Server",
-        (*_MACHINE, "Get-ExchangeServer", "Get-DatabaseAvailabilityGroup", "Get-MailboxDatabaseCopyStatus"),
+        (*_MACHINE_ITEMS, "Get-ExchangeServer", "Get-DatabaseAvailabilityGroup", "Get-MailboxDatabaseCopyStatus"),
         "Use the Exchange Management Shell.",
     ),
 }
 _ALSO_ON_WINDOWS = ("sql-server", "expresscluster", "lifekeeper", "veritas")
 """Products whose own commands are the same on Windows."""
 
-_OTHER_NAMES = {"mariadb": "galera", "oracle": "oracle-rac", "proxmox": "proxmox-ve", "hana": "sap-hana", "wsfc": "failover-cluster"}
-_USUAL_FILE = "/etc/patroni/patroni.yml"
+_PRODUCT_ALIASES = {"mariadb": "galera", "oracle": "oracle-rac", "proxmox": "proxmox-ve", "hana": "sap-hana", "wsfc": "failover-cluster"}
+_USUAL_PATRONI_FILE = "/etc/patroni/patroni.yml"
 # The name and the command of an item in `windows.ps1`: @{ Name = 'NAME'; ... Get = { COMMAND } }
 _WINDOWS_ITEM = re.compile(r"@\{ Name = '([^']+)';.*?\bGet = \{\s*(.*?)\s*\} \}$", re.DOTALL | re.MULTILINE)
 
@@ -87,31 +87,31 @@ def products(*, windows: bool) -> Mapping[str, Script]:
     """Return the scripts of one platform by the product's name."""
     if not windows:
         return LINUX
-    shared = {name: Script(LINUX[name].title, _MACHINE) for name in _ALSO_ON_WINDOWS}
+    shared = {name: Script(LINUX[name].title, _MACHINE_ITEMS) for name in _ALSO_ON_WINDOWS}
     return shared | WINDOWS
 
 
 def script(product: str, *, windows: bool, width: int) -> str:
     """Return a product's commands with instructions, or the product names for `list`. Windows-only products imply `windows`."""
     name = "-".join(product.lower().split())
-    name = _OTHER_NAMES.get(name, name)
+    name = _PRODUCT_ALIASES.get(name, name)
     linux_names = "Linux: " + ", ".join(LINUX)
     windows_names = "Windows (`--windows`): " + ", ".join(sorted(products(windows=True)))
     if name == "list":
         lines = wrap_lines(linux_names, width, 0, 2) + wrap_lines(windows_names, width, 0, 2)
         return "\n".join(lines) + "\n"
     windows = windows or name not in LINUX
-    chosen = products(windows=windows).get(name)
-    if chosen is None:
+    product_script = products(windows=windows).get(name)
+    if product_script is None:
         where = " on Windows" if name in LINUX else ""
         raise UsageError(f"there is no script for `{product}`{where}", hint=f"{linux_names}; {windows_names}")
     account = "an administrator in PowerShell" if windows else "root"
     instructions = (
-        f"{chosen.title}. On each node, as {account}, run these commands one at a time;"
-        f" they change nothing. {chosen.note} Copy the terminal output, including the prompts, into one file per node, then run:"
+        f"{product_script.title}. On each node, as {account}, run these commands one at a time;"
+        f" they change nothing. {product_script.note} Copy the terminal output, including the prompts, into one file per node, then run:"
     )
     comment = [f"# {line}" for line in wrap_lines(" ".join(instructions.split()), width - 2)]
-    commands = _windows_commands(name, chosen) if windows else _linux_commands((*chosen.parts, "linux"))
+    commands = _windows_commands(name, product_script) if windows else _linux_commands((*product_script.parts, "linux"))
     return "\n".join([*comment, "#   supportable check NODE1.txt NODE2.txt", "", *commands]) + "\n"
 
 
@@ -121,15 +121,15 @@ def _linux_commands(parts: tuple[str, ...]) -> Iterator[str]:
             continue
         way = item.ways[0]
         if isinstance(way, Run):
-            command = tuple(_USUAL_FILE if word == FILE else word for word in way.command)
+            command = tuple(_USUAL_PATRONI_FILE if word == FILE else word for word in way.command)
             yield way._replace(command=command).how
         else:
             yield f"cat {way.how}"
 
 
-def _windows_commands(name: str, chosen: Script) -> Iterator[str]:
+def _windows_commands(name: str, product_script: Script) -> Iterator[str]:
     commands = dict(_WINDOWS_ITEM.findall(windows_script()))
-    for part in chosen.parts:
+    for part in product_script.parts:
         one_line = " ".join(commands[part].split())
         # `$ThisServer` exists only inside the collector.
         yield one_line.replace("$ThisServer", "$env:COMPUTERNAME") + " | Format-List *"

@@ -64,7 +64,7 @@ def send(bundle: bytes, server: str, token: Token, *, waiting: Callable[[str], N
     pauses = list(PAUSES_S)
     while True:
         try:
-            return _attempt(request, server)
+            return _send_once(request, server)
         except _Unavailable as error:
             if not pauses:
                 raise SupportableError(f"the bundle was not sent to {server}: {error}", hint="check the address and the server") from None
@@ -74,7 +74,7 @@ def send(bundle: bytes, server: str, token: Token, *, waiting: Callable[[str], N
             time.sleep(pause)
 
 
-def _attempt(request: Request, server: str) -> dict[str, str]:
+def _send_once(request: Request, server: str) -> dict[str, str]:
     # Plain HTTP is for this machine only, and must not go through a proxy.
     proxy_handlers = [] if server.startswith("https:") else [ProxyHandler({})]
     opener = build_opener(_NoRedirects, *proxy_handlers)
@@ -102,9 +102,9 @@ def _attempt(request: Request, server: str) -> dict[str, str]:
 def _parse_reply(body: bytes) -> dict[str, str]:
     """Return the members of a JSON object that are text; nothing for any other body."""
     try:
-        found = json.loads(body)
+        reply = json.loads(body)
     except (ValueError, RecursionError):
         return {}
-    if not isinstance(found, dict):
+    if not isinstance(reply, dict):
         return {}
-    return {key: value for key, value in found.items() if isinstance(value, str)}
+    return {key: value for key, value in reply.items() if isinstance(value, str)}

@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 
 # A value of harmless characters, perhaps in quotes: `gcomm://db1,db2`.
-_PLAIN = r"""["']?[\w./:,@?=&\[\] -]*+["']?"""
+_HARMLESS_VALUE = r"""["']?[\w./:,@?=&\[\] -]*+["']?"""
 PATRONI_SECTIONS = (
     "restapi",
     "bootstrap",
@@ -41,7 +41,7 @@ PATRONI_VALUES = (
     "replicatefrom",
 )
 # Indentation, key and optional value, perhaps before a comment: `  listen: a:1 # ours`.
-_YAML_LINE = re.compile(rf"( *)(\w+) *:(?: +({_PLAIN}))?(?:\s*(?<=\s)#.*)?")
+_YAML_LINE = re.compile(rf"( *)(\w+) *:(?: +({_HARMLESS_VALUE}))?(?:\s*(?<=\s)#.*)?")
 # The MariaDB options that show a feature which a vendor's rule limits. Their values are words, so no other value is kept.
 LIMITED_NAMES = (
     "binlog[_-]format|flashback|log[_-]output|general[_-]log|slow[_-]query[_-]log|default[_-]storage[_-]engine"
@@ -52,7 +52,7 @@ _LIMITED_OPTION = re.compile(rf"""(?i)\s*((?:loose[_-])?(?:{LIMITED_NAMES})(?:\s
 GALERA_NAMES = "on|provider|cluster[_-](?:name|address)|node[_-](?:name|address)|sst[_-]method"
 # `[galera]`, `!includedir` without its folder, `wsrep_on` alone, or `wsrep_cluster_name = shop`.
 _GALERA_LINE = re.compile(
-    rf"(?i)\s*(\[[\w.-]+\]|[!?]includedir|(?:loose[_-])?wsrep[_-](?:on(?=\s*(?:#|$))|(?:{GALERA_NAMES})\s*=\s*{_PLAIN}(?=\s*(?:#|$))))"
+    rf"(?i)\s*(\[[\w.-]+\]|[!?]includedir|(?:loose[_-])?wsrep[_-](?:on(?=\s*(?:#|$))|(?:{GALERA_NAMES})\s*=\s*{_HARMLESS_VALUE}(?=\s*(?:#|$))))"
 )
 # The keyword of `system a (`, but not of an attribute such as `group = dba`.
 _VERITAS_KEYWORD = re.compile(r'[ \t]*(include|cluster|system|group)(?:[ \t\r]*$|[ \t]+[^ \t=@]|")')
@@ -75,8 +75,8 @@ def patroni_settings(text: str) -> str:
         if not line.strip() or line.lstrip().startswith("#") or is_skipped:
             selected_lines.append("")
             continue
-        found = _YAML_LINE.fullmatch(line.rstrip())
-        indentation, key, value = found.groups("") if found else ("", "", "")
+        match = _YAML_LINE.fullmatch(line.rstrip())
+        indentation, key, value = match.groups("") if match else ("", "", "")
         value = value.rstrip()
         allowed_keys = PATRONI_VALUES if value else PATRONI_SECTIONS
         if key in allowed_keys:
@@ -94,8 +94,8 @@ def galera_settings(text: str) -> str:
     >>> galera_settings("[galera]\nwsrep_sst_auth=a:b\nwsrep_on=ON # since May\n")
     '[galera]\n\nwsrep_on=ON\n'
     """
-    kept = server_options(text)
-    return kept if "wsrep" in kept.lower() else ""
+    allowed_text = server_options(text)
+    return allowed_text if "wsrep" in allowed_text.lower() else ""
 
 
 def server_options(text: str) -> str:
@@ -105,7 +105,7 @@ def server_options(text: str) -> str:
     ('!includedir\n[mysqld]\n\nflashback', '')
     """
     matches = [_GALERA_LINE.match(line) or _LIMITED_OPTION.match(line) for line in text.split("\n")]
-    selected_lines = [found[1].rstrip() if found else "" for found in matches]
+    selected_lines = [match[1].rstrip() if match else "" for match in matches]
     has_option = any(line[:1].isalpha() for line in selected_lines)  # Not only `[section]` and `!includedir`.
     return "\n".join(selected_lines) if has_option else ""
 

@@ -31,7 +31,7 @@ from supportable.redaction.forms import ACCOUNT_FORMS, FORMS
 from supportable.redaction.text import LOOK_AHEAD
 
 _AWK_PROGRAMS = ("redact.awk", "settings.awk", "node_name.awk")
-_KINDS: dict[Callable[[str], str], str] = {
+_AWK_FILTER_NAMES: dict[Callable[[str], str], str] = {
     settings.patroni_settings: "patroni",
     settings.galera_settings: "galera",
     settings.server_options: "mysqld",
@@ -44,18 +44,24 @@ _INDENT = "    "
 
 def shell_script(items: Sequence[Item] = ITEMS) -> str:
     """Return the script, which is ASCII text."""
-    programs = "".join(f"cat > \"$work/{name}\" <<'AWK'\n{_source(name)}AWK\n" for name in _AWK_PROGRAMS)
+    programs = "".join(f"cat > \"$work/{name}\" <<'AWK'\n{_read_posix_file(name)}AWK\n" for name in _AWK_PROGRAMS)
     redaction = f"# ---- Redaction, and the node's name ----\n\nwrite_programs() {{\n{programs}}}\n"
-    parts = [_source("start.sh"), _source("fetching.sh"), redaction, _source("sending.sh"), _source("main.sh")]
+    parts = [
+        _read_posix_file("start.sh"),
+        _read_posix_file("fetching.sh"),
+        redaction,
+        _read_posix_file("sending.sh"),
+        _read_posix_file("main.sh"),
+    ]
     item_code = "\n\n".join("\n".join(_item_lines(item)) for item in items)
     return _fill_placeholders("\n".join(parts), ITEMS=textwrap.indent(item_code, _INDENT))
 
 
-def _source(name: str) -> str:
+def _read_posix_file(name: str) -> str:
     return files("supportable.evidence.collectors").joinpath("posix", name).read_text(encoding="ascii")
 
 
-def _fill_placeholders(text: str, **more: str) -> str:
+def _fill_placeholders(text: str, **extra_values: str) -> str:
     results = [f"{_INDENT * 2}{result}) result={shlex.quote(words)} ;;" for result, words in sending.RESULTS.items()]
     values = {
         "TOOL": f"supportable {version('supportable')}",
@@ -85,9 +91,9 @@ def _fill_placeholders(text: str, **more: str) -> str:
         "PAUSES_S": " ".join(map(str, sending.PAUSES_S)),
         "PASSING": " | ".join(f"0:{status}" for status in sending.PASSING),
         "RESULTS": "\n".join(results),
-        **more,
+        **extra_values,
     }
-    return re.sub(r"@([A-Z_]+)@", lambda found: str(values[found[1]]), text)
+    return re.sub(r"@([A-Z_]+)@", lambda match: str(values[match[1]]), text)
 
 
 def _for_awk(pattern: str) -> str:
@@ -111,7 +117,7 @@ def _redaction_tables() -> Iterator[str]:
 def _awk_string(pattern: str) -> str:
     """Return an ASCII string literal for a pattern of `redaction`, which awk applies to bytes."""
     escapes = {r"\[": "[[]", r"\w": r"A-Za-z0-9_\200-\377", r"\s": r" \t\n\r\f\v", r"\\": r"\\\\", '"': r"\""}
-    escaped = re.sub(r'\\[ws\\\[]|"', lambda found: escapes[found[0]], pattern)
+    escaped = re.sub(r'\\[ws\\\[]|"', lambda match: escapes[match[0]], pattern)
     text = "".join(chr(byte) if byte < 128 else f"\\{byte:o}" for byte in escaped.encode())
     return f'"{text}"'
 
@@ -140,8 +146,8 @@ def _way_lines(way: Run | Copy | Settings, item: Item) -> Iterator[str]:
         required_content = [way.only] if way.only else []
         yield shlex.join(["copy", way.path, *required_content])
     elif isinstance(way, Settings):
-        further = ["--further", _KINDS[way.keep_further]] if way.keep_further else []
-        yield shlex.join(["settings", *further, _KINDS[way.keep], *way.paths])
+        further = ["--further", _AWK_FILTER_NAMES[way.keep_further]] if way.keep_further else []
+        yield shlex.join(["settings", *further, _AWK_FILTER_NAMES[way.keep], *way.paths])
     else:
         yield from _run_lines(way, item)
 
@@ -149,10 +155,10 @@ def _way_lines(way: Run | Copy | Settings, item: Item) -> Iterator[str]:
 def _run_lines(way: Run, item: Item) -> Iterator[str]:
     program, home = way.command[0], way.home
     while home is not None:
-        yield f"look_in {quoted(program)} {_folders(home)}"
+        yield f"look_in {quoted(program)} {_shell_word_for_folders(home)}"
         home = home.otherwise
     if way.paths:
-        yield f"use_paths {' '.join(map(_folders, way.paths))}"
+        yield f"use_paths {' '.join(map(_shell_word_for_folders, way.paths))}"
     options = {
         "--exit-codes": " ".join(map(str, way.answers)) if way.answers != (0,) else "",
         "--input": way.given,
@@ -169,11 +175,11 @@ def _run_lines(way: Run, item: Item) -> Iterator[str]:
         yield f"run{option_text} {arguments}"
 
 
-def _folders(home: Home) -> str:
+def _shell_word_for_folders(home: Home) -> str:
     """Return a shell word that expands to the folders in which a product is installed, one a line."""
     if not home.named_in:
         return f'"$(matching {quoted(home.folder)})"'
-    places = '"$ROOT/"' if home.inside is None else _folders(home.inside)
+    places = '"$ROOT/"' if home.inside is None else _shell_word_for_folders(home.inside)
     file = '"$needed"' if home.named_in == FILE else quoted(home.named_in)
     arguments = shlex.join([home.pattern, home.unless, home.folder.removeprefix("{}")])
     return f'"$(named_in {places} {file} {arguments})"'

@@ -35,19 +35,19 @@ class Token(NamedTuple):
         return self.secret.startswith(ENROLMENT_PREFIX)
 
 
-def read_token(named: str | None, environment: Mapping[str, str]) -> Token:
+def read_token(token_file: str | None, environment: Mapping[str, str]) -> Token:
     """Return the token of a file that was named, else of the environment, else of the usual file.
 
     A node that has enrolled ignores an enrolment token in the environment.
     """
-    file = Path(named or TOKEN_FILE)
-    if named or not environment.get(TOKEN_VARIABLE):
+    file = Path(token_file or TOKEN_FILE)
+    if token_file or not environment.get(TOKEN_VARIABLE):
         return _from_file(file)
     token = _validate(Token(environment[TOKEN_VARIABLE].strip(), file), TOKEN_VARIABLE)
     if token.enrols:
         with suppress(UsageError):
-            saved = _from_file(file)
-            return token if saved.enrols else saved
+            saved_token = _from_file(file)
+            return token if saved_token.enrols else saved_token
     return token
 
 

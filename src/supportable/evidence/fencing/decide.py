@@ -156,13 +156,13 @@ class _Fencer:
         """A level succeeds if all its devices do, and one of them is real: not for testing, and not only assisting."""
         results = [by_device.get(name) or self._try_missing(name) for name in level.devices]
         # A name that is no known device's may be that of a real one.
-        real = [name for name in level.devices if name in self.real_devices or name not in self.devices]
-        if not real:
+        real_names = [name for name in level.devices if name in self.real_devices or name not in self.devices]
+        if not real_names:
             return _refuse(Obstacle.LEVELS)
         for result in results:
             if result.can is False:
                 return result
-        return NOT_SHOWN if NOT_SHOWN in results else Fenceable(True, real[0])
+        return NOT_SHOWN if NOT_SHOWN in results else Fenceable(True, real_names[0])
 
     def _try_missing(self, name: str) -> Fenceable:
         """Return the result for a name in a level that is no device's."""

@@ -1,7 +1,7 @@
 """The records that describe Pacemaker's fencing, by which a cluster cuts off a failed node. No record holds a password.
 
-A reader turns one output, such as `pcs config`, into a `Setup` with its devices, levels and location constraints. From that and `Sbd`,
-`decide.py` makes a `Fenceable` for each member.
+A reader turns one output, such as `pcs config`, into a `FencingSetup` with its devices, levels and location constraints. From that and
+`Sbd`, `decide.py` makes a `FencingResult` for each member.
 """
 
 from __future__ import annotations

@@ -1,6 +1,6 @@
 """Finds the members of a Pacemaker cluster that may execute a fence device, and the fencing levels that are tried for a member.
 
-A location constraint (`Placement`) gives a device a score on a node, and a negative sum of scores bans it there:
+A location constraint (`LocationScore`) gives a device a score on a node, and a negative sum of scores bans it there:
 
 >>> setup = Setup(devices=(), placements=(Placement("ipmi", -INFINITY, "n1"),))
 >>> find_executors(Device("ipmi", "fence_ipmilan"), ["n1", "n2"], setup)
@@ -48,8 +48,8 @@ def _applies(placement: Placement, device: Device) -> bool | None:
 
 def _may_execute(member: str, placements: Sequence[Placement], *, is_opt_in: bool) -> bool | None:
     """Add up a member's scores in the worst case and in the best. Return `None` if the two disagree."""
-    certain: list[int] = []
-    possible: list[int] = []
+    certain_scores: list[int] = []
+    possible_scores: list[int] = []
     for placement in placements:
         if placement.node is not None:
             names_member = placement.node.lower() == member.lower()
@@ -57,17 +57,17 @@ def _may_execute(member: str, placements: Sequence[Placement], *, is_opt_in: boo
             if not is_for_member:
                 continue
         if placement.score is None:
-            possible += [-INFINITY, INFINITY]
+            possible_scores += [-INFINITY, INFINITY]
         elif placement.node is None:
-            possible.append(placement.score)
+            possible_scores.append(placement.score)
         else:
-            certain.append(placement.score)
-    at_worst = _allow([*certain, *(score for score in possible if score < 0)], is_opt_in=is_opt_in)
-    at_best = _allow([*certain, *(score for score in possible if score >= 0)], is_opt_in=is_opt_in)
+            certain_scores.append(placement.score)
+    at_worst = _is_allowed([*certain_scores, *(score for score in possible_scores if score < 0)], is_opt_in=is_opt_in)
+    at_best = _is_allowed([*certain_scores, *(score for score in possible_scores if score >= 0)], is_opt_in=is_opt_in)
     return at_best if at_best == at_worst else None
 
 
-def _allow(scores: Sequence[int], *, is_opt_in: bool) -> bool:
+def _is_allowed(scores: Sequence[int], *, is_opt_in: bool) -> bool:
     if not scores:
         return not is_opt_in
     return -INFINITY not in scores and sum(scores) >= 0
