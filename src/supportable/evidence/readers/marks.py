@@ -1,7 +1,7 @@
 """Marks that readers put on what they report, so that the code in `evidence/concluding/` can tell where each value is from.
 
-A `Hint` whose field is no real field is a label for the entry beside it: `Hint(OF_SERVER, "EX1", source)` says that what has this source
-is about the server EX1.
+A `ConditionalObservation` whose field is no real field is a label for the entry beside it. One with the field `SERVER_LABEL` and the
+value "EX1" says that the records with its source are about the server EX1.
 """
 
 from __future__ import annotations
@@ -12,11 +12,11 @@ from supportable.evidence.readers.reader import Found, Hint
 from supportable.facts.fact import Observation
 
 OF_SERVER = "server"
-"""The findings with this hint's source are about one of several servers, which its value names."""
+"""The records with this hint's source are about one of several servers, which its value names."""
 OF_ONLY_SERVER = "only server"
-"""The findings with this hint's source are about the server that was asked for. That selects its Exchange group, but makes it no node."""
+"""The records with this hint's source are about the server that was asked for. That selects its Exchange group, but makes it no node."""
 OF_AGENT = "agent"
-"""The next finding was reported by the agent with this id."""
+"""The next record was reported by the agent with this id."""
 
 
 def of_server(name: str, observations: Iterable[Observation]) -> Iterator[Observation | Hint]:
@@ -27,8 +27,8 @@ def of_server(name: str, observations: Iterable[Observation]) -> Iterator[Observ
             yield Hint(OF_SERVER, name, observation.source)
 
 
-def of_agent(agent: str, found: Iterable[Found]) -> Iterator[Found]:
+def of_agent(agent: str, records: Iterable[Found]) -> Iterator[Found]:
     """Yield what a Trento agent has reported, each entry after a label with the agent's id."""
-    for entry in found:
+    for entry in records:
         yield Hint(OF_AGENT, agent, entry.source)
         yield entry

@@ -11,7 +11,7 @@ import re
 from supportable.evidence.readers.reader import Evidence
 
 # Life-cycle dates as endoflife.date publishes them: the front matter of a product file, the answer of its API, and that of its older API.
-_DATES = (
+_LIFE_CYCLE_DATES = (
     re.compile(r"\A---\r?\n(?:.*\n){1,120}?releases:\r?\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]*- releaseCycle:"),
     re.compile(r'\A\s*\{\s*"schema_version"\s*:[^{}]{0,200}"result"\s*:\s*\{'),
     re.compile(r'\A\s*\[\s*\{[^{}]{0,400}"eol"\s*:'),
@@ -23,7 +23,7 @@ _CLIENT = re.compile(r"\A\s{0,20}(?:psql \(PostgreSQL\) |SQL\*Plus: Release )")
 # proxmox/pve-ha-manager, PVE/API2/HA/Status.pm. It must stand alone, or the remarks around it would be lost.
 _HA_STATUS = re.compile(r"\Aquorum (?:OK|No quorum).*(?:\n(?:master|fencing|lrm|service) .*)+\s*\Z")
 _YAML_KEY = re.compile(r"(?m)^[\w -]{1,80}:(?:\s|$)")
-_KNOWN = (
+_EXPLANATIONS = (
     (
         _CLIENT,
         "it shows the client version, which can differ from the server's: provide the result of `SELECT version()` (PostgreSQL) or"
@@ -53,7 +53,7 @@ _INFRASTRUCTURE_CODE = (
         r"|^- name: .*\n(?:  .*\n){0,12}?  (?:when|register|become|notify|loop|command|shell|template|package|yum|apt|service):",
     ),
 )
-_INSTEAD = (
+_INFRASTRUCTURE_ADVICE = (
     "which is not read: run `supportable collect` on a node that it built, or write the planned system in a deployment file"
     " (`supportable init`)"
 )
@@ -67,14 +67,14 @@ def not_evidence(evidence: Evidence) -> str | None:
     >>> not_evidence(Evidence("a", "param size string\\n")).partition(",")[0]
     'it is a Bicep file'
     """
-    if any(pattern.search(evidence.head) for pattern in _DATES):
+    if any(pattern.search(evidence.head) for pattern in _LIFE_CYCLE_DATES):
         return "it contains product life-cycle dates, not evidence: import it with `supportable policy import-dates`"
-    for pattern, explanation in _KNOWN:
+    for pattern, explanation in _EXPLANATIONS:
         if pattern.search(evidence.head):
             return explanation
     for name, form in _INFRASTRUCTURE_CODE:
         if re.search(form, evidence.head):
-            return f"it is {name}, {_INSTEAD}"
+            return f"it is {name}, {_INFRASTRUCTURE_ADVICE}"
     if evidence.name.lower().endswith((".yaml", ".yml")) and _YAML_KEY.search(evidence.head):
         return "it is YAML, but not a deployment file, which begins with `deployment: NAME`"
     return None

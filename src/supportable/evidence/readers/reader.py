@@ -1,7 +1,7 @@
-"""The interface of the readers, each of which turns one format of file into findings, and the records that they yield.
+"""The interface of the readers, each of which parses one format of file, and the records that they yield.
 
-The usual finding is an `Observation`: the value of a field with its source, such as `nodes.os.release` = `rhel-9` from a line of
-`/etc/os-release`. The other records in `Found` mean something only together with other files, and are resolved after all are read.
+The usual record is an `Observation`: the value of a field with its source, such as `nodes.os.release` = `rhel-9` from a line of
+`/etc/os-release`. The other records in `ReaderOutput` mean something only together with other files, and are resolved after all are read.
 A reader reports what the evidence contains, never what that means for support. It knows nothing about policies.
 
 In order, this file has: those records; `Evidence` and `Reader`; and `Format`, which describes a reader in the table of `formats.py`.
@@ -46,7 +46,7 @@ class Hint(NamedTuple):
     for example, needs `cluster.sbd` to be true. An `INSTALLED` hint yields to an observation or a stronger hint for its field.
 
     A hint for `workload.product` means that one of its `applications` is present or, if there are none, that a complete resource list
-    shows no application. The first six fields are those of `Observation`, so `Hint(*observation[:6])` converts one.
+    shows no application. The first six fields are those of `Observation`, so `ConditionalObservation(*observation[:6])` converts one.
     """
 
     field: str
@@ -168,7 +168,7 @@ class GroupName(NamedTuple):
 
 
 class InGroup(NamedTuple):
-    """A finding about one of several Exchange groups (DAGs). It counts once `evidence/concluding/exchange_groups.py` has chosen that group.
+    """A record about one of several Exchange groups (DAGs). It counts once `evidence/concluding/exchange_groups.py` has chosen that group.
 
     `name` is empty, and `members` incomplete, if the output does not show more. `source` takes the place of the entry's own.
     """
@@ -233,8 +233,8 @@ class Unopened(NamedTuple):
 class Reader(NamedTuple):
     """A reader for one format.
 
-    `recognises` must be cheap. `read` yields its findings, and raises `UnreadableEvidence` with a line number if the file is damaged.
-    Findings yielded before the exception are kept.
+    `recognises` must be cheap. `read` yields its records, and raises `UnreadableEvidence` with a line number if the file is damaged.
+    Records yielded before the exception are kept.
     """
 
     name: str

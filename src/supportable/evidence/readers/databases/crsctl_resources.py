@@ -39,7 +39,7 @@ _APPLICATION = "oracle-database"
 _AGAIN = "run `crsctl status resource -t` again and save its output"
 
 
-class _Row(NamedTuple):
+class _InstanceRow(NamedTuple):
     """One instance of a resource. `server` is empty if it runs nowhere."""
 
     resource: str
@@ -55,7 +55,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     yield from _database_facts([row for row in rows if _DATABASE.fullmatch(row.resource)])
 
 
-def _cluster_facts(rows: list[_Row]) -> Iterator[Found]:
+def _cluster_facts(rows: list[_InstanceRow]) -> Iterator[Found]:
     """Yield Clusterware and its nodes, if the rows name several servers or a resource that only a cluster has."""
     first_mentions = {row.server: row.source for row in reversed(rows) if row.server}
     if len(first_mentions) > 1:
@@ -68,20 +68,20 @@ def _cluster_facts(rows: list[_Row]) -> Iterator[Found]:
             yield from nodes_named([server], first_mentions[server], whole=False)
 
 
-def _database_facts(rows: list[_Row]) -> Iterator[Found]:
+def _database_facts(rows: list[_InstanceRow]) -> Iterator[Found]:
     """Yield Oracle Database for each database, and RAC for one whose rows have different instance numbers."""
-    first_rows: dict[str, _Row] = {}
+    first_rows: dict[str, _InstanceRow] = {}
     for row in rows:
-        first = first_rows.setdefault(row.resource, row)
-        if row is first:
+        first_row = first_rows.setdefault(row.resource, row)
+        if row is first_row:
             yield Hint(PRODUCT, _APPLICATION, row.source, applications=(_APPLICATION,))
         # A database that fails over, or RAC One Node, has one instance. Tables from before and after a move repeat its number.
-        elif row.instance and first.instance and row.instance != first.instance:
+        elif row.instance and first_row.instance and row.instance != first_row.instance:
             yield Observation("cluster.service", "oracle-clusterware", row.source)
             yield Hint("workload.topology", "real-application-clusters", row.source, applications=(_APPLICATION,))
 
 
-def _parse_rows(evidence: Evidence) -> Iterator[_Row]:
+def _parse_rows(evidence: Evidence) -> Iterator[_InstanceRow]:
     """Yield each row of states, with the name of the resource that stands on a line above it."""
     resource = ""
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
@@ -89,7 +89,7 @@ def _parse_rows(evidence: Evidence) -> Iterator[_Row]:
         if row := _ROW.fullmatch(text):
             server_cell = _SERVER.match(row["rest"])
             server = server_cell[1] if server_cell else ""
-            yield _Row(resource, row["instance"] or "", server, Source(evidence.name, number, resource or None))
+            yield _InstanceRow(resource, row["instance"] or "", server, Source(evidence.name, number, resource or None))
         elif text.startswith("..."):
             # The rows below an omission may be those of another resource.
             resource = ""

@@ -1,6 +1,6 @@
 """Combines what one text says about database servers into facts about the application and about each machine.
 
-A reader makes a `Server` of each version line or result row, and passes them all to `server_facts`. The same version line twice
+A reader makes a `DatabaseServer` of each version line or result row, and passes them all to `server_facts`. The same version line twice
 is one server. Two different versions without host names are two machines, which get the placeholder names "server 1" and "server 2".
 
 If servers differ, `evidence/concluding/node_versions.py` gives each its own version. The mapping from version numbers to releases and
@@ -47,11 +47,11 @@ def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> It
 
     `nodes_listed` means that the text names the cluster's nodes elsewhere, so that unnamed servers must not add further nodes.
     """
-    distinct = _merge_duplicates(servers)
-    yield from _application_facts(distinct)
-    for number, server in enumerate(distinct, 1):
+    distinct_servers = _merge_duplicates(servers)
+    yield from _application_facts(distinct_servers)
+    for number, server in enumerate(distinct_servers, 1):
         machine = server.machine
-        if not machine and len(distinct) > 1:
+        if not machine and len(distinct_servers) > 1:
             if nodes_listed:
                 continue
             machine = placeholder_name(f"server {number}")
@@ -78,22 +78,22 @@ def _application_facts(servers: Sequence[Server]) -> Iterator[Observation]:
 
 def _merge_duplicates(servers: Sequence[Server]) -> list[Server]:
     """Merge entries that can describe the same server, because a text often repeats the version or has the edition in another result."""
-    distinct: list[Server] = []
+    distinct_servers: list[Server] = []
     # Named servers come first, so that an unnamed entry can join one. An entry that fits several servers is dropped.
     for server in sorted(servers[:_SERVERS_MAX], key=lambda server: not server.machine):
-        same = [other for other in distinct if _can_be_one(server, other)]
-        if not same:
-            distinct.append(Server(dict(server.facts), server.machine))
-        elif len(same) == 1:
-            same[0].facts.update(server.facts | same[0].facts)
+        matching_servers = [other for other in distinct_servers if _can_be_one(server, other)]
+        if not matching_servers:
+            distinct_servers.append(Server(dict(server.facts), server.machine))
+        elif len(matching_servers) == 1:
+            matching_servers[0].facts.update(server.facts | matching_servers[0].facts)
     if len(servers) > _SERVERS_MAX:
         # An empty server stands for those not read, so that no fact is assumed to apply to all.
-        distinct.append(Server({}))
-    return distinct
+        distinct_servers.append(Server({}))
+    return distinct_servers
 
 
 def _can_be_one(server: Server, other: Server) -> bool:
     """Whether `server` is unnamed or has the name of `other`, and the two agree on every field that both have."""
     if server.machine and server.machine.casefold() != other.machine.casefold():
         return False
-    return all(other.facts[field].value == reported.value for field, reported in server.facts.items() if field in other.facts)
+    return all(other.facts[field].value == observation.value for field, observation in server.facts.items() if field in other.facts)

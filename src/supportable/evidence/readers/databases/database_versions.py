@@ -52,11 +52,11 @@ _EDITIONS = {"Enterprise Edition": "enterprise", "EE": "enterprise", "Standard E
 _Facts = Callable[[re.Match[str], Source], Iterator[Observation]]
 
 
-def _facts_for(product: str) -> _Facts:
-    return lambda found, source: product_facts(product, found["version"], source)
+def _make_version_reader(product: str) -> _Facts:
+    return lambda match, source: product_facts(product, match["version"], source)
 
 
-def _percona(_: re.Match[str], source: Source) -> Iterator[Observation]:
+def _observe_percona(_: re.Match[str], source: Source) -> Iterator[Observation]:
     yield Observation(field="workload.product", value="other", source=source, written="Percona")
 
 
@@ -72,35 +72,35 @@ def oracle_version(version: str, source: Source) -> Iterator[Observation]:
         yield Observation(field="workload.cumulative_update", value=update, source=source, written=version)
 
 
-def _oracle_banner(found: re.Match[str], source: Source) -> Iterator[Observation]:
-    yield from oracle_version(found["version"] or found["base"], source)
+def _read_oracle_banner(match: re.Match[str], source: Source) -> Iterator[Observation]:
+    yield from oracle_version(match["version"] or match["base"], source)
     for name, edition in _EDITIONS.items():
-        if found["edition"].startswith(name):
-            yield Observation(field="workload.edition", value=edition, source=source, written=found["edition"])
-    if _RAC.search(found.string, found.end(), found.end() + 200):
+        if match["edition"].startswith(name):
+            yield Observation(field="workload.edition", value=edition, source=source, written=match["edition"])
+    if _RAC.search(match.string, match.end(), match.end() + 200):
         yield Observation("workload.topology", "real-application-clusters", source)
 
 
-def _oracle_patch(found: re.Match[str], source: Source) -> Iterator[Observation]:
+def _read_oracle_patch(match: re.Match[str], source: Source) -> Iterator[Observation]:
     # The home of Grid Infrastructure has the database's update too, and may be newer than any database.
-    if _GRID_HOME.search(found.string, max(0, found.start() - 2000), found.end() + 2000):
+    if _GRID_HOME.search(match.string, max(0, match.start() - 2000), match.end() + 2000):
         return iter([Observation("cluster.service", "oracle-clusterware", source)])
-    return oracle_version(found["version"], source)
+    return oracle_version(match["version"], source)
 
 
 # Each entry: a required substring, the pattern, the source label, and the function that yields the facts.
 _VERSION_LINES: tuple[tuple[str, str, str, _Facts], ...] = (
-    ("-MariaDB", rf"(?:{_CELL_START}|d {{1,2}}Ver )(?<!Version: '){_MARIADB}", "server version", _facts_for("mariadb")),
-    ("MySQL ", rf"{_MYSQL_BANNER}MySQL (?:Community|Enterprise) Server", "server version", _facts_for("mysql")),
-    ("MySQL ", _MYSQL_VARIABLES, "SHOW VARIABLES", _facts_for("mysql")),
-    ("Percona ", rf"(?:{_MYSQL_BANNER}|version_comment[ |\t]{{1,200}})Percona (?:Server|XtraDB)", "server version", _percona),
-    ("PostgreSQL ", _POSTGRESQL, "version()", _facts_for("postgresql")),
-    ("(PostgreSQL)", _SERVER_PROGRAM, SourceKind.PROGRAM_ON_PATH.value, _facts_for("postgresql")),
-    ("psql (", rf"^psql \([^\n]{{1,80}}?, server {_POSTGRESQL_NUMBER}", "psql banner", _facts_for("postgresql")),
-    ("psql (", rf'^psql \({_PACKAGED}\)\n(?:SSL [^\n]{{1,200}}\n)?Type "help"', "psql banner", _facts_for("postgresql")),
-    ("Database ", _ORACLE, "v$version", _oracle_banner),
-    (";Database ", _ORACLE_PATCH, "opatch lspatches", _oracle_patch),
-    ("HDB version info", _HANA, "HDB version", _facts_for("sap-hana")),
+    ("-MariaDB", rf"(?:{_CELL_START}|d {{1,2}}Ver )(?<!Version: '){_MARIADB}", "server version", _make_version_reader("mariadb")),
+    ("MySQL ", rf"{_MYSQL_BANNER}MySQL (?:Community|Enterprise) Server", "server version", _make_version_reader("mysql")),
+    ("MySQL ", _MYSQL_VARIABLES, "SHOW VARIABLES", _make_version_reader("mysql")),
+    ("Percona ", rf"(?:{_MYSQL_BANNER}|version_comment[ |\t]{{1,200}})Percona (?:Server|XtraDB)", "server version", _observe_percona),
+    ("PostgreSQL ", _POSTGRESQL, "version()", _make_version_reader("postgresql")),
+    ("(PostgreSQL)", _SERVER_PROGRAM, SourceKind.PROGRAM_ON_PATH.value, _make_version_reader("postgresql")),
+    ("psql (", rf"^psql \([^\n]{{1,80}}?, server {_POSTGRESQL_NUMBER}", "psql banner", _make_version_reader("postgresql")),
+    ("psql (", rf'^psql \({_PACKAGED}\)\n(?:SSL [^\n]{{1,200}}\n)?Type "help"', "psql banner", _make_version_reader("postgresql")),
+    ("Database ", _ORACLE, "v$version", _read_oracle_banner),
+    (";Database ", _ORACLE_PATCH, "opatch lspatches", _read_oracle_patch),
+    ("HDB version info", _HANA, "HDB version", _make_version_reader("sap-hana")),
 )  # fmt: skip
 
 

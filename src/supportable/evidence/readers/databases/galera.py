@@ -72,8 +72,8 @@ def _is_off(row: Row) -> bool:
     return any(title in row and row[title].text.lower() in values for title, values in _OFF_VALUES.items())
 
 
-def _cluster_facts(row: Row, cited: Cell, file: str) -> Iterator[Observation]:
-    yield Observation("workload.topology", "galera-cluster", Source(file, cited.line, "wsrep"))
+def _cluster_facts(row: Row, cited_cell: Cell, file: str) -> Iterator[Observation]:
+    yield Observation("workload.topology", "galera-cluster", Source(file, cited_cell.line, "wsrep"))
     if "wsrepclustername" in row and (name := plain_words(row["wsrepclustername"].text)):
         yield Observation("cluster.name", name, Source(file, row["wsrepclustername"].line, "wsrep_cluster_name"))
 
@@ -122,10 +122,10 @@ def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation |
     has_live_addresses = any("wsrepincomingaddresses" in row for row in servers)
     for row in servers:
         cells = [row[title] for title in _CLUSTER_VARIABLES if title in row]
-        cited = next((cell for cell in cells if cell.text.lower() != "disconnected"), None)
-        if cited is None or _is_off(row):
+        cited_cell = next((cell for cell in cells if cell.text.lower() != "disconnected"), None)
+        if cited_cell is None or _is_off(row):
             continue
-        yield from _cluster_facts(row, cited, file)
+        yield from _cluster_facts(row, cited_cell, file)
         if "wsrepincomingaddresses" in row:
             yield from _live_nodes(row, file, has_member_table=bool(member_tables))
         elif "wsrepclusteraddress" in row and not (has_live_addresses or member_tables):
@@ -201,10 +201,10 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if address is not None and address.text.startswith("gcomm://"):
         yield from _cluster_facts(row, address, evidence.name)
         yield from _configured_nodes(row, evidence.name)
-    for_signs = _select_for_signs(options)
-    if for_signs or address:
+    sign_options = _select_for_signs(options)
+    if sign_options or address:
         is_main = evidence.name.rpartition("/")[2] == "my.cnf" or any(map(_includes_folder, lines))
-        yield OptionFile(for_signs, Source(evidence.name, 1), has_galera=address is not None, is_main=is_main)
+        yield OptionFile(sign_options, Source(evidence.name, 1), has_galera=address is not None, is_main=is_main)
 
 
 READER = Reader(name="galera-cnf", reads="Galera's settings in `my.cnf` or `galera.cnf`", recognises=recognises, read=read)

@@ -48,7 +48,7 @@ def recognises(evidence: Evidence) -> bool:
     if _JSON.match(head):
         return True
     lines = (line.strip() for line in head.split("\n"))
-    return any(_VERSION.fullmatch(line) or _COLUMNS.issubset(_cells(line)) for line in lines)
+    return any(_VERSION.fullmatch(line) or _COLUMNS.issubset(_split_cells(line)) for line in lines)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -60,7 +60,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         return
     yield from _versions_and_titles(lines, file)
     checker = LineChecker(file, _AGAIN)
-    headers = [index for index, line in enumerate(lines) if _COLUMNS.issubset(_cells(line))]
+    headers = [index for index, line in enumerate(lines) if _COLUMNS.issubset(_split_cells(line))]
     for start, end in zip(headers, [*headers[1:], None], strict=False):
         yield from _table_facts(lines[start:end], Source(file, start + 1, "patronictl list"), checker)
     checker.settle()
@@ -97,7 +97,7 @@ def patroni(source: Source) -> Iterator[Observation]:
     yield Observation("workload.product", "postgresql", source)
 
 
-def _cells(line: str) -> list[str]:
+def _split_cells(line: str) -> list[str]:
     is_boxed = line.startswith("|") and line.endswith("|")
     cells = line[1:-1].split("|") if is_boxed else line.split("\t")
     return [cell.strip() for cell in cells]
@@ -105,13 +105,13 @@ def _cells(line: str) -> list[str]:
 
 def _table_facts(lines: list[str], source: Source, checker: LineChecker) -> Iterator[Found]:
     """Read the table whose header is the first line, and tell `checker` of a line inside it that is no row."""
-    columns = _cells(lines[0])
+    columns = _split_cells(lines[0])
     # A row of TSV may lack its last cells.
     fewest_cells = len(columns) if lines[0].startswith("|") else len(_COLUMNS) + 1
     members: list[_Member] = []
     is_closed = False
     for number, line in enumerate(lines[1:], (source.line or 0) + 1):
-        cells = _cells(line)
+        cells = _split_cells(line)
         if _BORDER.fullmatch(line):
             # More rows may follow: if members have tags, which span several lines, a border separates all members.
             is_closed = bool(members)

@@ -29,7 +29,7 @@ from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.windows.windows_software import library, software_in
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
-_SERVICE = re.compile(
+_VERSION_FINDING = re.compile(
     r"Version: (?P<productversion>[0-9]{1,2}(?:\.[0-9]{1,5}){3})\. Patch Level: (?P<productlevel>\w{1,10})\."
     r"(?: Cumulative Update: (?P<productupdatelevel>CU[0-9]{1,2})\.)? Edition: (?P<edition>[^.]{1,80})\."
     r" (?:Availability Groups|AlwaysOn) Enabled"
@@ -45,15 +45,15 @@ _CLUSTER = re.compile(
 )
 _TOPOLOGIES = {"Availability": "availability-group", "Failover": "failover-cluster-instance"}
 _MODULE = re.compile(r"\b([A-Za-z]:\\[^\"|:]{1,260}) - suspected dangerous third party module")
-_SEARCHED = 4_000_000
+_SEARCHED_CHARS_MAX = 4_000_000
 """The number of characters that are searched for the server's findings, which come last."""
 _AGAIN = "run `sp_Blitz @CheckServerInfo = 1` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
     """Match text with one of the findings that are read."""
-    text = " ".join(evidence.text[:_SEARCHED].split())
-    return any(form.search(text) for form in (_SERVICE, _CLUSTER, _MODULE))
+    text = " ".join(evidence.text[:_SEARCHED_CHARS_MAX].split())
+    return any(form.search(text) for form in (_VERSION_FINDING, _CLUSTER, _MODULE))
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
@@ -66,7 +66,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     def findings(form: re.Pattern[str]) -> list[tuple[re.Match[str], Source]]:
         return [(match, Source(evidence.name, bisect(line_ends, match.start()) + 1, "sp_Blitz")) for match in form.finditer(text)]
 
-    rows = [_property_row(match, source) for match, source in findings(_SERVICE)]
+    rows = [_property_row(match, source) for match, source in findings(_VERSION_FINDING)]
     refuse_managed_service([Result([], rows)], evidence.name)
     servers = [list(property_facts(row, evidence.name, "sp_Blitz")) for row in rows]
     clusters = findings(_CLUSTER) if len(servers) < 2 else []
@@ -88,18 +88,18 @@ def read(evidence: Evidence) -> Iterator[Found]:
     yield from software_in(library(match[1], "", source) for match, source in modules)
 
 
-def _property_row(found: re.Match[str], source: Source) -> Row:
-    """Return the finding as if `SERVERPROPERTY` had been queried: the groups of `_SERVICE` are named after its columns."""
+def _property_row(match: re.Match[str], source: Source) -> Row:
+    """Return the finding as if `SERVERPROPERTY` had been queried: the groups of `_VERSION_FINDING` are named after its columns."""
     line = source.line or 1
-    return {title: Cell(text, line) for title, text in found.groupdict().items() if text}
+    return {title: Cell(text, line) for title, text in match.groupdict().items() if text}
 
 
-def _cluster_facts(found: re.Match[str], source: Source) -> Iterator[Found]:
+def _cluster_facts(match: re.Match[str], source: Source) -> Iterator[Found]:
     """Yield the topology and some of the nodes. A mixture of instances and groups lists network names too, and gives neither."""
     yield Observation("workload.product", "sql-server", source)
-    if found["solution"] in _TOPOLOGIES:
-        yield Observation("workload.topology", _TOPOLOGIES[found["solution"]], source)
-        instances = [node.partition("=")[2].strip() for node in found["nodes"].split(",")]
+    if match["solution"] in _TOPOLOGIES:
+        yield Observation("workload.topology", _TOPOLOGIES[match["solution"]], source)
+        instances = [node.partition("=")[2].strip() for node in match["nodes"].split(",")]
         yield from nodes_named(map(machine_of, instances), source, whole=False)
 
 

@@ -3,7 +3,7 @@ r"""Finds the files that SQL Server has loaded in a result of `sys.dm_os_loaded_
     name                        | company
     C:\Program Files\Acme\a.dll | Acme Inc.
 
-Each row becomes an `Entry` with its path and company. `windows_software` decides which product it belongs to.
+Each row becomes a `SoftwareEntry` with its path and company. `windows_software` decides which product it belongs to.
 """
 
 from __future__ import annotations

@@ -39,13 +39,13 @@ def _registry_facts(instances: Sequence[PowerShellObject]) -> Iterator[Observati
     """Yield the facts of the clustered instances or, if there are none, of all instances but Express."""
     clustered = [instance for instance in instances if any(_cluster_setup(instance))]
     common_topology = list(_topology_hints(clustered))
-    relevant = clustered
+    relevant_instances = clustered
     if not clustered:
-        relevant = [instance for instance in instances if not instance.word("Edition").startswith("Express")]
-    if instances and not relevant:
+        relevant_instances = [instance for instance in instances if not instance.word("Edition").startswith("Express")]
+    if instances and not relevant_instances:
         # Only Express is installed, so SQL Server's services must not make it the cluster's application either.
         yield no_application(Source(instances[0].file, instances[0].line))
-    for instance in relevant:
+    for instance in relevant_instances:
         name = (plain_words(instance.word("InstanceName")) or "").upper()
         if not clustered:
             name = UNCLUSTERED + name

@@ -35,7 +35,7 @@ GROUP_FLAGS = {
     "isdistributed": "workload.distributed_availability_group",
 }
 # Columns that can be identified by their values if their titles are missing or aliased.
-_BY_VALUE = {
+_SELF_EVIDENT_COLUMNS = {
     "productversion": r"(?:9|1[0-9])\.[05]0?\.[0-9]{4}\.[0-9]{1,3}",
     "productlevel": "RTM|SP[1-4]",
     "productupdatelevel": "CU[0-9]{1,2}",
@@ -44,7 +44,7 @@ _BY_VALUE = {
     "membertypedesc": "CLUSTER_NODE|(?:DISK|FILE_SHARE|CLOUD)_WITNESS",
 }
 COLUMNS = {
-    **_BY_VALUE,
+    **_SELF_EVIDENT_COLUMNS,
     **dict.fromkeys((*_MACHINE_COLUMNS, "replicaservername", "primaryreplica"), _INSTANCE),
     **dict.fromkeys((*GROUP_COLUMNS, "membername"), _NAME),
     **dict.fromkeys((*GROUP_FLAGS, "isclustered", "ishadrenabled"), _FLAG),
@@ -76,7 +76,7 @@ def identify_cells_by_value(lines: Sequence[str], columns: Columns, results: Seq
     incomplete result. Return a list with that result, or an empty list.
     """
     rows_by_line = _rows_by_line(results)
-    untitled = Result([], whole=False)
+    untitled_result = Result([], whole=False)
     names_before_mode: dict[int, str] = {}
     for number, line in filled_lines(lines):
         if not _DISTINCTIVE_VALUE.search(line):
@@ -85,7 +85,7 @@ def identify_cells_by_value(lines: Sequence[str], columns: Columns, results: Seq
         texts = split(line, separator) if separator else columns.words(line)
         cells: Row = {}
         for text in texts:
-            for title, pattern in _BY_VALUE.items():
+            for title, pattern in _SELF_EVIDENT_COLUMNS.items():
                 if re.fullmatch(pattern, text):
                     cells[title] = Cell(text, number)
         if "availabilitymodedesc" in cells:
@@ -99,9 +99,9 @@ def identify_cells_by_value(lines: Sequence[str], columns: Columns, results: Seq
         elif cells and looks_like_row:
             if "membertypedesc" in cells and texts[0] != cells["membertypedesc"].text:
                 cells["membername"] = Cell(texts[0], number)
-            untitled.rows.append(cells)
-    _add_replica_names(untitled.rows, names_before_mode)
-    return [untitled] if untitled.rows else []
+            untitled_result.rows.append(cells)
+    _add_replica_names(untitled_result.rows, names_before_mode)
+    return [untitled_result] if untitled_result.rows else []
 
 
 def _rows_by_line(results: Sequence[Result]) -> dict[int, Row]:

@@ -30,7 +30,7 @@ _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,30}): {1,40}(\S.{0,199})")
 _ENGINE = re.compile(
     r"SQL Server 20[0-9]{2} .{1,120} Database Engine Services .{1,160}? (?P<version>[0-9.]{8,20}) {1,20}(?P<clustered>Yes|No)\b"
 )
-_SYSTEM = re.compile(r"OS version: (?:Microsoft )?(Windows Server [^(:]{1,60}) \([0-9.]{5,12}\)")
+_OS_VERSION = re.compile(r"OS version: (?:Microsoft )?(Windows Server [^(:]{1,60}) \([0-9.]{5,12}\)")
 _PACKAGE = re.compile(r"SQL Server (20[0-9]{2})( R2)?")
 _TABLE, _AFTER_TABLE = "Product features discovered:", "Package properties:"
 _ROW_START = re.compile(r"\s{0,20}SQL Server 20[0-9]{2} ")
@@ -56,17 +56,19 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     for number, line in lines:
         if pair := _PAIR.fullmatch(line.strip()):
             values.setdefault(pair[1], SourcedText(pair[2], Source(evidence.name, number, _PLACE)))
-    words = {label: value.text for label, value in values.items()}
-    machine, action = machine_name(words.get("Machine name")), words.get("Requested action")
-    if "OS version" in values and (system := _SYSTEM.match(_unwrap_os_version(lines))):
-        yield from (fact._replace(item=machine) for fact in windows_named(system[1], values["OS version"].source, machine))
-    if words.get("OS clustered") == "Yes":
+    texts = {label: value.text for label, value in values.items()}
+    machine, action = machine_name(texts.get("Machine name")), texts.get("Requested action")
+    if "OS version" in values and (os_match := _OS_VERSION.match(_unwrap_os_version(lines))):
+        yield from (fact._replace(item=machine) for fact in windows_named(os_match[1], values["OS version"].source, machine))
+    if texts.get("OS clustered") == "Yes":
         yield Observation("cluster.service", "mscs", values["OS clustered"].source)
     if action in _ACTIONS_THAT_KEEP:
         exact = action == _DISCOVERY
-        instances = (_instance_facts(engine, Source(evidence.name, number, _PLACE), exact=exact) for engine, number in _engines(lines))
+        instances = (
+            _instance_facts(engine, Source(evidence.name, number, _PLACE), exact=exact) for engine, number in _find_engine_rows(lines)
+        )
         yield from server_facts([server_of(facts, machine) for facts in instances])
-    elif action in ("Install", "Upgrade", *_ACTIONS_THAT_CLUSTER) and words.get("Final result", "").startswith("Passed"):
+    elif action in ("Install", "Upgrade", *_ACTIONS_THAT_CLUSTER) and texts.get("Final result", "").startswith("Passed"):
         yield from server_facts([server_of(_package_facts(values), machine)])
 
 
@@ -77,7 +79,7 @@ def _unwrap_os_version(lines: Sequence[Line]) -> str:
     return " ".join(two_lines.split())
 
 
-def _engines(lines: Sequence[Line]) -> list[tuple[re.Match[str], int]]:
+def _find_engine_rows(lines: Sequence[Line]) -> list[tuple[re.Match[str], int]]:
     """Return the clustered instances in the table of features, because others may only serve a backup tool.
 
     If there are none, return all instances, provided that the table has its end and every row was understood.

@@ -36,7 +36,7 @@ _EDITION = re.compile(rf"(?:\b|\\[nt]){EDITION}\b")
 # The name of Windows ends at its version ("10.0"). In a line that was cut short, it must end with an edition or a year
 # from 2016 on, because "Windows Server 2012" may have lost its `R2`.
 _AFTER_WINDOWS = r"(?: [0-9]{1,2}\.[0-9]|(?:(?<=Standard)|(?<=Datacenter)|(?<=201[69])|(?<=202[0-9]))\s{0,80}$)"
-_SYSTEM = re.compile(
+_OS_NAME = re.compile(
     r" on (?:Linux \((?P<linux>(?:[^()]|\([^()]{1,40}\)){1,80})\)|(?P<windows>Windows Server .{1,60}?)" + _AFTER_WINDOWS + ")"
 )
 _ANY_WINDOWS = re.compile(r"\(64-bit\) on (Windows [^<]{1,60}) <X64> \(Build ([0-9]{4,5})\b")
@@ -56,7 +56,7 @@ _SERVER_NAME = re.compile(r"Server name is '([^'\n]{1,255})'")
 _CLUSTER_NODE = re.compile(r"Local Windows Server Failover Clustering node (?:started|is online)")
 _REPLICA = re.compile(r"The state of the local availability replica in availability group '")
 _UPDATES = {"SP": "workload.service_pack", "CU": "workload.cumulative_update"}
-_LOG_START = 200_000
+_LOG_CHARS_MAX = 200_000
 """The number of characters after a version that are searched for facts about the machine."""
 _AGAIN = "run `SELECT @@VERSION` again and save its output"
 
@@ -99,7 +99,7 @@ def servers_in(lines: Sequence[str], file: str, machines: Mapping[int, str]) -> 
         if match.re is not _VERSION:
             # A match of `_LAST_LINE` starts at " Edition", so go back in its line to include the edition's name.
             start = max(start - 30, text.rfind("\n", 0, start) + 1)
-        section = text[start : min(next_start, start + _LOG_START)]
+        section = text[start : min(next_start, start + _LOG_CHARS_MAX)]
         facts = _section_facts(match, section, Source(file, line, "@@VERSION"))
         name = _NODE_NAME.search(section) or _SERVER_NAME.search(section) or _NAME_BEFORE.match(lines[line - 1])
         instance = name[1] if name else ""
@@ -117,7 +117,7 @@ def _section_facts(match: re.Match[str], section: str, source: Source) -> list[O
         # The edition and operating system are on the same line or the next three, depending on the client.
         line_count = 4 + match[0].count("\n")
     for number, line in enumerate(section.split("\n", line_count)[:line_count], source.line or 1):
-        facts += _edition_and_system(line, source._replace(line=number), version)
+        facts += _edition_and_os(line, source._replace(line=number), version)
     facts += _error_log_facts(section, source)
     return facts
 
@@ -144,13 +144,13 @@ def edition_of(text: str, source: Source) -> Iterator[Observation]:
         yield Observation("workload.edition", "developer" if "Developer" in edition[1] else edition[1].lower().replace(" ", "-"), source)
 
 
-def _version_facts(found: re.Match[str], source: Source) -> Iterator[Observation]:
-    release = f"sql-server-{found['year']}{'-r2' if found['r2'] else ''}"
+def _version_facts(match: re.Match[str], source: Source) -> Iterator[Observation]:
+    release = f"sql-server-{match['year']}{'-r2' if match['r2'] else ''}"
     if release in FIELDS["workload.release"].values:
         yield Observation("workload.release", release, source)
-    yield Observation("workload.version", found["version"], source)
-    if found["updates"]:
-        yield from update_facts(found["updates"], source, "SP", "CU")
+    yield Observation("workload.version", match["version"], source)
+    if match["updates"]:
+        yield from update_facts(match["updates"], source, "SP", "CU")
 
 
 def _knows_later_windows(version: str) -> bool:
@@ -160,15 +160,15 @@ def _knows_later_windows(version: str) -> bool:
     return any(numbers[:2] == first[:2] and numbers >= first for first in _KNOW_LATER_WINDOWS)
 
 
-def _edition_and_system(line: str, source: Source, version: str) -> Iterator[Observation]:
+def _edition_and_os(line: str, source: Source, version: str) -> Iterator[Observation]:
     yield from edition_of(line, source)
-    system = _SYSTEM.search(line)
-    if system is None:
+    os_match = _OS_NAME.search(line)
+    if os_match is None:
         yield from _release_from_build(line, source, version)
-    elif system["linux"]:
-        yield from release_in_words(system["linux"], source, THIS_MACHINE, with_pack=True)
+    elif os_match["linux"]:
+        yield from release_in_words(os_match["linux"], source, THIS_MACHINE, with_pack=True)
     else:
-        yield from windows_named(system["windows"], source, THIS_MACHINE)
+        yield from windows_named(os_match["windows"], source, THIS_MACHINE)
 
 
 def _release_from_build(line: str, source: Source, version: str) -> Iterator[Observation]:
@@ -188,8 +188,8 @@ def _release_from_build(line: str, source: Source, version: str) -> Iterator[Obs
 def _error_log_facts(text: str, start: Source) -> Iterator[Observation]:
     """Yield the facts from the error log lines after the version."""
 
-    def source(found: re.Match[str]) -> Source:
-        return Source(start.file, (start.line or 1) + text.count("\n", 0, found.start()), "error log")
+    def source(match: re.Match[str]) -> Source:
+        return Source(start.file, (start.line or 1) + text.count("\n", 0, match.start()), "error log")
 
     # What these lines mean on Linux is not known.
     if " on Linux " in text[:1000]:

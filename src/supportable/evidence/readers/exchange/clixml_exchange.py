@@ -85,7 +85,7 @@ def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observati
 def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | Listed | InGroup]:
     """Yield the facts of `Get-DatabaseAvailabilityGroup`.
 
-    With several groups, each fact is wrapped in an `InGroup`, and a later step picks the user's group by other evidence.
+    With several groups, each fact is wrapped in an `ExchangeGroupRecord`, and a later step picks the user's group by other evidence.
     """
     if len(groups) == 1:
         yield from _group_facts(groups[0])

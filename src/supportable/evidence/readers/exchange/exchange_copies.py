@@ -40,16 +40,16 @@ class _Copy(NamedTuple):
 
 def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observation | InGroup]:
     """Yield the facts from the copies of one output."""
-    parsed = [_parse_copy(ps_object) for ps_object in ps_objects]
+    parsed_copies = [_parse_copy(ps_object) for ps_object in ps_objects]
     # If a copy is listed twice, its last state counts.
-    copies = list({(copy.database, copy.server.casefold()): copy for copy in parsed if copy is not None}.values())
+    copies = list({(copy.database, copy.server.casefold()): copy for copy in parsed_copies if copy is not None}.values())
     if not copies:
         return
-    first = copies[0].seen
-    yield observed("workload.product", "exchange-server", first, _COMMAND)
+    first_copy = copies[0].seen
+    yield observed("workload.product", "exchange-server", first_copy, _COMMAND)
     has_several_databases = len({copy.database for copy in copies}) > 1
-    asked_for_all = first.file.rpartition("/")[2].startswith(_ALL_DATABASES)
-    has_all_databases = None not in parsed and (has_several_databases or asked_for_all)
+    asked_for_all = first_copy.file.rpartition("/")[2].startswith(_ALL_DATABASES)
+    has_all_databases = None not in parsed_copies and (has_several_databases or asked_for_all)
     groups = _split_groups(copies)
     if len(groups) == 1:
         yield from _observe_group(copies, has_all_databases=has_all_databases)
@@ -62,27 +62,30 @@ def database_copies(ps_objects: Sequence[PowerShellObject]) -> Iterator[Observat
 
 
 def _observe_group(copies: Sequence[_Copy], *, has_all_databases: bool) -> Iterator[Observation]:
-    first = copies[0].seen
+    first_copy = copies[0].seen
     counts = Counter(copy.database for copy in copies)
     # Single, active copies also exist on a server that is in no group.
     if max(counts.values()) == 1 and not any(copy.status in _PASSIVE for copy in copies):
         return
-    yield observed("workload.topology", "database-availability-group", first, _COMMAND)
+    yield observed("workload.topology", "database-availability-group", first_copy, _COMMAND)
     servers: dict[str, list[_Copy]] = {}
     for copy in copies:
         servers.setdefault(copy.server.casefold(), []).append(copy)
-    yield from (observed("nodes", on_server[0].server, on_server[0].seen, _COMMAND, on_server[0].server) for on_server in servers.values())
+    yield from (
+        observed("nodes", server_copies[0].server, server_copies[0].seen, _COMMAND, server_copies[0].server)
+        for server_copies in servers.values()
+    )
     if not has_all_databases:
         return
     # A database without its active copy shows that some servers were left out.
     with_active_copy = {copy.database for copy in copies if copy.status in _ACTIVE}
     if len(servers) > 1 and with_active_copy == counts.keys():
-        yield observed("workload.database_copies", max(counts.values()), first, _COMMAND)
-        yield observed("workload.fewest_database_copies", min(counts.values()), first, _COMMAND)
-    for on_server in servers.values():
-        if all(copy.status in (*_MOUNTED, "Dismounted") for copy in on_server):
-            mounted = sum(copy.status in _MOUNTED for copy in on_server)
-            yield observed("nodes.mounted_databases", mounted, on_server[0].seen, _COMMAND, on_server[0].server)
+        yield observed("workload.database_copies", max(counts.values()), first_copy, _COMMAND)
+        yield observed("workload.fewest_database_copies", min(counts.values()), first_copy, _COMMAND)
+    for server_copies in servers.values():
+        if all(copy.status in (*_MOUNTED, "Dismounted") for copy in server_copies):
+            mounted = sum(copy.status in _MOUNTED for copy in server_copies)
+            yield observed("nodes.mounted_databases", mounted, server_copies[0].seen, _COMMAND, server_copies[0].server)
 
 
 def _parse_copy(ps_object: PowerShellObject) -> _Copy | None:
@@ -101,10 +104,10 @@ def _split_groups(copies: Sequence[_Copy]) -> list[list[_Copy]]:
     group_of: dict[tuple[str, str], str] = {}
     groups: dict[str, list[_Copy]] = {}
     for copy in copies:
-        waiting = [("database", copy.database)]
-        while waiting:
-            reached = waiting.pop()
-            group_of.setdefault(reached, copy.database)
-            waiting += neighbours.pop(reached, [])
+        pending = [("database", copy.database)]
+        while pending:
+            vertex = pending.pop()
+            group_of.setdefault(vertex, copy.database)
+            pending += neighbours.pop(vertex, [])
         groups.setdefault(group_of["database", copy.database], []).append(copy)
     return list(groups.values())

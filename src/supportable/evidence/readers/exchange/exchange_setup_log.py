@@ -40,7 +40,9 @@ _COMPLETED = re.compile(r"The Exchange Server setup operation completed successf
 _EVALUATED = re.compile(r'Evaluated \[Setting:(\w+)\] \[HasException:False\] \[Value:"([^"]*)"\] ')
 _SETTINGS = {"ClrReleaseNumber", "ComputerDomain", "DomainRole", "LocalComputerIsDomainController", "OSProductType", "WindowsBuild"}
 # Only 6.0 and 6.1 are reliable: later Windows releases can all report 6.2.
-_SYSTEM = re.compile(r"Operating system version: Microsoft Windows NT (6\.[01]\.([0-9]{4}))(?:\.[0-9]{1,6})?(?: Service Pack ([0-9]))?\.")
+_OS_VERSION = re.compile(
+    r"Operating system version: Microsoft Windows NT (6\.[01]\.([0-9]{4}))(?:\.[0-9]{1,6})?(?: Service Pack ([0-9]))?\."
+)
 _ROLES = re.compile(r"The following roles are installed: ([A-Za-z ]+)")
 _TOOLS = "AdminToolsRole"
 _FIELDS_OF_INSTALLED_FILES = ("workload.cumulative_update", "nodes.workload_build", "nodes.workload_release")
@@ -49,7 +51,7 @@ _MODES_THAT_INSTALL = {"install", "upgrade", "recoverserver"}
 
 
 @dataclass(slots=True)
-class _Run:
+class _SetupRun:
     """The entries of one Setup run: the last of each kind, with its line number."""
 
     version: tuple[ExchangeBuild, int] | None = None
@@ -93,69 +95,69 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
             yield Observation("nodes", machine, Source(evidence.name, name_lines[host], "Server Name"), machine)
         for field_name, values in values_by_field.items():
             item = machine if field_name.startswith("nodes.") else None
-            for cited in values:
-                yield Observation(field_name, cited.value, Source(evidence.name, cited.line, cited.place), item)
+            for cited_value in values:
+                yield Observation(field_name, cited_value.value, Source(evidence.name, cited_value.line, cited_value.place), item)
 
 
-def _host_of(run: _Run) -> str:
+def _host_of(run: _SetupRun) -> str:
     """Return the server's name without its domain and in lower case, or an empty string if the run has none."""
     return run.server.partition(".")[0].casefold()
 
 
-def _latest_values(runs: list[_Run], default_host: str) -> dict[str, dict[str, list[_CitedValue]]]:
+def _latest_values(runs: list[_SetupRun], default_host: str) -> dict[str, dict[str, list[_CitedValue]]]:
     """Return the values that hold after the last run, by host and field."""
     by_host: dict[str, dict[str, list[_CitedValue]]] = {}
     for run in runs:
         latest = by_host.setdefault(_host_of(run) or default_host, {})
         for field_name in _outdated_fields(run):
             latest.pop(field_name, None)
-        of_this_run: dict[str, list[_CitedValue]] = {}
-        for field_name, cited in _run_values(run):
-            of_this_run.setdefault(field_name, []).append(cited)
-        latest.update(of_this_run)
+        run_values: dict[str, list[_CitedValue]] = {}
+        for field_name, cited_value in _run_values(run):
+            run_values.setdefault(field_name, []).append(cited_value)
+        latest.update(run_values)
     return by_host
 
 
-def _parse_runs(lines: list[str]) -> list[_Run]:
+def _parse_runs(lines: list[str]) -> list[_SetupRun]:
     """Cut the log into runs. A run starts at `Starting Microsoft Exchange Server ... Setup`, or at a second `Setup version`."""
-    runs = [_Run()]
+    runs = [_SetupRun()]
     for number, line in enumerate(lines, 1):
         entry = _ENTRY.match(line)
         if entry is None:
             continue
-        words = entry[1].rstrip()
+        message = entry[1].rstrip()
         run = runs[-1]
-        if _STARTING.fullmatch(words):
-            runs.append(_Run())
-        elif match := _VERSION.fullmatch(words):
+        if _STARTING.fullmatch(message):
+            runs.append(_SetupRun())
+        elif match := _VERSION.fullmatch(message):
             if run.version is not None:
-                runs.append(_Run())
+                runs.append(_SetupRun())
             build = exchange_build(match[1])
             runs[-1].version = (build, number) if build is not None else None
-        elif match := _MODE.fullmatch(words):
+        elif match := _MODE.fullmatch(message):
             run.mode = match[1].casefold()
-        elif _PREPARES.fullmatch(words):
+        elif _PREPARES.fullmatch(message):
             run.prepares = True
-        elif match := _SERVER_NAME.fullmatch(words):
+        elif match := _SERVER_NAME.fullmatch(message):
             run.server, run.server_line = machine_name(match[1]), number
-        elif match := _SYSTEM.fullmatch(words):
+        elif match := _OS_VERSION.fullmatch(message):
             run.system = (match[1], match[2], match[3] or "0", number)
-        elif match := _ROLES.fullmatch(words):
+        elif match := _ROLES.fullmatch(message):
             run.roles = (frozenset(match[1].split()), number)
-        elif match := _INSTALLED.fullmatch(words):
+        elif match := _INSTALLED.fullmatch(message):
             build = exchange_build(match[1])
             run.installed = (build, number) if build is not None else run.installed
-        elif _COMPLETED.fullmatch(words):
+        elif _COMPLETED.fullmatch(message):
             run.completed = number
-        elif words.startswith("Evaluated"):
+        elif message.startswith("Evaluated"):
             # Email wraps this long line, so also try it joined with the next two.
-            match = _EVALUATED.match(words) or _EVALUATED.match(" ".join([words, *map(str.strip, lines[number : number + 2])]))
+            match = _EVALUATED.match(message) or _EVALUATED.match(" ".join([message, *map(str.strip, lines[number : number + 2])]))
             if match is not None and match[1] in _SETTINGS:
                 run.settings[match[1]] = (match[2], number)
     return runs
 
 
-def _run_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
+def _run_values(run: _SetupRun) -> Iterator[tuple[str, _CitedValue]]:
     """Yield the field values of one run. A field is yielded twice if two settings report it."""
     yield from _exchange_values(run)
     if run.mode == "" and run.prepares and run.installed is None:
@@ -169,8 +171,8 @@ def _run_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
     kind, line = run.settings.get("OSProductType", ("", 0))
     if kind == str(DOMAIN_CONTROLLER):
         yield "nodes.domain_role", _CitedValue("domain-controller", line, "[Setting:OSProductType]")
-    local, line = run.settings.get("LocalComputerIsDomainController", ("", 0))
-    if local == "True":
+    is_controller_text, line = run.settings.get("LocalComputerIsDomainController", ("", 0))
+    if is_controller_text == "True":
         yield "nodes.domain_role", _CitedValue("domain-controller", line, "[Setting:LocalComputerIsDomainController]")
     domain, line = run.settings.get("ComputerDomain", ("", 0))
     # On a stand-alone machine this is the workgroup name: Setup queries Win32_ComputerSystem, as it does for DomainRole.
@@ -184,12 +186,12 @@ def _run_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
         yield "nodes.dotnet", _CitedValue(framework, line, "[Setting:ClrReleaseNumber]")
 
 
-def _windows_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
+def _windows_values(run: _SetupRun) -> Iterator[tuple[str, _CitedValue]]:
     """Yield the Windows version. Clients have the same build numbers, so the release needs evidence that this is a server."""
     kind, _ = run.settings.get("OSProductType", ("", 0))
-    written, line = run.settings.get("WindowsBuild", ("", 0))
+    build_text, line = run.settings.get("WindowsBuild", ("", 0))
     place = "[Setting:WindowsBuild]"
-    windows = server_builds().get(int(written)) if re.fullmatch("[0-9]{1,6}", written) else None
+    windows = server_builds().get(int(build_text)) if re.fullmatch("[0-9]{1,6}", build_text) else None
     if windows is None and run.system is not None:
         version, number, pack, line = run.system
         windows, place = server_builds().get(int(number)), "Operating system version"
@@ -204,7 +206,7 @@ def _windows_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
         yield "nodes.os.release", _CitedValue(windows.release, line, place)
 
 
-def _exchange_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
+def _exchange_values(run: _SetupRun) -> Iterator[tuple[str, _CitedValue]]:
     """Yield the version of Exchange after a run: the one that it installed, else the one that it found, else the one that it tried."""
     version, installs = run.version, run.mode in _MODES_THAT_INSTALL
     if version is not None and installs and run.completed is not None:
@@ -227,18 +229,18 @@ def _exchange_values(run: _Run) -> Iterator[tuple[str, _CitedValue]]:
             yield "workload.cumulative_update", _CitedValue(build.cumulative_update, line, place)
 
 
-def _outdated_fields(run: _Run) -> tuple[str, ...]:
+def _outdated_fields(run: _SetupRun) -> tuple[str, ...]:
     """Return the fields whose values from earlier runs this run invalidates."""
     if _has_uninstalled(run):
         return ("workload.product", "workload.release", *_FIELDS_OF_INSTALLED_FILES)
     return _FIELDS_OF_INSTALLED_FILES if _may_have_changed_files(run) else ()
 
 
-def _has_uninstalled(run: _Run) -> bool:
+def _has_uninstalled(run: _SetupRun) -> bool:
     return run.mode == "uninstall" and run.completed is not None
 
 
-def _may_have_changed_files(run: _Run) -> bool:
+def _may_have_changed_files(run: _SetupRun) -> bool:
     """Whether the run may have replaced files by another build and does not say that it completed."""
     if run.mode == "uninstall":
         return run.completed is None

@@ -23,7 +23,7 @@ _MEGABYTE, _GIGABYTE = 1024**2, 1024**3
 def observe_dynamic_memory(is_detected: bool, server_type: str, source: Source, machine: str) -> Observation | Unsettled:
     """Return whether a machine has dynamic memory, given the script's result.
 
-    Outside Hyper-V, "detected" means only that not all memory is reserved, so the question is left open (`Unsettled`).
+    Outside Hyper-V, "detected" means only that not all memory is reserved, so the question is left open (`UnclearInput`).
     """
     if not is_detected or server_type.casefold() == _HYPER_V:
         return Observation(_FIELD, is_detected, source, machine)

@@ -50,9 +50,9 @@ def _exchange_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
 
 def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
     place = "OSInformation.BuildInformation.OperatingSystem"
-    system = result.at(*place.split("."))
-    if system is not None:
-        yield from operating_system(system, place, machine)
+    os_object = result.at(*place.split("."))
+    if os_object is not None:
+        yield from operating_system(os_object, place, machine)
     computer = result.at("HardwareInformation", "System")
     if computer is not None:
         yield from computer_system(computer, "HardwareInformation.System", machine)
@@ -75,14 +75,14 @@ def _machine_facts(result: PowerShellObject, machine: str) -> Iterator[Found]:
 def _credential_guard(result: PowerShellObject, machine: str) -> Iterator[Found]:
     """Yield whether Credential Guard is configured or running, as the script decides it. Its older versions export that result."""
     script_result = result.at("OSInformation", "CredentialGuardEnabled")
-    configured = result.at("OSInformation", "RegistryValues", "CredentialGuard")
-    running = result.at("OSInformation", "CredentialGuardCimInstance")
+    registry_value = result.at("OSInformation", "RegistryValues", "CredentialGuard")
+    running_services = result.at("OSInformation", "CredentialGuardCimInstance")
     if script_result is not None and script_result.truth is not None:
         yield observed("nodes.credential_guard", script_result.truth, script_result, "OSInformation.CredentialGuardEnabled", machine)
-    elif configured is not None and configured.number:
-        yield observed("nodes.credential_guard", True, configured, "OSInformation.RegistryValues.CredentialGuard", machine)
-    elif running is not None:
+    elif registry_value is not None and registry_value.number:
+        yield observed("nodes.credential_guard", True, registry_value, "OSInformation.RegistryValues.CredentialGuard", machine)
+    elif running_services is not None:
         # One number or a list of them, in which 1 stands for Credential Guard.
-        services = [service.number for service in running.items()] or [running.number]
+        services = [service.number for service in running_services.items()] or [running_services.number]
         if None not in services:
-            yield observed("nodes.credential_guard", 1 in services, running, "OSInformation.CredentialGuardCimInstance", machine)
+            yield observed("nodes.credential_guard", 1 in services, running_services, "OSInformation.CredentialGuardCimInstance", machine)

@@ -31,12 +31,12 @@ from supportable.evidence.readers.reader import Evidence, Found, Reader, head_ha
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Absence, Observation, Source, Value
 
 # Recognises text with the name and version of the script, or with one of its own headings.
-_OPENS = re.compile(
+_TYPICAL_LINE = re.compile(
     r"(?:\A|\n)[ \t]*(?:Exchange Health Checker version [0-9]|(?:Exchange|Processor/Hardware) Information\r?\n-{5}"
     r"|Version: Exchange [^\n]{1,60}\n[ \t]*Build Number: 1)"
 )
 _PAIR = re.compile(r"[ \t]*([A-Z.][\w ./()-]{1,50}): (.{1,300})")
-_EXCHANGE, _SYSTEM, _HARDWARE = "Exchange Information", "Operating System Information", "Processor/Hardware Information"
+_EXCHANGE_SECTION, _OS_SECTION, _HARDWARE = "Exchange Information", "Operating System Information", "Processor/Hardware Information"
 _ISSUES = "Frequent Configuration Issues"
 _TRUTHS = {"True": True, "False": False}
 _SERVER_TYPES: dict[str, tuple[tuple[str, Value], ...]] = {
@@ -53,7 +53,7 @@ _AGAIN = "use the .xml file that the Health Checker wrote to the same folder"
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts about the server."""
     values = _parse_values(lines_of(evidence, _AGAIN), evidence.name)
-    name = values.get((_EXCHANGE, "Name"))
+    name = values.get((_EXCHANGE_SECTION, "Name"))
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=name.source, item=machine)
@@ -61,7 +61,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     guard = values.get((_ISSUES, "Credential Guard Enabled"))
     if guard is not None and (is_enabled := _read_truth(guard)) is not None:
         yield Observation("nodes.credential_guard", is_enabled, guard.source, machine)
-    yield from _system_facts(values, machine)
+    yield from _os_facts(values, machine)
     yield from _hardware_facts(values, machine)
     yield from _memory_facts(values, evidence.name)
 
@@ -69,11 +69,11 @@ def read(evidence: Evidence) -> Iterator[Found]:
 def _parse_values(lines: list[str], file: str) -> _Values:
     """Return the first value of each label in each section. Lines before any heading are taken to be in the first section."""
     values: _Values = {}
-    section = _EXCHANGE
+    section = _EXCHANGE_SECTION
     has_heading = False
     for number, (line, next_line) in enumerate(pairwise([*lines, ""]), 1):
         is_underlined = re.fullmatch(r"-{5,80}", next_line.strip())
-        if is_underlined or line.strip() in (_EXCHANGE, _SYSTEM, _HARDWARE, _ISSUES):
+        if is_underlined or line.strip() in (_EXCHANGE_SECTION, _OS_SECTION, _HARDWARE, _ISSUES):
             section, has_heading = line.strip(), True
         pair = _PAIR.fullmatch(line)
         if pair is None:
@@ -86,15 +86,15 @@ def _parse_values(lines: list[str], file: str) -> _Values:
 
 
 def _exchange_facts(values: _Values, file: str, machine: str) -> Iterator[Observation]:
-    build = values.get((_EXCHANGE, "Build Number"))
+    build = values.get((_EXCHANGE_SECTION, "Build Number"))
     if build is not None:
         setup = printed_object(file, {"FileVersion": (build.text, build.source.line or 1)})
         yield from setup_file(setup, "Health Checker, Build Number", machine)
-    group = values.get((_EXCHANGE, "DAG Name"))
+    group = values.get((_EXCHANGE_SECTION, "DAG Name"))
     if group is not None:
         topology: Value | Absence = ABSENT if group.text == "Standalone Server" else "database-availability-group"
         yield Observation("workload.topology", topology, group.source)
-    edition = values.get((_EXCHANGE, "Edition"))
+    edition = values.get((_EXCHANGE_SECTION, "Edition"))
     # Members may have different editions, and the product itself enforces their limits. Only a trial, which gets a warning, matters.
     if edition is not None and (trial := EDITIONS.get(edition.text.partition("Warning - ")[2])):
         yield Observation("workload.edition", trial, edition.source)
@@ -127,7 +127,7 @@ def _hardware_facts(values: _Values, machine: str) -> Iterator[Found]:
 
 def _memory_facts(values: _Values, file: str) -> Iterator[Found]:
     """Look up the memory and the page file in the packs' tables, as if they were properties of Win32_ComputerSystem."""
-    memory, page_file = values.get((_HARDWARE, "Physical Memory")), values.get((_SYSTEM, "PageFile"))
+    memory, page_file = values.get((_HARDWARE, "Physical Memory")), values.get((_OS_SECTION, "PageFile"))
     settings: dict[str, tuple[str, int]] = {}
     if memory is not None and (size := re.match(r"([0-9]{1,5}) GB", memory.text)):
         settings["@memory-gb"] = (size[1], memory.source.line or 1)
@@ -136,19 +136,21 @@ def _memory_facts(values: _Values, file: str) -> Iterator[Found]:
     return shown_by_settings("Win32_ComputerSystem", settings, file)
 
 
-def _system_facts(values: _Values, machine: str) -> Iterator[Observation]:
+def _os_facts(values: _Values, machine: str) -> Iterator[Observation]:
     # `Version` named the system before `Product Name` did.
     for title in ("Product Name", "Version"):
-        system = values.get((_SYSTEM, title))
-        if system is not None and release_in(system.text):
-            yield from windows_named(system.text, system.source, machine)
-            if SERVER_CORE in system.text:
-                yield Observation("nodes.os.server_core", True, system.source, machine)
+        os_name = values.get((_OS_SECTION, title))
+        if os_name is not None and release_in(os_name.text):
+            yield from windows_named(os_name.text, os_name.source, machine)
+            if SERVER_CORE in os_name.text:
+                yield Observation("nodes.os.server_core", True, os_name.source, machine)
             break
-    framework = values.get((_SYSTEM, ".NET Framework"))
+    framework = values.get((_OS_SECTION, ".NET Framework"))
     number = re.match(r"4\.[0-9](?:\.[0-9])?(?![0-9.])", framework.text) if framework is not None else None
     if framework is not None and number is not None:
         yield Observation(field="nodes.dotnet", value=number[0], source=framework.source, item=machine)
 
 
-READER = Reader(name="health-checker-text", reads="the text report of the Exchange Health Checker", recognises=head_has(_OPENS), read=read)
+READER = Reader(
+    name="health-checker-text", reads="the text report of the Exchange Health Checker", recognises=head_has(_TYPICAL_LINE), read=read
+)

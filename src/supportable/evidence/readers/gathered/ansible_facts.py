@@ -70,74 +70,74 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     yield from _host_facts(at(tree, "ansible_facts") or tree)
 
 
-def _intact_facts(cut: Evidence) -> Table:
+def _intact_facts(document: Evidence) -> Table:
     """Recover the intact facts from truncated JSON. Return none if they may come from several hosts."""
     pairs: list[tuple[Scalar, Node]] = [
-        (Scalar(name, Place(cut.name, number)), Scalar(text, Place(cut.name, number), quoted=True))
-        for number, line in enumerate(cut.text.split("\n"), 1)
+        (Scalar(name, Place(document.name, number)), Scalar(text, Place(document.name, number), quoted=True))
+        for number, line in enumerate(document.text.split("\n"), 1)
         for name, text in _TEXT_FACT.findall(line)
     ]
-    has_second_host = cut.text.rfind('"ansible_facts"') > cut.text.find('"ansible_')
+    has_second_host = document.text.rfind('"ansible_facts"') > document.text.find('"ansible_')
     has_repeated_fact = len({key.text for key, _ in pairs}) < len(pairs)
-    return Table([] if has_second_host or has_repeated_fact else pairs, Place(cut.name))
+    return Table([] if has_second_host or has_repeated_fact else pairs, Place(document.name))
 
 
 def _host_facts(facts: Node) -> Iterator[Observation | Unsettled]:
-    name = _fact(facts, "ansible_hostname") or _fact(facts, "ansible_fqdn", cited_as="ansible_hostname")
+    name = _read_fact(facts, "ansible_hostname") or _read_fact(facts, "ansible_fqdn", cited_as="ansible_hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation("nodes", machine, name.source, machine)
-    family = _fact(facts, "ansible_os_family")
+    family = _read_fact(facts, "ansible_os_family")
     is_windows = family is not None and family.text == "Windows"
-    system = _windows(facts, machine) if is_windows else _linux(facts, machine)
-    distribution, version = _fact(facts, "ansible_distribution"), _fact(facts, "ansible_distribution_version")
+    os_facts = _windows_facts(facts, machine) if is_windows else _linux_facts(facts, machine)
+    distribution, version = _read_fact(facts, "ansible_distribution"), _read_fact(facts, "ansible_distribution_version")
     if distribution is not None and version is not None:
-        yield from or_other_system(system, f"{distribution.text} {version.text}", source=distribution.source, machine=machine)
+        yield from or_other_system(os_facts, f"{distribution.text} {version.text}", source=distribution.source, machine=machine)
     else:
-        yield from system
-    yield from _hardware(facts, machine)
+        yield from os_facts
+    yield from _hardware_facts(facts, machine)
 
 
-def _linux(facts: Node, machine: str) -> Iterator[Observation]:
-    distribution, version = _fact(facts, "ansible_distribution"), _fact(facts, "ansible_distribution_version")
+def _linux_facts(facts: Node, machine: str) -> Iterator[Observation]:
+    distribution, version = _read_fact(facts, "ansible_distribution"), _read_fact(facts, "ansible_distribution_version")
     if distribution is not None and version is not None and distribution.text in DISTRIBUTIONS:
-        variant = _fact(facts, "ansible_distribution_release")
+        variant = _read_fact(facts, "ansible_distribution_release")
         display_name = f"{distribution.text} {variant.text}" if variant is not None else ""
         yield from release_of(DISTRIBUTIONS[distribution.text], version.text, version.source, machine, called=display_name)
-    if kernel := _fact(facts, "ansible_kernel"):
+    if kernel := _read_fact(facts, "ansible_kernel"):
         yield from running_kernel(kernel.text, kernel.source, machine)
-    yield from observe_listed("nodes.os.architecture", ARCHITECTURES, _fact(facts, "ansible_architecture"), machine)
+    yield from observe_listed("nodes.os.architecture", ARCHITECTURES, _read_fact(facts, "ansible_architecture"), machine)
 
 
-def _windows(facts: Node, machine: str) -> Iterator[Observation]:
+def _windows_facts(facts: Node, machine: str) -> Iterator[Observation]:
     # A caption is the full name, such as `Microsoft Windows Server 2019 Standard`.
-    names = (_fact(facts, name, cited_as="operating system name") for name in ("ansible_os_name", "ansible_distribution"))
+    names = (_read_fact(facts, name, cited_as="operating system name") for name in ("ansible_os_name", "ansible_distribution"))
     captions = list(filter(None, names))
     caption = next((candidate for candidate in captions if release_in(candidate.text)), None)
     if caption is not None:
         yield from windows_named(caption.text, caption.source, machine)
-        kind = _fact(facts, "ansible_architecture")
+        kind = _read_fact(facts, "ansible_architecture")
         if kind is not None and (architecture := architecture_of(kind.text, caption.text)):
             yield kind.observe("nodes.os.architecture", architecture, machine)
 
-    version = _fact(facts, "ansible_distribution_version")
+    version = _read_fact(facts, "ansible_distribution_version")
     if version is not None and (build := _BUILD.fullmatch(version.text)):
         yield Observation("nodes.os.build", build[1], version.source, machine)
     for candidate in captions:
         if pack := re.search(r" Service Pack ([0-9])$", candidate.text):
             yield candidate.observe("nodes.os.service_pack", int(pack[1]), machine)
-    installation_type = _fact(facts, "ansible_os_installation_type")
+    installation_type = _read_fact(facts, "ansible_os_installation_type")
     if installation_type is not None and installation_type.text in IS_SERVER_CORE:
         yield Observation("nodes.os.server_core", IS_SERVER_CORE[installation_type.text], installation_type.source, machine)
     yield from _windows_domain(facts, machine)
 
 
 def _windows_domain(facts: Node, machine: str) -> Iterator[Observation]:
-    role = _fact(facts, "ansible_windows_domain_role")
+    role = _read_fact(facts, "ansible_windows_domain_role")
     if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
         yield role.observe("nodes.domain_role", DOMAIN_ROLE_WORDS[role.text.casefold()], machine)
 
-    member, domain = _fact(facts, "ansible_windows_domain_member"), _fact(facts, "ansible_windows_domain")
+    member, domain = _read_fact(facts, "ansible_windows_domain_member"), _read_fact(facts, "ansible_windows_domain")
     if member is None:
         return
     if member.text == "false":
@@ -147,15 +147,15 @@ def _windows_domain(facts: Node, machine: str) -> Iterator[Observation]:
             yield Observation("nodes.domain", domain_name.casefold(), domain.source, machine)
 
 
-def _hardware(facts: Node, machine: str) -> Iterator[Observation]:
-    role, kind = _fact(facts, "ansible_virtualization_role"), _fact(facts, "ansible_virtualization_type")
+def _hardware_facts(facts: Node, machine: str) -> Iterator[Observation]:
+    role, kind = _read_fact(facts, "ansible_virtualization_role"), _read_fact(facts, "ansible_virtualization_type")
     if role is not None and role.text == "guest" and kind is not None:
         yield from observed_by_name("evidence/virtualisation", kind.text, kind.source, machine)
-    yield from machine_kind(_fact(facts, "ansible_system_vendor"), _fact(facts, "ansible_product_name"), machine)
-    yield from cloud_of_chassis(_fact(facts, "ansible_chassis_asset_tag"), machine)
+    yield from machine_kind(_read_fact(facts, "ansible_system_vendor"), _read_fact(facts, "ansible_product_name"), machine)
+    yield from cloud_of_chassis(_read_fact(facts, "ansible_chassis_asset_tag"), machine)
 
 
-def _fact(facts: Node, name: str, *, cited_as: str = "") -> SourcedText | None:
+def _read_fact(facts: Node, name: str, *, cited_as: str = "") -> SourcedText | None:
     return with_source(scalar(facts, name) or scalar(facts, name.removeprefix("ansible_")), cited_as or name)
 
 

@@ -1,4 +1,4 @@
-"""Reads the `MANIFEST.json` of a `supportable collect` bundle into a `Collected` entry.
+"""Reads the `MANIFEST.json` of a `supportable collect` bundle into a `NodeReport` entry.
 
 A bundle is the set of files that the collector saved of one machine. Its manifest says which machine and when, has the hash of each file,
 and lists what failed. It contains no facts. `evidence/opening/integrity.py` verifies it after all files are read.

@@ -1,7 +1,7 @@
 """Reads short command output that is identified only by its file name or prompt, such as `systemctl_is-enabled_sbd`.
 
 A file of that name with the text `enabled` gives `cluster.sbd` = true. Such values mean different things for different commands, so
-content is never used for recognition. `_COMMANDS` has the parser for each name. No sample was available; the formats follow the manuals.
+content is never used for recognition. `_PARSERS` has the parser for each name. No sample was available; the formats follow the manuals.
 """
 
 from __future__ import annotations
@@ -50,14 +50,14 @@ def _firmware_parser(part: str) -> Callable[[str, Source], Iterator[Observation]
     return parse
 
 
-def _package(text: str, source: Source) -> Iterator[Found]:
+def _read_dpkg_status(text: str, source: Source) -> Iterator[Found]:
     """Read the "not installed" message or the version from `dpkg -s`. The replies of `rpm -q` are package lists."""
     missing = re.match(r"dpkg-query: package '(\S{1,100})' is not installed", text)
-    shown = re.search(r"\APackage: (\S{1,100})\nStatus: install ok installed\n(?:.*\n){0,20}?Version: (\S{1,100})", text)
+    status_match = re.search(r"\APackage: (\S{1,100})\nStatus: install ok installed\n(?:.*\n){0,20}?Version: (\S{1,100})", text)
     if missing is not None:
         yield from not_installed(missing[1], source)
-    elif shown is not None:
-        yield from package_facts(shown[1], shown[2], source)
+    elif status_match is not None:
+        yield from package_facts(status_match[1], status_match[2], source)
 
 
 def _hana_systems(text: str, source: Source) -> Iterator[Observation]:
@@ -83,14 +83,14 @@ def _aix_level(text: str, source: Source) -> Iterator[Found]:
         yield from read_system_name(f"AIX {text}", source, machine=THIS_MACHINE)
 
 
-def _taint(text: str, source: Source) -> Iterator[Found]:
+def _read_taint(text: str, source: Source) -> Iterator[Found]:
     """Read `/proc/sys/kernel/tainted`, a number whose higher bits each distribution uses in its own way."""
     if re.fullmatch("[0-9]{1,10}", text):
         bits = {f"bit-{bit}": (str(int(text) >> bit & 1), source.line or 1) for bit in range(32)}
         yield from shown_by_settings("kernel-taint", bits, source.file)
 
 
-def _processor(text: str, source: Source) -> Iterator[Observation]:
+def _read_lscpu(text: str, source: Source) -> Iterator[Observation]:
     """Read `lscpu`, which also works in a container. Its vendor is not used, because one hypervisor can pose as another."""
     for number, line in enumerate(text.split("\n"), source.line or 1):
         if line.split() == ["Virtualization", "type:", "full"]:
@@ -98,14 +98,14 @@ def _processor(text: str, source: Source) -> Iterator[Observation]:
 
 
 # A parser with an empty table gives no facts. It only keeps the collector's file from being reported as unknown.
-_COMMANDS = (
-    ("lscpu", _processor),
+_PARSERS = (
+    ("lscpu", _read_lscpu),
     ("lsblk_sbd", sbd_disk_layers),
     ("database_file_systems", database_file_system),
     ("watchdog0/identity", watchdog_kind),
     # `collect` saves the identity only if this says that the watchdog runs.
     ("watchdog0/state", _word_parser("nodes.watchdog", {})),
-    ("(?:cat_.{0,40})?tainted", _taint),
+    ("(?:cat_.{0,40})?tainted", _read_taint),
     ("HDB_version", _hana_version),
     ("sapservices", _hana_systems),
     ("uname_-[mpi]", _word_parser("nodes.os.architecture", ARCHITECTURES)),
@@ -118,7 +118,7 @@ _COMMANDS = (
     ("dmidecode_-s_system-product-name", _firmware_parser("product-name")),
     # `collect` takes the machine's name in its cluster from these, and writes it into the manifest.
     ("crm_node|hostname_addresses", _word_parser("nodes", {})),
-    ("(?:rpm_-q|dpkg_-s|dpkg_--status)_.*", _package),
+    ("(?:rpm_-q|dpkg_-s|dpkg_--status)_.*", _read_dpkg_status),
 )
 """Pairs of a pattern for the file or command name and the parser for its output."""
 
@@ -127,7 +127,7 @@ def _find_parser(name: str) -> Callable[[str, Source], Iterable[Found]] | None:
     command = re.sub(r"\.(?:txt|out)$", "", name.rpartition("/")[2])
     if name.endswith(f"/watchdog0/{command}"):
         command = f"watchdog0/{command}"
-    return next((parse for form, parse in _COMMANDS if re.fullmatch(form, command, re.IGNORECASE)), None)
+    return next((parse for form, parse in _PARSERS if re.fullmatch(form, command, re.IGNORECASE)), None)
 
 
 def recognises(evidence: Evidence) -> bool:

@@ -54,45 +54,45 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 def _host_facts(tree: Node, _file: str) -> Iterator[Observation | Unsettled]:
     facts = at(tree, "values") or tree
-    name = _fact(facts, "networking.hostname") or _fact(facts, "hostname", cited_as="networking.hostname")
+    name = _read_fact(facts, "networking.hostname") or _read_fact(facts, "hostname", cited_as="networking.hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation("nodes", machine, name.source, machine)
 
-    system, version = _fact(facts, "os.name"), _fact(facts, "os.release.full")
+    os_name, version = _read_fact(facts, "os.name"), _read_fact(facts, "os.release.full")
     release: Iterator[Observation] = iter(())
-    if system is not None and system.text == "windows":
-        release = _windows(facts, machine)
-    elif system is not None and version is not None and system.text in DISTRIBUTIONS:
-        called = text_at(facts, "os", "distro", "description")
-        release = release_of(DISTRIBUTIONS[system.text], version.text, version.source, machine, called=called)
-    if system is not None:
-        words = system.text if version is None else f"{system.text} {version.text}"
-        yield from or_other_system(release, words, source=system.source, machine=machine)
+    if os_name is not None and os_name.text == "windows":
+        release = _windows_facts(facts, machine)
+    elif os_name is not None and version is not None and os_name.text in DISTRIBUTIONS:
+        display_name = text_at(facts, "os", "distro", "description")
+        release = release_of(DISTRIBUTIONS[os_name.text], version.text, version.source, machine, called=display_name)
+    if os_name is not None:
+        words = os_name.text if version is None else f"{os_name.text} {version.text}"
+        yield from or_other_system(release, words, source=os_name.source, machine=machine)
 
-    if kernel := _fact(facts, "kernelrelease"):
+    if kernel := _read_fact(facts, "kernelrelease"):
         yield from running_kernel(kernel.text, kernel.source, machine)
-    kind = _fact(facts, "os.hardware") or _fact(facts, "os.architecture", cited_as="os.hardware")
+    kind = _read_fact(facts, "os.hardware") or _read_fact(facts, "os.architecture", cited_as="os.hardware")
     yield from observe_listed("nodes.os.architecture", ARCHITECTURES, kind, machine)
-    yield from _platform(facts, machine)
+    yield from _platform_facts(facts, machine)
 
 
-def _windows(facts: Node, machine: str) -> Iterator[Observation]:
-    caption = _fact(facts, "os.windows.product_name")
+def _windows_facts(facts: Node, machine: str) -> Iterator[Observation]:
+    caption = _read_fact(facts, "os.windows.product_name")
     release = release_in(caption.text) if caption is not None else None
     if caption is not None and release is not None:
         yield from windows_named(caption.text, caption.source, machine)
-    elif full := _fact(facts, "os.release.full"):
-        release = release_in(f"Windows Server {full.text}")
+    elif full_release := _read_fact(facts, "os.release.full"):
+        release = release_in(f"Windows Server {full_release.text}")
         if release:
-            yield full.observe("nodes.os.release", release, machine)
-    yield from observe_listed("nodes.os.edition", _EDITIONS, _fact(facts, "os.windows.edition_id"), machine)
+            yield full_release.observe("nodes.os.release", release, machine)
+    yield from observe_listed("nodes.os.edition", _EDITIONS, _read_fact(facts, "os.windows.edition_id"), machine)
 
-    installation_type = _fact(facts, "os.windows.installation_type")
+    installation_type = _read_fact(facts, "os.windows.installation_type")
     if installation_type is not None and installation_type.text in IS_SERVER_CORE:
         yield Observation("nodes.os.server_core", IS_SERVER_CORE[installation_type.text], installation_type.source, machine)
 
-    version = _fact(facts, "kernelversion")
+    version = _read_fact(facts, "kernelversion")
     number = re.fullmatch(r"[0-9]{1,2}\.[0-9]{1,2}\.([0-9]{4,6})", version.text) if version is not None else None
     # Windows 2012 R2 reports 6.2.9200 to old programs, so a build is used only if it matches the release.
     build = server_builds().get(int(number[1])) if number is not None else None
@@ -100,24 +100,24 @@ def _windows(facts: Node, machine: str) -> Iterator[Observation]:
         yield Observation("nodes.os.build", version.text, version.source, machine)
 
 
-def _platform(facts: Node, machine: str) -> Iterator[Observation]:
-    virtual = _fact(facts, "is_virtual")
+def _platform_facts(facts: Node, machine: str) -> Iterator[Observation]:
+    virtual = _read_fact(facts, "is_virtual")
     if virtual is not None and virtual.text in ("true", "false"):
         yield Observation("nodes.virtual", virtual.text == "true", virtual.source, machine)
-    if kind := _fact(facts, "virtual"):
+    if kind := _read_fact(facts, "virtual"):
         yield from observed_by_name("evidence/virtualisation", kind.text, kind.source, machine)
-    yield from observe_listed("nodes.cloud", _CLOUDS, _fact(facts, "cloud.provider"), machine)
-    yield from observe_listed("nodes.cloud", {_AZURE_DHCP: "azure"}, _fact(facts, "networking.dhcp"), machine)
+    yield from observe_listed("nodes.cloud", _CLOUDS, _read_fact(facts, "cloud.provider"), machine)
+    yield from observe_listed("nodes.cloud", {_AZURE_DHCP: "azure"}, _read_fact(facts, "networking.dhcp"), machine)
 
-    count = _fact(facts, "processors.count")
+    count = _read_fact(facts, "processors.count")
     is_virtual = virtual is not None and virtual.text == "true"
     if is_virtual and count is not None and re.fullmatch("[1-9][0-9]{0,3}", count.text):
         yield Observation("nodes.virtual_processors", int(count.text), count.source, machine)
     if virtual is not None and virtual.text == "false":
-        yield from machine_kind(_fact(facts, "dmi.manufacturer"), _fact(facts, "dmi.product.name"), machine)
+        yield from machine_kind(_read_fact(facts, "dmi.manufacturer"), _read_fact(facts, "dmi.product.name"), machine)
 
 
-def _fact(facts: Node, dotted_name: str, *, cited_as: str = "") -> SourcedText | None:
+def _read_fact(facts: Node, dotted_name: str, *, cited_as: str = "") -> SourcedText | None:
     return with_source(scalar(facts, *dotted_name.split(".")), cited_as or dotted_name)
 
 

@@ -45,19 +45,19 @@ def cluster_facts(payload: Node, file: str) -> Iterator[Found]:
         return
     yield Observation("cluster.service", "pacemaker", Source(file, line_of(configuration), "Cib"))
     properties = at(configuration, "CrmConfig", "ClusterProperties")
-    attributes = _attributes(properties, file)
+    attributes = _read_attributes(properties, file)
     if properties is not None:
         # Reversed, so that the first value of a name counts.
         options = {option.name: (option.value, option.source) for option in reversed(attributes)}
         yield from configured(options, Source(file, line_of(properties), "ClusterProperties"), whole=isinstance(properties, Items))
     nodes = at(configuration, "Nodes")
     for node in rows(nodes):
-        attributes += _attributes(at(node, "InstanceAttributes"), file, text_at(node, "Uname"))
+        attributes += _read_attributes(at(node, "InstanceAttributes"), file, text_at(node, "Uname"))
     for node in rows(at(payload, "Crmmon", "NodeAttributes", "Nodes")):
-        attributes += _attributes(at(node, "Attributes"), file, text_at(node, "Name"))
+        attributes += _read_attributes(at(node, "Attributes"), file, text_at(node, "Name"))
     yield from attribute_facts(attributes)
-    remote = {text_at(node, "Name") for node in rows(at(payload, "Crmmon", "Nodes")) if text_at(node, "Type") == "remote"}
-    members = [machine_name(text_at(node, "Uname")) for node in rows(nodes) if text_at(node, "Uname") not in remote]
+    remote_names = {text_at(node, "Name") for node in rows(at(payload, "Crmmon", "Nodes")) if text_at(node, "Type") == "remote"}
+    members = [machine_name(text_at(node, "Uname")) for node in rows(nodes) if text_at(node, "Uname") not in remote_names]
     if nodes is not None:
         yield from nodes_named(members, Source(file, line_of(nodes), "Cib Nodes"), whole=True)
     yield from _resource_facts(at(configuration, "Resources"), members, file)
@@ -65,14 +65,14 @@ def cluster_facts(payload: Node, file: str) -> Iterator[Found]:
 
 
 def _stopped_cluster_facts(payload: Node, file: str) -> Iterator[Observation]:
-    written = scalar(payload, "Name")
-    if written is not None and (name := value("cluster.name", written.text)) is not None:
-        source = Source(file, line_of(written), "Name")
+    name_node = scalar(payload, "Name")
+    if name_node is not None and (name := value("cluster.name", name_node.text)) is not None:
+        source = Source(file, line_of(name_node), "Name")
         yield Observation("cluster.service", "pacemaker", source)
         yield Observation("cluster.name", name, source)
 
 
-def _attributes(pairs: Node | None, file: str, node: str = "") -> list[Attribute]:
+def _read_attributes(pairs: Node | None, file: str, node: str = "") -> list[Attribute]:
     attributes = []
     for pair in rows(pairs):
         name, text = text_at(pair, "Name"), scalar(pair, "Value")
@@ -84,11 +84,11 @@ def _attributes(pairs: Node | None, file: str, node: str = "") -> list[Attribute
 def _resource_facts(section: Node | None, members: list[str], file: str) -> Iterator[Found]:
     if not isinstance(section, Table):
         return
-    resources = [_resource(primitive, None, file) for primitive in rows(at(section, "Primitives"))]
+    resources = [_make_resource(primitive, None, file) for primitive in rows(at(section, "Primitives"))]
     for group in rows(at(section, "Groups")):
-        resources += [_resource(primitive, group, file) for primitive in rows(at(group, "Primitives"))]
+        resources += [_make_resource(primitive, group, file) for primitive in rows(at(group, "Primitives"))]
     for clone in (*rows(at(section, "Masters")), *rows(at(section, "Clones"))):
-        resources.append(_resource(at(clone, "Primitive") or clone, clone, file)._replace(cloned=True))
+        resources.append(_make_resource(at(clone, "Primitive") or clone, clone, file)._replace(cloned=True))
     # The agent always writes this key, with `null` for an empty list.
     primitives = at(section, "Primitives")
     yield from resource_facts(resources, whole=primitives is not None)
@@ -98,21 +98,21 @@ def _resource_facts(section: Node | None, members: list[str], file: str) -> Iter
         yield from fencing_facts(resources, source, Detail.DEVICES, members=members)
 
 
-def _resource(primitive: Node, parent: Node | None, file: str) -> Resource:
+def _make_resource(primitive: Node, parent: Node | None, file: str) -> Resource:
     """Convert one resource. `parent` is its group or clone, if it has one."""
     agent = ":".join(text_at(primitive, key) for key in ("Class", "Provider", "Type"))
     return Resource(
         text_at(primitive, "Id"),
         agent_name(agent),
         Source(file, line_of(at(primitive, "Type") or primitive)),
-        _settings(primitive, "InstanceAttributes"),
-        disabled=is_stopped(_settings(primitive, "MetaAttributes"), _settings(parent, "MetaAttributes")),
+        _read_settings(primitive, "InstanceAttributes"),
+        disabled=is_stopped(_read_settings(primitive, "MetaAttributes"), _read_settings(parent, "MetaAttributes")),
         parents=() if parent is None else (text_at(parent, "Id"),),
         operations=tuple(operation(text_at(row, "Name"), {}) for row in rows(at(primitive, "Operations"))),
     )
 
 
-def _settings(resource: Node | None, key: str) -> dict[str, str]:
+def _read_settings(resource: Node | None, key: str) -> dict[str, str]:
     """Return the first value of each name."""
     return {text_at(pair, "Name"): text_at(pair, "Value") for pair in reversed(rows(at(resource, key)))}
 

@@ -1,10 +1,11 @@
 """Reads the discoveries of SUSE's Trento agent: host, subscription, cloud, saptune, cluster, and SAP systems and databases.
 
-A discovery is one JSON message of the agent. `_KINDS` has the function that reads the payload of each type:
+A discovery is one JSON message of the agent. `_READER_BY_TYPE` has the function that reads the payload of each type:
 
     {"agent_id": "1", "discovery_type": "host_discovery", "payload": {"hostname": "db1", "os_version": "15-SP5"}}
 
-A `Hint` is a value that counts only if other evidence confirms its `needs` or `applications`, such as that the host is in a cluster.
+A `ConditionalObservation` is a value that counts only if other evidence confirms its `needs` or `applications`, such as that the host is in
+a cluster.
 
 The real samples are the fixtures of trento-project/agent and trento-project/web. Only the host discovery names its machine, so
 `evidence/concluding/trento_agents.py` joins the others to it by the agent's id.
@@ -42,17 +43,17 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from a discovery or a list of them; raise `UnreadableEvidence` for invalid JSON."""
-    return read_document(evidence, _discoveries, again="export the discovery from the agent again")
+    return read_document(evidence, _read_discoveries, again="export the discovery from the agent again")
 
 
-def _discoveries(tree: Node, file: str) -> Iterator[Found]:
+def _read_discoveries(tree: Node, file: str) -> Iterator[Found]:
     for discovery in rows(tree):
-        payload, facts_of = at(discovery, "payload"), _KINDS.get(text_at(discovery, "discovery_type"))
+        payload, facts_of = at(discovery, "payload"), _READER_BY_TYPE.get(text_at(discovery, "discovery_type"))
         if payload is not None and facts_of is not None:
             yield from of_agent(text_at(discovery, "agent_id"), facts_of(payload, file))
 
 
-def _host(payload: Node, file: str) -> Iterator[Found]:
+def _read_host(payload: Node, file: str) -> Iterator[Found]:
     name, version = scalar(payload, "hostname"), scalar(payload, "os_version")
     machine = machine_name(text_at(payload, "hostname"))
     if name is not None and machine:
@@ -64,24 +65,24 @@ def _host(payload: Node, file: str) -> Iterator[Found]:
             yield Hint(*observation[:6], needs=_IN_CLUSTER)
 
 
-def _provider(payload: Node, file: str) -> Iterator[Found]:
+def _read_provider(payload: Node, file: str) -> Iterator[Found]:
     if (name := scalar(payload, "Provider")) is not None:
         source = Source(file, line_of(name), SourceKind.TRENTO_PROVIDER.value)
         yield from observed_by_name("evidence/trento-providers", name.text, source, THIS_MACHINE)
 
 
-def _cluster(payload: Node, file: str) -> Iterator[Found]:
+def _read_cluster(payload: Node, file: str) -> Iterator[Found]:
     yield from cluster_facts(payload, file)
-    yield from _provider(payload, file)
+    yield from _read_provider(payload, file)
 
 
-def _saptune(payload: Node, file: str) -> Iterator[Found]:
+def _read_saptune(payload: Node, file: str) -> Iterator[Found]:
     if (name := scalar(payload, "status", "result", "virtualization")) is not None:
         source = Source(file, line_of(name), SourceKind.TRENTO_SAPTUNE.value)
         yield from observed_by_name("evidence/virtualisation", name.text, source, THIS_MACHINE)
 
 
-def _sap_systems(payload: Node, file: str) -> Iterator[Found]:
+def _read_sap_systems(payload: Node, file: str) -> Iterator[Found]:
     """Yield what is installed on the host. The cluster's own resources and attributes outrank it."""
     databases: set[str] = set()
     for system in rows(payload):
@@ -106,13 +107,13 @@ def _replication(database: Node, file: str) -> Iterator[Hint]:
             yield Hint("replication.timing", TIMINGS[mode.text], source, rank=INSTALLED, applications=HANA, needs=_IN_CLUSTER)
 
 
-_KINDS: dict[str, Callable[[Node, str], Iterator[Found]]] = {
-    "host_discovery": _host,
+_READER_BY_TYPE: dict[str, Callable[[Node, str], Iterator[Found]]] = {
+    "host_discovery": _read_host,
     "subscription_discovery": status_facts,
-    "cloud_discovery": _provider,
-    "saptune_discovery": _saptune,
-    "ha_cluster_discovery": _cluster,
-    "sap_system_discovery": _sap_systems,
+    "cloud_discovery": _read_provider,
+    "saptune_discovery": _read_saptune,
+    "ha_cluster_discovery": _read_cluster,
+    "sap_system_discovery": _read_sap_systems,
 }
 
 READER = Reader(name="trento-discovery", reads="the discoveries of SUSE's Trento agent, as JSON", recognises=recognises, read=read)

@@ -25,16 +25,16 @@ from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled
 
 # Recognises text with one of the lines that only this command prints.
-_OPENS = re.compile(r"(?:\A|\n)[ \t]{0,20}(?:Static hostname: |Icon name: computer|CPE OS Name: cpe:|Boot ID: [0-9a-f]{32})")
+_TYPICAL_LINE = re.compile(r"(?:\A|\n)[ \t]{0,20}(?:Static hostname: |Icon name: computer|CPE OS Name: cpe:|Boot ID: [0-9a-f]{32})")
 _PAIR = re.compile(r"[ \t]{0,30}([A-Z][A-Za-z ]{2,30}): (.{1,300})")
 # How the command's lines begin. If a line is followed by text that begins otherwise, it may have been wrapped, and is not used.
-_BEGINS = re.compile(r"[ \t]{0,30}[A-Z][A-Za-z .]{1,40}:")
+_LINE_START = re.compile(r"[ \t]{0,30}[A-Z][A-Za-z .]{1,40}:")
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     """Yield the facts about the machine."""
     values: dict[str, SourcedText] = {}
-    for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _BEGINS):
+    for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _LINE_START):
         pair = _PAIR.fullmatch(line)
         if pair is not None:
             values.setdefault(pair[1], SourcedText(pair[2].strip(), Source(evidence.name, number, pair[1])))
@@ -55,4 +55,4 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     yield from machine_kind(values.get("Hardware Vendor"), values.get("Hardware Model"), machine)
 
 
-READER = Reader(name="hostnamectl", reads="the output of `hostnamectl`", recognises=head_has(_OPENS), read=read)
+READER = Reader(name="hostnamectl", reads="the output of `hostnamectl`", recognises=head_has(_TYPICAL_LINE), read=read)

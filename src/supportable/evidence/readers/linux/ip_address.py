@@ -50,17 +50,17 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Interface]:
     """Yield each global address."""
-    devices = _devices(evidence)
+    devices = _parse_devices(evidence)
     by_name = {device.name: device for device in devices}
     ports = Counter(device.settings.get("master") for device in by_name.values())
     for device in devices:
         carrier = by_name.get(device.parent, device) if device.kind == "vlan" else device
         for number, line in device.address_lines:
-            if interface := _interface(line, device, Source(evidence.name, number, f"interface {device.name}")):
+            if interface := _parse_address(line, device, Source(evidence.name, number, f"interface {device.name}")):
                 yield interface._replace(redundancy=_redundancy(carrier, ports[carrier.name]), bonding_mode=carrier.bonding_mode)
 
 
-def _devices(evidence: Evidence) -> list[_Device]:
+def _parse_devices(evidence: Evidence) -> list[_Device]:
     devices: list[_Device] = []
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         words = line[:1000].split()
@@ -78,7 +78,7 @@ def _devices(evidence: Evidence) -> list[_Device]:
     return devices
 
 
-def _interface(line: str, device: _Device, source: Source) -> Interface | None:
+def _parse_address(line: str, device: _Device, source: Source) -> Interface | None:
     """Return the address in a line, without what carries it, or `None` if it is not global or the line is damaged."""
     match = _ADDRESS.fullmatch(line)
     if match is None:

@@ -25,7 +25,7 @@ from supportable.facts.component_tables import Trace
 from supportable.facts.fact import Source
 
 _MODULES_MAX = 2000
-_FOREIGN = frozenset("OP")
+_THIRD_PARTY_TAINTS = frozenset("OP")
 """The letters for out-of-tree and proprietary modules."""
 _UNSUPPORTED, _EXTERNAL = "N", "X"
 """SUSE's letters for a module that nobody supports, and for one that its own vendor supports."""
@@ -49,36 +49,36 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the third-party components, and the weakest support flag if the letters show it."""
-    modules = list(islice(_modules(evidence), _MODULES_MAX + 1))
+    modules = list(islice(_list_modules(evidence), _MODULES_MAX + 1))
     if len(modules) > _MODULES_MAX:
         message = f"it lists more than {_MODULES_MAX:,} modules, too many for one machine"
         raise UnreadableEvidence(message, Place(evidence.name, modules[-1].source.line), f"{_AGAIN}, in one file for each node")
-    from_outside = []
+    third_party_modules = []
     for module in modules:
-        if component := component_with(Trace.MODULE, module.name, foreign=not _FOREIGN.isdisjoint(module.taints)):
+        if component := component_with(Trace.MODULE, module.name, foreign=not _THIRD_PARTY_TAINTS.isdisjoint(module.taints)):
             yield from loaded(component, module.source)
             if may_be_from_outside(component, module.name):
-                from_outside.append(module)
+                third_party_modules.append(module)
     yield from shown_by("module", [(module.name, module.source) for module in modules])
-    yield from _weakest_flag(modules, from_outside)
+    yield from _weakest_flag(modules, third_party_modules)
 
 
-def _modules(evidence: Evidence) -> Iterator[_Module]:
+def _list_modules(evidence: Evidence) -> Iterator[_Module]:
     """Yield each module once: a log repeats its list in every trace."""
     lines = [line.strip() for line in lines_of(evidence, _AGAIN)]
-    seen = set()
+    seen_places = set()
     for span in listings_in(lines, Listing.MODULES, Listing.TRACE):
         for number, line in enumerate(lines[span.start : span.end], span.start + 1):
             rows = traced_modules(line) if span.listing is Listing.TRACE else filter(None, [module_row(line)])
             for row in rows:
                 taints = re.sub(r"[()]", "", row.groupdict().get("taints") or "")
                 place = f"module {row['name']}" + (f" ({taints})" if taints else "")
-                if place not in seen:
-                    seen.add(place)
+                if place not in seen_places:
+                    seen_places.add(place)
                     yield _Module(row["name"], taints, Source(evidence.name, number, place), span.listing)
 
 
-def _weakest_flag(modules: Sequence[_Module], from_outside: Sequence[_Module]) -> Iterator[Found]:
+def _weakest_flag(modules: Sequence[_Module], third_party_modules: Sequence[_Module]) -> Iterator[Found]:
     """Yield the flag "unsupported" if any module has it, or else "external" if all third-party modules have that.
 
     The packs say on which systems the letters have this meaning.
@@ -88,10 +88,10 @@ def _weakest_flag(modules: Sequence[_Module], from_outside: Sequence[_Module]) -
         yield from shown_by("settings", [Named(_FLAG, module.source, {"letter": _UNSUPPORTED}) for module in unsupported])
         return
     # A list without any of the kernel's own modules was filtered, and a trace is often cut short.
-    may_be_whole = any(_FOREIGN.isdisjoint(module.taints) and module.listing is Listing.MODULES for module in modules)
+    may_be_whole = any(_THIRD_PARTY_TAINTS.isdisjoint(module.taints) and module.listing is Listing.MODULES for module in modules)
     # Some modules of the distribution are marked external too, and say nothing about third-party software.
-    if may_be_whole and all(_EXTERNAL in module.taints for module in from_outside):
-        for flag in shown_by("settings", [Named(_FLAG, module.source, {"letter": _EXTERNAL}) for module in from_outside]):
+    if may_be_whole and all(_EXTERNAL in module.taints for module in third_party_modules):
+        for flag in shown_by("settings", [Named(_FLAG, module.source, {"letter": _EXTERNAL}) for module in third_party_modules]):
             yield flag._replace(from_absence=True)
 
 

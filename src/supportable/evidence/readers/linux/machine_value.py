@@ -70,7 +70,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if uname is not None:
         source = Source(evidence.name, number, "uname")
         name = machine_name(uname[1])
-        yield from _node_named(name, source)
+        yield from _observe_node(name, source)
         yield Observation(field="nodes.os.architecture", value=ARCHITECTURES[uname[2]], source=source, item=name, written=uname[2])
         kernel = uname[0].split()[2]
         yield from running_kernel(kernel, source, name)
@@ -78,18 +78,18 @@ def read(evidence: Evidence) -> Iterator[Found]:
     elif unix := _match_unix_uname(text):
         source = Source(evidence.name, number, "uname")
         name = machine_name(unix[2])
-        yield from _node_named(name, source)
+        yield from _observe_node(name, source)
         yield from read_system_name(_name_unix(unix[1], release=unix[3], version=unix[4]), source, machine=name)
     elif _RELEASE.fullmatch(text):
         source = Source(evidence.name, number, SourceKind.REDHAT_RELEASE.value if text.startswith("Red Hat") else "release")
         yield from or_other_system(release_in_words(text, source, THIS_MACHINE, with_pack=True), text, source=source, machine=THIS_MACHINE)
     elif dmi_file is not None:
-        yield from _firmware(dmi_file[1], SourcedText(text, Source(evidence.name, number, dmi_file[1])))
+        yield from _observe_firmware(dmi_file[1], SourcedText(text, Source(evidence.name, number, dmi_file[1])))
     elif command is not None and command[1] == "hostname":
-        yield from _node_named(machine_name(text), Source(evidence.name, number, "hostname"))
+        yield from _observe_node(machine_name(text), Source(evidence.name, number, "hostname"))
     elif command is not None:
-        for at, word in lines:
-            yield from observed_by_name("evidence/virtualisation", word, Source(evidence.name, at, command[1]), THIS_MACHINE)
+        for line_number, word in lines:
+            yield from observed_by_name("evidence/virtualisation", word, Source(evidence.name, line_number, command[1]), THIS_MACHINE)
 
 
 def _is_uname_or_release(line: str) -> bool:
@@ -123,7 +123,7 @@ def _wrapped_uname(lines: list[str]) -> re.Match[str] | None:
     return _UNAME.fullmatch(" ".join(line.strip() for line in lines))
 
 
-def _firmware(dmi_file: str, value: SourcedText) -> Iterator[Observation]:
+def _observe_firmware(dmi_file: str, value: SourcedText) -> Iterator[Observation]:
     """Yield the facts from one DMI value. Versions are used only if they identify a hypervisor."""
     if dmi_file == "sys_vendor":
         yield from machine_kind(value, None, THIS_MACHINE)
@@ -139,7 +139,7 @@ def _firmware(dmi_file: str, value: SourcedText) -> Iterator[Observation]:
         yield from cloud_of_chassis(value, THIS_MACHINE)
 
 
-def _node_named(name: str, source: Source) -> Iterator[Observation]:
+def _observe_node(name: str, source: Source) -> Iterator[Observation]:
     if name != THIS_MACHINE and not name.startswith("localhost"):
         yield Observation(field="nodes", value=name, source=source, item=name)
 

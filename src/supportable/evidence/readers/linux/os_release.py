@@ -58,24 +58,24 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if release:
         yield from release
         yield from shown_by_settings("os-release", values, evidence.name)
-        yield from _preview(pretty_name, pretty_line, file=evidence.name)
+        yield from _warn_of_preview(pretty_name, pretty_line, file=evidence.name)
         return
 
-    system = f"{identity} {version}".strip() or pretty_name
+    os_name = f"{identity} {version}".strip() or pretty_name
     reason = "ID and VERSION_ID are missing or empty"
-    if system:
-        unknown = other_system(system, Source(evidence.name, identity_line or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
-        reason = unknown.reason
+    if os_name:
+        unknown_os = other_system(os_name, Source(evidence.name, identity_line or 1, "ID and VERSION_ID"), machine=THIS_MACHINE)
+        reason = unknown_os.reason
         # The answer names the system as its maker does.
         makers_name = plain_words(f"{name} {version}".strip()) if "NAME" in values else None
-        if makers_name and not (unknown.is_newer or unknown.choices):
-            unknown = unknown._replace(words=makers_name)
-        yield unknown
+        if makers_name and not (unknown_os.is_newer or unknown_os.choices):
+            unknown_os = unknown_os._replace(words=makers_name)
+        yield unknown_os
     hint = "if it is equivalent to a release in `supportable facts --fields`, set that release in a deployment file"
     raise UnreadableEvidence(reason, Place(evidence.name, identity_line or 1), hint)
 
 
-def _preview(name: str, line: int, *, file: str) -> Iterator[Interpretation]:
+def _warn_of_preview(name: str, line: int, *, file: str) -> Iterator[Interpretation]:
     """Yield `Beta` in the name as a word that gives no fact. As in a deployment file, such a word rules out the answer "supported"."""
     if "Beta" in name.split():
         warning = "the operating system is a preview; the rules and dates here are those of the final release"

@@ -44,7 +44,7 @@ _CLUSTER_SOFTWARE = "nodes.cluster_software_installed"
 # What `dpkg -l` and a supportconfig write above their lists.
 _TITLES = ("Desired=", "| Status=", "|/ Err?=", "||/ Name", "+++-", "NAME ")
 # `rpm` lists GPG keys among the packages, without an architecture. `dpkg` translates its titles.
-_OTHERS = re.compile(r"gpg-pubkey[- \t].*|\w{1,30}=\S{1,40}/.*|\|.*|\+\+\+-.*|NAME .*")
+_NON_PACKAGE_LINE = re.compile(r"gpg-pubkey[- \t].*|\w{1,30}=\S{1,40}/.*|\|.*|\+\+\+-.*|NAME .*")
 _NOT_INSTALLED = re.compile(r"package (\S{1,100}) is not installed")
 _ON_EVERY_LINUX = (("bash",), ("coreutils", "coreutils-single"), ("glibc", "libc6"))
 """Packages that no system lacks, each with its names."""
@@ -85,17 +85,17 @@ def recognises(evidence: Evidence) -> bool:
             lines.append(line.strip())
     if len(evidence.text) > len(evidence.head):
         lines = lines[:-1]  # The last one may be cut off.
-    listed = [line for line in lines if not _NOT_INSTALLED.fullmatch(line)]
-    if not listed:
+    package_lines = [line for line in lines if not _NOT_INSTALLED.fullmatch(line)]
+    if not package_lines:
         return bool(lines)
     # One line may be a title that somebody wrote.
-    if len(listed) > 1 and package_in(listed[0]) is None:
-        del listed[0]
+    if len(package_lines) > 1 and package_in(package_lines[0]) is None:
+        del package_lines[0]
     # The first form that fits one of the first ten lines must fit 80 % of all.
     for form in FORMS:
-        if any(form.fullmatch(line) for line in listed[:10]):
-            fitting = sum(form.fullmatch(line) is not None for line in listed)
-            return fitting * 10 >= len(listed) * 8
+        if any(form.fullmatch(line) for line in package_lines[:10]):
+            match_count = sum(form.fullmatch(line) is not None for line in package_lines)
+            return match_count * 10 >= len(package_lines) * 8
     return False
 
 
@@ -120,10 +120,10 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if any(sources.keys().isdisjoint(names) for names in _ON_EVERY_LINUX):
         return
     checker = LineChecker(evidence.name, _AGAIN)
-    is_understood = checker.of(other_lines, _OTHERS)
+    is_understood = checker.of(other_lines, _NON_PACKAGE_LINE)
     if is_understood:
-        yield from _combinations(sources, evidence.name)
-    # A sorted list that was cut off before `pacemaker` says nothing about it, so some name must sort after those in `FIELDS`.
+        yield from _observe_combinations(sources, evidence.name)
+    # A sorted list that was cut off before `pacemaker` says nothing about it, so some name must sort after all cluster packages.
     is_whole_system = len(sources) > _WHOLE_SYSTEM_OVER and max(sources) > max(FIELDS)
     if is_whole_system:
         checker.settle()  # Raises `UnreadableEvidence` if a line was not understood.
@@ -151,7 +151,7 @@ def not_installed(name: str, source: Source) -> Iterator[Found]:
     yield from shown_by("settings", [Named("package-query", source, {name: "missing"})])
 
 
-def _combinations(sources: Mapping[str, Source], file: str) -> Iterator[Found]:
+def _observe_combinations(sources: Mapping[str, Source], file: str) -> Iterator[Found]:
     """Yield what the signs for `settings: packages` show, each of which names packages that are installed or missing."""
     states: dict[str, str] = {}
     lines: dict[str, int] = {}

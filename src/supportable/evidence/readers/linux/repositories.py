@@ -32,13 +32,13 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield what the repositories show. If several give the same field, the first of the packs' rules counts."""
     fields = set()
-    for entry in shown_by("settings", _enabled(evidence)):
+    for entry in shown_by("settings", _list_enabled(evidence)):
         if entry.field not in fields:
             fields.add(entry.field)
             yield entry
 
 
-def _enabled(evidence: Evidence) -> Iterator[Named]:
+def _list_enabled(evidence: Evidence) -> Iterator[Named]:
     repository = None
     for number, line in enumerate(lines_of(evidence, "copy the file again"), 1):
         if section := _SECTION.fullmatch(line.strip()):

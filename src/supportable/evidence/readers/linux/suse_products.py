@@ -20,7 +20,7 @@ from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.files.yaml_nodes import Node
 
-_SYSTEMS = ("SLES", "SLES_SAP")
+_OS_PRODUCTS = ("SLES", "SLES_SAP")
 # `[{"identifier":"SLES","version":"15.5", ...`
 _STATUS = re.compile(r'\s*\[\s*\{[^{}]{0,600}"identifier"\s*:')
 # `  (SLES/15.5/x86_64)`
@@ -69,14 +69,14 @@ def status_facts(status: Node, file: str) -> Iterator[Found]:
 
 
 def _facts_of_list(products: list[_Product]) -> Iterator[Found]:
-    systems = [product for product in products if product.name in _SYSTEMS]
+    os_products = [product for product in products if product.name in _OS_PRODUCTS]
     for product in products:
-        certain = list(_product_facts(product))
-        yield from certain
+        certain_facts = list(_product_facts(product))
+        yield from certain_facts
         # The only operating system in the list is the base product. That rests on the list being complete, hence `from_absence`.
-        if systems == [product]:
+        if os_products == [product]:
             yield from (
-                entry._replace(from_absence=True) for entry in _product_facts(product._replace(is_base=True)) if entry not in certain
+                entry._replace(from_absence=True) for entry in _product_facts(product._replace(is_base=True)) if entry not in certain_facts
             )
 
 
@@ -88,7 +88,7 @@ def _read_product_file(evidence: Evidence) -> Iterator[Found]:
 
 
 def _read_text(evidence: Evidence) -> Iterator[Found]:
-    listed: list[_Product] = []
+    products: list[_Product] = []
     for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
         source = Source(evidence.name, number)
         if link := _LINK.search(line):
@@ -96,15 +96,15 @@ def _read_text(evidence: Evidence) -> Iterator[Found]:
         elif path := _PATH.fullmatch(line.strip()):
             yield from _product_facts(_Product(path[1], source, is_base="baseproduct" in evidence.name))
         elif status := _STATUS_LINE.match(line):
-            listed.append(_Product(status[1], source, status[2]))
-        elif listed and line.strip().startswith("Status: "):
-            listed[-1] = listed[-1]._replace(subscription=line.split()[-1])
-    yield from _facts_of_list(listed)
+            products.append(_Product(status[1], source, status[2]))
+        elif products and line.strip().startswith("Status: "):
+            products[-1] = products[-1]._replace(subscription=line.split()[-1])
+    yield from _facts_of_list(products)
 
 
 def _product_facts(product: _Product) -> Iterator[Observation | Hint]:
     source = product.source._replace(place=f"product {product.name}")
-    if product.name in _SYSTEMS:
+    if product.name in _OS_PRODUCTS:
         version = product.version if "." in product.version else f"{product.version}.0"
         yield from release_of("sles", version, source, THIS_MACHINE)
     parameters = {"name": product.name, "base": str(product.is_base), "subscription": product.subscription}

@@ -21,7 +21,7 @@ from supportable.facts.fact import Observation
 
 # Manufacturer or model prefixes that hypervisors give their guests, from the DMI vendor table in systemd's src/basic/virt.c; `rhev` and
 # `ovirt` map to KVM, as in Salt and Facter. `None` means a virtual machine with an unknown hypervisor.
-_VIRTUAL = (
+_HYPERVISOR_BY_PREFIX = (
     ("vmware", "vmware"),
     ("vmw", "vmware"),
     ("kvm", "kvm"),
@@ -51,7 +51,7 @@ _VIRTUAL = (
 )
 # The product of a machine of Amazon EC2 is the type of its instance, and ends with `.metal` where the machine is not virtual
 # (systemd, src/basic/virt.c).
-_INSTANCE = re.compile(r"[a-z0-9-]{2,30}\.(?:nano|micro|small|medium|[0-9]{0,3}x?large)")
+_EC2_INSTANCE_TYPE = re.compile(r"[a-z0-9-]{2,30}\.(?:nano|micro|small|medium|[0-9]{0,3}x?large)")
 # These vendors make no hardware, or also provide virtual machines, so their name without a model is ignored.
 _NO_HARDWARE_ALONE = ("microsoft", "red hat", "google", "alibaba cloud", "nutanix", "openstack")
 # Clouds name themselves: cloud-init, tools/ds-identify (OpenStack, Google, Alibaba); systemd, src/basic/virt.c (Amazon EC2).
@@ -76,9 +76,9 @@ _PLACEHOLDERS = re.compile(
 )
 _NUMBERED = re.compile(r"\s*(?:[0-9]{1,6}[:.)]?(?:\s{2,}|\t)|[0-9]{4}-[0-9]{2}-[0-9]{2}[T ])")
 """A line number or timestamp at the start of a pasted line."""
-_NOT_VIRTUAL = ".metal"
+_BARE_METAL_SUFFIX = ".metal"
 # The model of Microsoft's virtual machines, whose manufacturer is `Microsoft Corporation`.
-_OF_MICROSOFT = "virtual machine"
+_MICROSOFT_VM_MODEL = "virtual machine"
 
 
 def machine_kind(vendor: SourcedText | None, model: SourcedText | None, item: str) -> Iterator[Observation]:
@@ -86,13 +86,13 @@ def machine_kind(vendor: SourcedText | None, model: SourcedText | None, item: st
     vendor_name, model_name = _usable_text(vendor), _usable_text(model)
     hypervisor = virtual_machine(vendor_name.casefold(), model_name.casefold())
     cloud = _cloud_in(model_name) or _cloud_in(vendor_name)
-    cited = model if model_name else vendor
-    if cloud is not None and cited is not None:
-        yield Observation(field="nodes.cloud", value=cloud, source=cited.source, item=item)
-    if hypervisor is not None and cited is not None:
-        yield Observation(field="nodes.virtual", value=True, source=cited.source, item=item)
+    cited_text = model if model_name else vendor
+    if cloud is not None and cited_text is not None:
+        yield Observation(field="nodes.cloud", value=cloud, source=cited_text.source, item=item)
+    if hypervisor is not None and cited_text is not None:
+        yield Observation(field="nodes.virtual", value=True, source=cited_text.source, item=item)
         if hypervisor:  # It is empty for a virtual machine with an unknown hypervisor.
-            yield Observation(field="nodes.hypervisor", value=hypervisor, source=cited.source, item=item)
+            yield Observation(field="nodes.hypervisor", value=hypervisor, source=cited_text.source, item=item)
         return
     if not model_name and vendor_name.casefold().startswith(_NO_HARDWARE_ALONE):
         return
@@ -114,8 +114,8 @@ def _is_physical_server(vendor: str, model: str) -> bool:
 def cloud_of_chassis(tag: SourcedText | None, item: str) -> Iterator[Observation]:
     """Yield the cloud that the chassis asset tag identifies. Other tags are owner-assigned and are ignored."""
     if tag is not None and tag.text == AZURE_CHASSIS:
-        named = "cloud-init, sources/azure/identity.py"
-        yield Observation(field="nodes.cloud", value="azure", source=tag.source, item=item, written=tag.text, named_by=named)
+        citation = "cloud-init, sources/azure/identity.py"
+        yield Observation(field="nodes.cloud", value="azure", source=tag.source, item=item, written=tag.text, named_by=citation)
 
 
 def vsphere_version(version: str) -> str:
@@ -133,15 +133,15 @@ def virtual_machine(vendor: str, model: str) -> str | None:
     >>> virtual_machine("qemu", "kvm"), virtual_machine("amazon ec2", "m5.metal")
     ('kvm', None)
     """
-    if model == _OF_MICROSOFT:
+    if model == _MICROSOFT_VM_MODEL:
         return "hyper-v" if vendor.startswith("microsoft") else ""
-    if model.endswith(_NOT_VIRTUAL):
+    if model.endswith(_BARE_METAL_SUFFIX):
         return None
-    if _INSTANCE.fullmatch(model):
+    if _EC2_INSTANCE_TYPE.fullmatch(model):
         return ""
     # Check the model first: it can show KVM when the manufacturer is only QEMU (systemd, src/basic/virt.c).
     for text in (model, vendor):
-        for beginning, hypervisor in _VIRTUAL:
+        for beginning, hypervisor in _HYPERVISOR_BY_PREFIX:
             if text.startswith(beginning):
                 return hypervisor or ""
     return None

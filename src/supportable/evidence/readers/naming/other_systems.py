@@ -1,6 +1,6 @@
 """Reads the name of an operating system that a reader's own tables lack, with the parser for names that users type.
 
-Only a name of exactly one release, such as `AIX 7.2 TL5`, gives facts. Any other, such as `AIX 7.2`, gives an `Unsettled` record, which
+Only a name of exactly one release, such as `AIX 7.2 TL5`, gives facts. Any other, such as `AIX 7.2`, gives an `UnclearInput` record, which
 says why the release is unknown.
 """
 
@@ -27,25 +27,30 @@ def read_system_name(words: str, source: Source, *, machine: str) -> list[Observ
 
 
 def other_system(words: str, source: Source, *, machine: str) -> Unsettled:
-    """Return the `Unsettled` entry for a name that gives no single known release."""
-    shown = plain_words(words) or ""
-    if newer := next(newer_releases_in(shown), None):
+    """Return the `UnclearInput` entry for a name that gives no single known release."""
+    os_name = plain_words(words) or ""
+    if newer_release := next(newer_releases_in(os_name), None):
         return Unsettled(
-            (SYSTEM,), newer.sentence.removesuffix("."), source, item=machine, words=newer.name, obstacle=Obstacle.NEWER_RELEASE
+            (SYSTEM,),
+            newer_release.sentence.removesuffix("."),
+            source,
+            item=machine,
+            words=newer_release.name,
+            obstacle=Obstacle.NEWER_RELEASE,
         )
-    subject = f"`{shown}`" if shown else "its operating system"
+    subject = f"`{os_name}`" if os_name else "its operating system"
     reason = f"{subject} is not a release that any known policy mentions"
-    unknown = Unsettled((SYSTEM,), reason, source, item=machine, words=shown, obstacle=Obstacle.UNKNOWN_VALUE)
-    unread = read_value(shown, SYSTEM).unread
+    unknown = Unsettled((SYSTEM,), reason, source, item=machine, words=os_name, obstacle=Obstacle.UNKNOWN_VALUE)
+    unread = read_value(os_name, SYSTEM).unread
     if len(unread) == 1 and unread[0].meanings:
         # The name may stand for several known releases.
         return unknown._replace(choices=describe_choices(unread[0].meanings))
     return unknown
 
 
-def or_other_system(found: Iterable[Observation], words: str, *, source: Source, machine: str) -> Iterator[Observation | Unsettled]:
+def or_other_system(release_facts: Iterable[Observation], words: str, *, source: Source, machine: str) -> Iterator[Observation | Unsettled]:
     """Yield the observations, followed by what the name says if they include no release."""
-    seen = list(found)
-    yield from seen
-    if all(observation.field != SYSTEM for observation in seen):
+    observations = list(release_facts)
+    yield from observations
+    if all(observation.field != SYSTEM for observation in observations):
         yield from read_system_name(words, source, machine=machine)

@@ -3,8 +3,8 @@
 A sign is a rule in a policy pack: a name of some kind shows an application, or the values of some fields. The resource agent `SAPHana`,
 for example, shows that the cluster runs SAP HANA. A sign may also require parameters of the resource, or facts from other evidence.
 
-A fact that depends on the cluster's application or on other evidence is yielded as a `Hint`, which is resolved after all files are
-read. The rest are plain observations.
+A fact that depends on the cluster's application or on other evidence is yielded as a `ConditionalObservation`, which is resolved after all
+files are read. The rest are plain observations.
 """
 
 from __future__ import annotations
@@ -34,8 +34,8 @@ class Named(NamedTuple):
 
     def source_for(self, sign: Sign) -> Source:
         """Return the place of the first parameter that a sign reads, or else that of the name."""
-        read = sign.list_parameters()
-        return next((Source(self.source.file, self.lines[name], name) for name in read if name in self.lines), self.source)
+        parameter_names = sign.list_parameters()
+        return next((Source(self.source.file, self.lines[name], name) for name in parameter_names if name in self.lines), self.source)
 
     def numbers_for(self, sign: Sign) -> list[tuple[str, int]]:
         """Return the fields that a sign fills from parameters, as far as those are whole numbers."""
@@ -48,15 +48,15 @@ class Named(NamedTuple):
 
 
 def shown_by(
-    kind: str, named: Iterable[Named | tuple[str, Source]], *, whole: bool = False, machine: str = THIS_MACHINE
+    kind: str, resources: Iterable[Named | tuple[str, Source]], *, whole: bool = False, machine: str = THIS_MACHINE
 ) -> Iterator[Observation | Hint]:
     """Yield the facts that these names indicate. `whole` means that they cover all resources of the cluster.
 
     "No application with its own rules" is inferred only from a complete list in which every name is known.
     """
     by_name: dict[str, list[Named]] = {}
-    for given in named:
-        by_name.setdefault(given[0], []).append(Named(*given))
+    for resource in resources:
+        by_name.setdefault(resource[0], []).append(Named(*resource))
     all_are_ordinary = True  # Every name has a sign, and none shows an application with support rules of its own.
     runs_other_application = False  # Some name shows an application without such rules.
     for name, entries in by_name.items():
@@ -70,7 +70,7 @@ def shown_by(
                 runs_other_application = True
             else:
                 all_are_ordinary &= not sign.applications
-                yield from _findings_of_sign(sign, (*sign.shows, *entry.numbers_for(sign)), name, entry.source_for(sign), machine)
+                yield from _records_of_sign(sign, (*sign.shows, *entry.numbers_for(sign)), name, entry.source_for(sign), machine)
     if whole and by_name:
         first = next(iter(by_name.values()))[0]
         yield no_application(first.source, runs_others=all_are_ordinary and runs_other_application)
@@ -89,9 +89,9 @@ def _fits(sign: Sign, entry: Named, signs: Iterable[Sign]) -> bool:
     """
     if sign.parameters or not sign.applications:
         return sign.accepts(entry.parameters)
-    for other in signs:
-        is_rival = other.parameters and other.applications not in ((), sign.applications)
-        if is_rival and other.accepts(entry.parameters):
+    for other_sign in signs:
+        is_rival = other_sign.parameters and other_sign.applications not in ((), sign.applications)
+        if is_rival and other_sign.accepts(entry.parameters):
             return False
     return True
 
@@ -115,7 +115,7 @@ def shown_by_package(name: str, version: str, source: Source) -> Iterator[Observ
             facts.append((sign.version_in, upstream))
         if sign.release and (release := release_numbered(sign.release, upstream)):
             facts.append(("workload.release", release))
-        yield from _findings_of_sign(sign, facts, name, source, THIS_MACHINE)
+        yield from _records_of_sign(sign, facts, name, source, THIS_MACHINE)
 
 
 def release_numbered(series: str, version: str) -> str | None:
@@ -128,7 +128,7 @@ def release_numbered(series: str, version: str) -> str | None:
     return next((release for release in releases if release in FIELDS["workload.release"].values), None)
 
 
-def _findings_of_sign(sign: Sign, facts: _Facts, name: str, source: Source, machine: str) -> Iterator[Observation | Hint]:
+def _records_of_sign(sign: Sign, facts: _Facts, name: str, source: Source, machine: str) -> Iterator[Observation | Hint]:
     source = source._replace(place=source.place or f"{sign.kind.replace('_', ' ')} {name}")
     # Like a package, a service may belong to a tool, and not to the cluster.
     if sign.kind == "package" or (sign.kind == "service" and sign.applications):

@@ -1,8 +1,8 @@
 """Finds third-party software by the names of its packages, kernel modules and drivers, for every reader that lists them.
 
 The policy packs list products with such names, their traces: the module `drbd` is a trace of DRBD. A product that was found is a
-component of the system (`Found`). A loaded module shows that it is in use. A package shows only that it is installed, so it gives
-hints, which other evidence overrides.
+component of the system (`IdentifiedComponent`). A loaded module shows that it is in use. A package shows only that it is installed, so it
+gives hints, which other evidence overrides.
 """
 
 from __future__ import annotations
@@ -38,25 +38,25 @@ def installed(package: str, source: Source) -> Iterator[Hint]:
         yield from only_installed(component, source._replace(place=f"package {package}"))
 
 
-def only_installed(found: Found, source: Source) -> Iterator[Hint]:
+def only_installed(component: Found, source: Source) -> Iterator[Hint]:
     """Yield a component that this line does not show to be in use."""
-    for observation in (*found.observations(source), Observation(LOADED, False, source, found.item)):
+    for observation in (*component.observations(source), Observation(LOADED, False, source, component.item)):
         yield Hint(*observation[:6], rank=INSTALLED)
 
 
-def loaded(found: Found, source: Source) -> Iterator[Observation]:
+def loaded(component: Found, source: Source) -> Iterator[Observation]:
     """Yield a component whose module or driver is loaded."""
-    yield from found.observations(source)
-    yield Observation(LOADED, True, source, found.item)
-    if _is_from_outside(found):
+    yield from component.observations(source)
+    yield Observation(LOADED, True, source, component.item)
+    if _is_from_outside(component):
         yield Observation(_IN_KERNEL, True, source, THIS_MACHINE)
 
 
-def _is_from_outside(found: Found) -> bool:
+def _is_from_outside(component: Found) -> bool:
     """Return whether no distribution ships a component. For one that some do, the packs derive where it is third-party."""
-    return found.product is None or not found.product.shipped_by
+    return component.product is None or not component.product.shipped_by
 
 
-def may_be_from_outside(found: Found, module: str) -> bool:
+def may_be_from_outside(component: Found, module: str) -> bool:
     """Return whether a component's module is third-party on every system, or on those that a sign names."""
-    return _is_from_outside(found) or any((_IN_KERNEL, True) in sign.shows for sign in signs_named(Trace.MODULE, module))
+    return _is_from_outside(component) or any((_IN_KERNEL, True) in sign.shows for sign in signs_named(Trace.MODULE, module))

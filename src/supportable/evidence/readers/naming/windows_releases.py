@@ -67,12 +67,12 @@ class ServerBuild(NamedTuple):
 @per_catalogue
 def server_builds() -> dict[int, ServerBuild]:
     """Return the releases of the packs by their build numbers."""
-    return {int(shown.text.rpartition(".")[2]): ServerBuild(shown.text, shown.release) for shown in shown_releases(ShownBy.BUILD)}
+    return {int(entry.text.rpartition(".")[2]): ServerBuild(entry.text, entry.release) for entry in shown_releases(ShownBy.BUILD)}
 
 
 def functional_levels() -> dict[str, str]:
     """Return the release for each `ClusterFunctionalLevel`."""
-    return {shown.text: shown.release for shown in shown_releases(ShownBy.FUNCTIONAL_LEVEL)}
+    return {entry.text: entry.release for entry in shown_releases(ShownBy.FUNCTIONAL_LEVEL)}
 
 
 def dotnet_of(release: int) -> str | None:

@@ -23,7 +23,7 @@ from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `clpstat --long` again and save its output"
 # Recognises text with the cluster's name above its servers.
-_OPENS = re.compile(r"(?m)^[ \t]{0,12}Cluster : \S{1,80}\s{1,40}<server>")
+_TYPICAL_LINES = re.compile(r"(?m)^[ \t]{0,12}Cluster : \S{1,80}\s{1,40}<server>")
 _NAME = re.compile(r"Cluster : (\S{1,80})")
 _SERVER = re.compile(r"\*?([\w.-]{1,255}) \.{1,255}: [A-Z].{0,200}")
 _HEARTBEAT = re.compile(r"[a-z]{1,12}(?:hb|np)[0-9]{1,3} {1,255}: [A-Z].{0,200}")
@@ -56,4 +56,6 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker.settle()
 
 
-READER = Reader(name="expresscluster-clpstat", reads="the output of `clpstat` of EXPRESSCLUSTER", recognises=head_has(_OPENS), read=read)
+READER = Reader(
+    name="expresscluster-clpstat", reads="the output of `clpstat` of EXPRESSCLUSTER", recognises=head_has(_TYPICAL_LINES), read=read
+)

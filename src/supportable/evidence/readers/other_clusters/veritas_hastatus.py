@@ -22,7 +22,7 @@ from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Listed, Observation, Source
 
 # Recognises text with the headers of the states of systems.
-_OPENS = re.compile(r"(?:\A|\n)-- ?System[ \t]{1,80}State[ \t]{1,80}Frozen")
+_TYPICAL_LINE = re.compile(r"(?:\A|\n)-- ?System[ \t]{1,80}State[ \t]{1,80}Frozen")
 _SYSTEM = re.compile(r"A[ \t]{1,20}(\S{1,255})[ \t]{1,80}([A-Z][A-Z_]{2,40})[ \t]{1,80}[0-9]")
 _TITLES = re.compile(r"-- ?System[ \t]+State[ \t]+Frozen")
 _AGAIN = "run `hastatus -sum` again and save its output"
@@ -62,5 +62,5 @@ def _find_heading(lines: list[str]) -> int | None:
 
 
 READER = Reader(
-    name="veritas-hastatus", reads="the output of `hastatus -sum` of Veritas Cluster Server", recognises=head_has(_OPENS), read=read
+    name="veritas-hastatus", reads="the output of `hastatus -sum` of Veritas Cluster Server", recognises=head_has(_TYPICAL_LINE), read=read
 )

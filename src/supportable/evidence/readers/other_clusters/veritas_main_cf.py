@@ -68,7 +68,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         clauses.extend(_parse_clauses(evidence))
     except UnreadableEvidence:
         # The clauses before the damage still count.
-        if _select(clauses, "cluster", "system", "group"):
+        if _select_clauses(clauses, "cluster", "system", "group"):
             yield from _read_definitions(clauses, evidence)
         raise
     yield from _read_definitions(clauses, evidence)
@@ -81,18 +81,18 @@ def _read_definitions(clauses: list[_Clause], evidence: Evidence) -> Iterator[Ob
     yield from _read_nodes(clauses, evidence)
 
 
-def _select(clauses: list[_Clause], *keywords: str) -> list[_Clause]:
+def _select_clauses(clauses: list[_Clause], *keywords: str) -> list[_Clause]:
     """Return the clauses that have one of these keywords and a name."""
-    named = (clause for clause in clauses if clause.name)
-    return [clause for clause in named if clause.keyword in keywords]
+    named_clauses = (clause for clause in clauses if clause.name)
+    return [clause for clause in named_clauses if clause.keyword in keywords]
 
 
 def _read_cluster(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation]:
     """Yield the cluster service and the cluster's name. Raise `UnreadableEvidence` if the file defines nothing."""
-    definitions = _select(clauses, "cluster", "system", "group")
+    definitions = _select_clauses(clauses, "cluster", "system", "group")
     if not definitions:
         raise UnreadableEvidence("it defines no cluster, system or group", Place(evidence.name, 1), _HINT)
-    clusters = _select(clauses, "cluster")
+    clusters = _select_clauses(clauses, "cluster")
     first = (clusters or definitions)[0]
     yield Observation("cluster.service", "veritas-cluster-server", Source(evidence.name, first.line, first.keyword))
     for cluster in clusters:
@@ -103,11 +103,11 @@ def _read_cluster(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observ
 
 def _read_includes(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation]:
     """Yield the names of the included files, if all are readable."""
-    includes = _select(clauses, "include")
+    includes = _select_clauses(clauses, "include")
     files = [_file_name(include) for include in includes]
     if files and all(files):
-        joined = ", ".join(dict.fromkeys(files))
-        yield Observation("cluster.configuration_includes", joined, Source(evidence.name, includes[0].line, "include"))
+        file_names = ", ".join(dict.fromkeys(files))
+        yield Observation("cluster.configuration_includes", file_names, Source(evidence.name, includes[0].line, "include"))
 
 
 def _file_name(include: _Clause) -> str:
@@ -117,12 +117,12 @@ def _file_name(include: _Clause) -> str:
 
 def _read_nodes(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the systems as nodes. Their list is complete if no other can be in an included file, cut off, or on a damaged line."""
-    systems = _select(clauses, "system")
+    systems = _select_clauses(clauses, "system")
     if not systems:
         return
-    includes_only_types = all(_file_name(include).casefold().endswith("types.cf") for include in _select(clauses, "include"))
-    has_cluster = bool(_select(clauses, "cluster"))
-    has_later_group = any(group.line > systems[-1].line for group in _select(clauses, "group"))
+    includes_only_types = all(_file_name(include).casefold().endswith("types.cf") for include in _select_clauses(clauses, "include"))
+    has_cluster = bool(_select_clauses(clauses, "cluster"))
+    has_later_group = any(group.line > systems[-1].line for group in _select_clauses(clauses, "group"))
     checker = LineChecker(evidence.name, _HINT)
     lines = ((clause.line, f"{clause.keyword} {clause.name}") for clause in clauses)
     has_both_ends = has_cluster and has_later_group
@@ -162,8 +162,8 @@ def _parse_clauses(evidence: Evidence) -> Iterator[_Clause]:
         if kind == "gap":
             continue
         if kind == "quote" or "\0" in token:
-            what = "a quoted string is not closed" if kind == "quote" else "it contains binary data"
-            raise UnreadableEvidence(what, Place(evidence.name, line), _HINT)
+            reason = "a quoted string is not closed" if kind == "quote" else "it contains binary data"
+            raise UnreadableEvidence(reason, Place(evidence.name, line), _HINT)
         if kind == "open":
             brackets.append((token, line))
         elif kind == "close":

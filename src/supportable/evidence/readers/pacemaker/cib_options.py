@@ -50,21 +50,21 @@ def read_options(config: Element, file: str, *, is_pacemaker_1: bool, is_intact:
         if setting := settings.get(option):
             yield from observe_value(field, setting.text, setting.source)
     for field, spellings in OPTIONS.items():
-        given = [settings[spelling] for spelling in spellings if spelling in settings]
-        if not given and OLDER_NAMES.get(field) in settings:
+        field_settings = [settings[spelling] for spelling in spellings if spelling in settings]
+        if not field_settings and OLDER_NAMES.get(field) in settings:
             if not is_pacemaker_1:
                 continue
-            given = [settings[OLDER_NAMES[field]]]
-        if None in given:
+            field_settings = [settings[OLDER_NAMES[field]]]
+        if None in field_settings:
             continue
-        for setting in filter(None, given):
+        for setting in filter(None, field_settings):
             yield from observe_value(field, setting.text, setting.source)
-        if not given and is_complete:
+        if not field_settings and is_complete:
             yield Observation(field, ABSENT, Source(file, config.line, f"no nvpair {' or '.join(spellings)}"))
 
-    known = {option: setting for option, setting in settings.items() if setting is not None}
+    known_settings = {option: setting for option, setting in settings.items() if setting is not None}
     is_timeout_unknown = any(settings[option] is None for option in WATCHDOG_TIMEOUTS if option in settings)
-    yield from watchdog(known, Source(file, config.line), whole=is_complete and not is_timeout_unknown)
+    yield from watchdog(known_settings, Source(file, config.line), whole=is_complete and not is_timeout_unknown)
 
 
 def _find_settings(config: Element, file: str, *, is_intact: bool) -> tuple[_Settings, bool]:

@@ -22,7 +22,7 @@ from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 
 # Recognises text with the line that names the local node, or with the first link.
-_OPENS = re.compile(
+_TYPICAL_LINE = re.compile(
     r"(?:\A|\n)Local node ID [0-9]{1,12}(?:, transport [a-z]{2,10})?\r?\n|(?:\A|\n)(?:LINK|RING) ID 0\b.{0,40}\n\s{0,16}(?:addr|id)\s+="
 )
 _TRANSPORT = re.compile(r"Local node ID [0-9]{1,12}, transport ([a-z]{2,10})")
@@ -44,8 +44,8 @@ def read(evidence: Evidence) -> Iterator[Found]:
         transport = _TRANSPORT.fullmatch(text)
         if transport is not None and transport[1] in FIELDS["cluster.transport"].values:
             yield Observation("cluster.transport", transport[1], Source(evidence.name, number, "transport"))
-        if local := _LOCAL_ID.match(text):
-            yield NodeEntry(name="", node_id=int(local[1]), addresses=(), source=Source(evidence.name, number), is_local=True)
+        if local_id := _LOCAL_ID.match(text):
+            yield NodeEntry(name="", node_id=int(local_id[1]), addresses=(), source=Source(evidence.name, number), is_local=True)
         if link := _LINK.fullmatch(text):
             line_of_link.setdefault(link[1], number)
             link_sizes.append(0)
@@ -64,4 +64,4 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker.settle()
 
 
-READER = Reader(name="corosync-cfgtool", reads="the output of `corosync-cfgtool -s`", recognises=head_has(_OPENS), read=read)
+READER = Reader(name="corosync-cfgtool", reads="the output of `corosync-cfgtool -s`", recognises=head_has(_TYPICAL_LINE), read=read)

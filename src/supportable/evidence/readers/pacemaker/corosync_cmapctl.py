@@ -26,7 +26,7 @@ from supportable.facts.fields import FIELDS
 
 _KEY = re.compile(r"([a-z][\w.:/-]{2,255}) \((str|[iu](?:8|16|32|64)|flt|dbl|bin)\) = (.{0,400})")
 # Recognises text with a key of corosync, its type in parentheses, and a value.
-_OPENS = re.compile(
+_TYPICAL_LINE = re.compile(
     r"(?:^|\n)(?:totem|nodelist|quorum|runtime|internal_configuration|config|stats|logging)\.[\w.:/-]{2,255}"
     r" \((?:str|[iu][0-9]{1,2}|flt)\) = "
 )
@@ -49,8 +49,8 @@ def read(evidence: Evidence) -> Iterator[Found]:
         match = _KEY.fullmatch(line.strip())
         if match is not None:
             keys.setdefault(match[1], (match[3].strip(), number))
-    first = min((line for _, line in keys.values()), default=1)
-    yield Observation("cluster.stack", "corosync", Source(evidence.name, first, "corosync keys"))
+    first_line = min((line for _, line in keys.values()), default=1)
+    yield Observation("cluster.stack", "corosync", Source(evidence.name, first_line, "corosync keys"))
     yield from read_name_and_transport(keys, evidence.name)
     checker = LineChecker(evidence.name, _AGAIN)
     is_complete = _runs_from_nodes_to_totem(keys) and checker.of(lines, _KEY)
@@ -122,16 +122,16 @@ def _read_nodes(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Found]
     positions = sorted({key.split(".")[2] for key in node_keys}, key=lambda digits: (len(digits), digits))
     names: dict[str, str] = {}
     for position in positions:
-        written, _ = keys.get(f"nodelist.node.{position}.name", _UNSET)
-        names[position] = machine_name(written)
+        raw_name, _ = keys.get(f"nodelist.node.{position}.name", _UNSET)
+        names[position] = machine_name(raw_name)
 
     local_position, local_line = keys.get("nodelist.local_node_pos", _UNSET)
-    if local := names.get(local_position):
-        yield Observation(field="nodes", value=local, source=Source(file, local_line, "nodelist.local_node_pos"), item=local)
-        yield NodeEntry(name=local, node_id=None, addresses=(), source=Source(file, local_line), is_local=True)
+    if local_name := names.get(local_position):
+        yield Observation(field="nodes", value=local_name, source=Source(file, local_line, "nodelist.local_node_pos"), item=local_name)
+        yield NodeEntry(name=local_name, node_id=None, addresses=(), source=Source(file, local_line), is_local=True)
     if is_complete and names and all(names.values()):
         _, first_line = keys[node_keys[0]]
         yield Listed("nodes", tuple(dict.fromkeys(names.values())), Source(file, first_line, "nodelist"))
 
 
-READER = Reader(name="corosync-cmapctl", reads="the output of `corosync-cmapctl`", recognises=head_has(_OPENS), read=read)
+READER = Reader(name="corosync-cmapctl", reads="the output of `corosync-cmapctl`", recognises=head_has(_TYPICAL_LINE), read=read)

@@ -30,7 +30,7 @@ from supportable.facts.fact import ABSENT, Observation, Source
 from supportable.facts.fields import FIELDS
 
 # Recognises text with a `totem` or `nodelist` section, or the provider of quorum, near its start.
-_OPENS = re.compile(r"(?:^|\n)[ \t]*(?:(?:totem|nodelist)[ \t]*\{|provider: corosync_votequorum)")
+_TYPICAL_LINE = re.compile(r"(?:^|\n)[ \t]*(?:(?:totem|nodelist)[ \t]*\{|provider: corosync_votequorum)")
 _ADDRESS = re.compile("ring[0-7]_addr")
 _HEURISTICS = {"on": True, "sync": True, "off": False}
 """Whether each mode of a quorum device's heuristics runs them."""
@@ -149,18 +149,23 @@ def _read_quorum_device(config: Sections, file: str) -> Iterator[Observation]:
     """Yield whether votequorum has a device and whether heuristics are on. An unset heuristics mode is `ABSENT`."""
     devices, heuristics = config.all("quorum.device"), config.all("quorum.device.heuristics")
     line = devices[0].line if devices else config.first_lines["quorum"]
-    whole = "quorum" not in config.damaged
-    if devices or whole:
+    is_intact = "quorum" not in config.damaged
+    if devices or is_intact:
         yield Observation("cluster.quorum_devices", 1 if devices else 0, Source(file, line, "quorum.device"))
     if devices:
         modes = [(section.values["mode"], section.line) for section in heuristics if "mode" in section.values]
-        if not modes and whole:
+        if not modes and is_intact:
             yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, line, "no quorum.device.heuristics"))
-        for mode, place in modes:
+        for mode, mode_line in modes:
             if mode in _HEURISTICS:
-                yield Observation("cluster.quorum_device_heuristics", _HEURISTICS[mode], Source(file, place, "quorum.device.heuristics"))
+                yield Observation(
+                    "cluster.quorum_device_heuristics", _HEURISTICS[mode], Source(file, mode_line, "quorum.device.heuristics")
+                )
 
 
 READER = Reader(
-    name="corosync-conf", reads="the configuration of corosync (`/etc/corosync/corosync.conf`)", recognises=head_has(_OPENS), read=read
+    name="corosync-conf",
+    reads="the configuration of corosync (`/etc/corosync/corosync.conf`)",
+    recognises=head_has(_TYPICAL_LINE),
+    read=read,
 )

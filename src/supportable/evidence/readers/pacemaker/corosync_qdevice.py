@@ -20,7 +20,7 @@ from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Observation, Source
 
 # Recognises text with one of the two headings, or the quorum server.
-_OPENS = re.compile(r"(?m)^[ \t]{0,12}(?:Qdevice(?:-net)? information\r?$|QNetd host:[ \t])")
+_TYPICAL_LINE = re.compile(r"(?m)^[ \t]{0,12}(?:Qdevice(?:-net)? information\r?$|QNetd host:[ \t])")
 _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,40}):[ \t]+(.{1,200})")
 _HEURISTICS = {"Enabled": True, "Enabled only on sync": True, "Disabled": False}
 _AGAIN = "run `corosync-qdevice-tool -s -v` again and save its output"
@@ -47,6 +47,6 @@ def read(evidence: Evidence) -> Iterator[Observation]:
 READER = Reader(
     name="corosync-qdevice",
     reads="the output of `corosync-qdevice-tool -s` or `pcs quorum device status`",
-    recognises=head_has(_OPENS),
+    recognises=head_has(_TYPICAL_LINE),
     read=read,
 )

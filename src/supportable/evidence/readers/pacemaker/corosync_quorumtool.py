@@ -28,7 +28,7 @@ from supportable.facts.addresses import is_address
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source
 
 # Recognises text with the heading of one of the first two sections, the provider, or the header of the members.
-_OPENS = re.compile(
+_TYPICAL_LINE = re.compile(
     r"(?:^|\n)(?:(?:Q|Voteq)uorum information\r?\n[-~]{5,80}\r?\n|Quorum provider: +corosync| *Nodeid +Votes +(?:Qdevice +)?Name\r?\n)"
 )
 # `1  1 n1 (local)`, or with the state of the quorum device: `0x00000001  1  A,V,NMW n1`.
@@ -74,16 +74,17 @@ def read(evidence: Evidence) -> Iterator[Found]:
 def _read_members(lines: list[str], file: str) -> Iterator[Found]:
     """Yield the rows below the header of the members.
 
-    Corosync may know a node by the name of one of its links. So each name is a `Hint` of the lowest rank, which other sources overrule.
+    Corosync may know a node by the name of one of its links. So each name is a `ConditionalObservation` of the lowest rank, which other
+    sources overrule.
     """
-    header = next((number for number, line in enumerate(lines, 1) if line.split()[:2] == ["Nodeid", "Votes"]), None)
-    if header is None:
+    header_line = next((number for number, line in enumerate(lines, 1) if line.split()[:2] == ["Nodeid", "Votes"]), None)
+    if header_line is None:
         return
-    yield Observation("cluster.stack", "corosync", Source(file, header, _MEMBER_SECTION))
+    yield Observation("cluster.stack", "corosync", Source(file, header_line, _MEMBER_SECTION))
     is_proxmox = file.rpartition("/")[2].startswith("pvecm_") or any(line.startswith("Config Version:") for line in lines)
     if is_proxmox:
-        yield from _observe_proxmox_host(Source(file, header))
-    for number, line in enumerate(lines[header:], header + 1):
+        yield from _observe_proxmox_host(Source(file, header_line))
+    for number, line in enumerate(lines[header_line:], header_line + 1):
         source = Source(file, number, _MEMBER_SECTION)
         if _DEVICE.fullmatch(line.strip()):
             yield Observation("cluster.quorum_devices", 1, source)
@@ -134,6 +135,6 @@ def _read_votequorum_line(title: str, text: str, source: Source, *, is_pair: boo
 READER = Reader(
     name="corosync-quorumtool",
     reads="the output of `corosync-quorumtool`, `pcs quorum status`, `pvecm status` or `pvecm nodes`",
-    recognises=head_has(_OPENS),
+    recognises=head_has(_TYPICAL_LINE),
     read=read,
 )

@@ -97,11 +97,11 @@ def read(evidence: Evidence) -> Iterator[Found]:
     definitions = read_definitions(lines)
     checker = LineChecker(file, _AGAIN)
 
-    strays = _count_strays_above_nodes(definitions)
-    may_lack_first_node = strays > 0 and not definitions[strays].text.startswith("node 1: ")
+    stray_count = _count_strays_above_nodes(definitions)
+    may_lack_first_node = stray_count > 0 and not definitions[stray_count].text.startswith("node 1: ")
     if may_lack_first_node:
         checker.doubt(definitions[0].line)
-    definitions = definitions[strays:]
+    definitions = definitions[stray_count:]
     is_intact = _is_intact(definitions, checker)
 
     yield Observation("cluster.service", "pacemaker", Source(file, definitions[0].line if definitions else 1, "crm configure show"))
@@ -128,8 +128,8 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 def _is_intact(definitions: list[Definition], checker: LineChecker) -> bool:
     """Whether every definition is recognised, and none that matters is cut off. The checker notes the first that is not recognised."""
-    ordinary = [(definition.line, definition.text) for definition in definitions if definition.element is None]
-    if not checker.of(ordinary, _ANY_DEFINITION):
+    ordinary_lines = [(definition.line, definition.text) for definition in definitions if definition.element is None]
+    if not checker.of(ordinary_lines, _ANY_DEFINITION):
         return False
     if definitions and definitions[-1].is_cut_off:
         # Defaults come after everything that is read here.
@@ -151,7 +151,7 @@ def _read_options(property_set: Definition, file: str) -> dict[str, tuple[str, S
 def _read_resources_and_fencing(
     definitions: list[Definition], attributes: list[Attribute], file: str, *, has_all_resources: bool
 ) -> Iterator[Found]:
-    resources = list(_resources(definitions, file))
+    resources = list(_list_resources(definitions, file))
     yield from resource_facts(resources, whole=has_all_resources)
     if has_all_resources:
         yield from without_resources(resources, Source(file, definitions[0].line))
@@ -163,8 +163,8 @@ def _read_resources_and_fencing(
         Source(file, first_line, "primitives of class stonith"),
         Detail.CONFIGURATION if has_all_resources else Detail.EXCERPT,
         members=_member_names(_match_nodes(definitions)),
-        levels=_levels(definitions),
-        placements=_placements(definitions),
+        levels=_read_levels(definitions),
+        placements=_read_location_scores(definitions),
         attributes=attributes,
     )
 
@@ -189,7 +189,7 @@ def _member_names(nodes: list[re.Match[str]]) -> tuple[str, ...]:
     return tuple(dict.fromkeys(machine_name(node["name"]) for node in nodes if node["type"] in (None, ":member", ":normal")))
 
 
-def _levels(definitions: list[Definition]) -> Iterator[Level]:
+def _read_levels(definitions: list[Definition]) -> Iterator[Level]:
     for definition in definitions:
         if definition.text.startswith("fencing_topology "):
             yield from crm_levels(definition.text)
@@ -197,7 +197,7 @@ def _levels(definitions: list[Definition]) -> Iterator[Level]:
             yield from cib_levels(definition.element)
 
 
-def _placements(definitions: list[Definition]) -> Iterator[Placement]:
+def _read_location_scores(definitions: list[Definition]) -> Iterator[Placement]:
     placements: list[Placement] = []
     shared_names = set()
     for definition in definitions:
@@ -212,13 +212,13 @@ def _placements(definitions: list[Definition]) -> Iterator[Placement]:
 
 def _count_strays_above_nodes(definitions: list[Definition]) -> int:
     """Return the number of entries before the first node. They are prose or the rest of a node, because nodes are printed first."""
-    for at, definition in enumerate(definitions):
+    for index, definition in enumerate(definitions):
         if _ANY_DEFINITION.fullmatch(definition.text) or re.search(r"stonith[:-]|^property\b", definition.text):
-            return at if definition.text.startswith("node ") else 0
+            return index if definition.text.startswith("node ") else 0
     return 0
 
 
-def _resources(definitions: list[Definition], file: str) -> Iterator[Resource]:
+def _list_resources(definitions: list[Definition], file: str) -> Iterator[Resource]:
     """Yield the primitives and bundles. A primitive inherits from its template, its group and its clone."""
     primitives: list[tuple[re.Match[str], int]] = []
     templates: dict[str, re.Match[str]] = {}
@@ -229,7 +229,7 @@ def _resources(definitions: list[Definition], file: str) -> Iterator[Resource]:
         elif match:
             templates[f"@{match['name']}"] = match
 
-    parent_of = _parents(definitions)
+    parent_of = _map_parents(definitions)
     for primitive, line in primitives:
         name = primitive["name"]
         # Without a template, the primitive's own definition is read in its place.
@@ -270,7 +270,7 @@ def _node_attributes(definitions: list[Definition], file: str) -> Iterator[Attri
                 yield Attribute(name, text, Source(file, definition.line), node["name"])
 
 
-def _parents(definitions: list[Definition]) -> dict[str, _Parent]:
+def _map_parents(definitions: list[Definition]) -> dict[str, _Parent]:
     """Return the group or clone that each resource is in."""
     parents: dict[str, _Parent] = {}
     for definition in definitions:

@@ -73,9 +73,9 @@ def _read_document(root: Element, evidence: Evidence) -> Iterator[Found]:
         yield from _observe_attribute("cluster.have_quorum", controller, "with_quorum", evidence.name)
     for option, name in _OPTIONS.items():
         yield from _observe_attribute(name, summary.child("cluster_options"), option, evidence.name)
-    configured = summary.child("nodes_configured")
-    if nodes is not None and configured is not None:
-        yield from _members(nodes, configured.get("number"), evidence.name)
+    configured_count = summary.child("nodes_configured")
+    if nodes is not None and configured_count is not None:
+        yield from _read_members(nodes, configured_count.get("number"), evidence.name)
     yield from faults_in_xml(root, evidence.name)
     yield from attribute_facts(list(_node_attributes(root, evidence.name)))
     yield from _read_resources(root, summary, evidence)
@@ -83,18 +83,18 @@ def _read_document(root: Element, evidence: Evidence) -> Iterator[Found]:
 
 def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iterator[Found]:
     """Yield what the resources show, and the fencing devices among them."""
-    section, configured = root.child("resources"), summary.child("resources_configured")
+    section, configured_count = root.child("resources"), summary.child("resources_configured")
     if section is None:
         return
-    resources = list(_resources(section, evidence.name))
+    resources = list(_list_resources(section, evidence.name))
     yield from resource_facts(resources)
     source = Source(evidence.name, section.line, "resources of class stonith")
-    if configured is not None and _shows_all(section, configured.get("number")):
+    if configured_count is not None and _shows_all(section, configured_count.get("number")):
         yield from without_resources(resources, Source(evidence.name, section.line))
         yield from fencing_facts(resources, source, Detail.STATUS)
     else:
         # With `--group-by-node`, the active resources are below their nodes.
-        yield from fencing_facts([*_resources(root, evidence.name), hidden_resource(source)], source, Detail.EXCERPT)
+        yield from fencing_facts([*_list_resources(root, evidence.name), hidden_resource(source)], source, Detail.EXCERPT)
 
 
 def _observe_attribute(name: str, element: Element | None, attribute: str, file: str) -> Iterator[Observation]:
@@ -111,19 +111,19 @@ def _node_attributes(root: Element, file: str) -> Iterator[Attribute]:
             yield Attribute(name, text, Source(file, pair.line), node.get("name") or "")
 
 
-def _members(nodes: Element, configured: str | None, file: str) -> Iterator[Listed]:
+def _read_members(nodes: Element, configured_count: str | None, file: str) -> Iterator[Listed]:
     """Yield the members if all nodes are shown; remote and guest nodes are counted and shown, but are not members."""
-    shown = [node for node in nodes.children if node.tag == "node"]
-    if configured != str(len(shown)):
+    shown_nodes = [node for node in nodes.children if node.tag == "node"]
+    if configured_count != str(len(shown_nodes)):
         return
-    members = [node for node in shown if node.get("type") == "member"]
+    members = [node for node in shown_nodes if node.get("type") == "member"]
     names = [machine_name(node.get("name")) for node in members]
-    are_types_known = all(node.get("type") in ("member", "remote", "ping") for node in shown)
+    are_types_known = all(node.get("type") in ("member", "remote", "ping") for node in shown_nodes)
     if names and all(names) and are_types_known:
         yield Listed("nodes", tuple(dict.fromkeys(names)), Source(file, nodes.line, "nodes"))
 
 
-def _resources(section: Element, file: str) -> Iterator[Resource]:
+def _list_resources(section: Element, file: str) -> Iterator[Resource]:
     """Yield each instance of a resource that is still configured, and the bundles."""
     for instance in section.all("resource"):
         if boolean(instance.get("orphaned")) is not True:
@@ -135,10 +135,10 @@ def _resources(section: Element, file: str) -> Iterator[Resource]:
         yield bundle(container.get("id") or "", container.get("type"), Source(file, container.line))
 
 
-def _shows_all(section: Element, configured: str | None) -> bool:
+def _shows_all(section: Element, configured_count: str | None) -> bool:
     """Return whether all resource instances are shown and none is orphaned."""
-    shown = list(section.all("resource"))
-    return configured == str(len(shown)) and not any(boolean(resource.get("orphaned")) is True for resource in shown)
+    instances = list(section.all("resource"))
+    return configured_count == str(len(instances)) and not any(boolean(resource.get("orphaned")) is True for resource in instances)
 
 
 READER = Reader(name="crm-mon", reads="the output of `crm_mon --output-as=xml`", recognises=recognises, read=read)

@@ -67,18 +67,18 @@ def read(evidence: Evidence) -> Iterator[Found]:
 def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | Unsettled]:
     """Yield the facts of `sysinfo.txt`."""
     for number, line in enumerate(lines, 1):
-        words = line.strip()
-        package = _PACKAGE.fullmatch(words) or _RPM_NAME.fullmatch(words)
+        stripped_line = line.strip()
+        package = _PACKAGE.fullmatch(stripped_line) or _RPM_NAME.fullmatch(stripped_line)
         if package is not None and package[1] in _VERSION_FIELDS and version_key(package[2]) is not None:
             yield Observation(_VERSION_FIELDS[package[1]], package[2], Source(file, number, f"package {package[1]}"), THIS_MACHINE)
         elif package is not None and package[1] == "glibc" and package[3]:
             yield from release_in_words(package[3], Source(file, number, "distribution of package glibc"), THIS_MACHINE, with_pack=False)
-        elif words.startswith("Distribution: ") and not words.endswith((" None", " Unknown")):
+        elif stripped_line.startswith("Distribution: ") and not stripped_line.endswith((" None", " Unknown")):
             yield from _read_distribution(lines[number - 1 : number + _RELEASE_LINES], Source(file, number, "Distribution"))
-        elif words.startswith("Kernel release: "):
-            yield from running_kernel(words.removeprefix("Kernel release: "), Source(file, number, "Kernel release"))
-        elif words.removeprefix("Architecture: ") in ARCHITECTURES and words.startswith("Architecture: "):
-            architecture = ARCHITECTURES[words.removeprefix("Architecture: ")]
+        elif stripped_line.startswith("Kernel release: "):
+            yield from running_kernel(stripped_line.removeprefix("Kernel release: "), Source(file, number, "Kernel release"))
+        elif stripped_line.removeprefix("Architecture: ") in ARCHITECTURES and stripped_line.startswith("Architecture: "):
+            architecture = ARCHITECTURES[stripped_line.removeprefix("Architecture: ")]
             yield Observation("nodes.os.architecture", architecture, Source(file, number, "Architecture"), THIS_MACHINE)
     has_headings = any(line.startswith("#####") for line in lines)
     if has_headings and not any(line.strip().startswith(_LATE_HEADINGS) for line in lines):
@@ -92,12 +92,12 @@ def _read_distribution(lines: list[str], source: Source) -> Iterator[Observation
     if text.startswith("/etc/"):
         path, _, text = text.partition(" ")
         contents = "\n".join([text, *lines[1:]])
-        if pretty := re.search(r'(?m)^PRETTY_NAME="(.{1,120})"', contents):
-            text = pretty[1]
+        if pretty_name := re.search(r'(?m)^PRETTY_NAME="(.{1,120})"', contents):
+            text = pretty_name[1]
         elif level := re.search(r"(?m)^PATCHLEVEL = ([1-9])\b", contents):
             text = f"{text.partition(' (')[0]} SP{level[1]}"
         # Another file may not be about this system, such as Ubuntu's `debian_version`.
-        names_this_system = pretty is not None or path in ("/etc/SuSE-release", "/etc/redhat-release")
+        names_this_system = pretty_name is not None or path in ("/etc/SuSE-release", "/etc/redhat-release")
     release = release_in_words(text, source, THIS_MACHINE, with_pack=True)
     if names_this_system:
         yield from or_other_system(release, text, source=source, machine=THIS_MACHINE)

@@ -91,7 +91,7 @@ def _read_script_format(lines: list[str], file: str) -> Iterator[Found]:
     attributes = []
     for number, line in enumerate(lines, 1):
         if path := _PATH.match(line):
-            attributes.append(_attribute((path[1], path[2], path[3]), path[4], Source(file, number)))
+            attributes.append(_make_attribute((path[1], path[2], path[3]), path[4], Source(file, number)))
     if not attributes:
         return
     source = attributes[0].source._replace(place="SAPHanaSR-showAttr")
@@ -113,7 +113,7 @@ def _read_cells(lines: list[str], file: str) -> Iterator[Attribute]:
             table, titles = heading[1], words
         elif table:
             for title, text in _split_row(titles, words).items():
-                yield _attribute((table, line.split()[0], title), text, Source(file, number))
+                yield _make_attribute((table, line.split()[0], title), text, Source(file, number))
 
 
 def _split_row(titles: dict[int, str], words: dict[int, str]) -> dict[str, str]:
@@ -128,7 +128,7 @@ def _split_row(titles: dict[int, str], words: dict[int, str]) -> dict[str, str]:
     return cells
 
 
-def _attribute(cell: tuple[str, str, str], text: str, source: Source) -> Attribute:
+def _make_attribute(cell: tuple[str, str, str], text: str, source: Source) -> Attribute:
     """Return the attribute for the table, row and column of a cell, with the name that it has in the CIB after `hana_SID_`."""
     table, row, column = cell
     source = source._replace(place=f"SAPHanaSR-showAttr {column}")

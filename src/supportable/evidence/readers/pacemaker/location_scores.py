@@ -1,6 +1,6 @@
 """Parses the scores that location constraints give, from a CIB (Pacemaker's XML), `crm configure show`, and `pcs config` 0.9 to 0.12.
 
-They show whether a fence device is banned from a node. `location l fence1 -inf: n1` becomes a `Placement` of the resource `fence1` with
+They show whether a fence device is banned from a node. `location l fence1 -inf: n1` becomes a `LocationScore` of the resource `fence1` with
 the score -1000000 on the node `n1`. A score or node that cannot be evaluated is `None`, and `UNREAD_CONSTRAINT` stands for a constraint
 whose resource is unknown too. A *subject* is a placement that so far has only its resource.
 
@@ -105,12 +105,12 @@ def crm_placements(definition: str) -> Iterator[Placement]:
 def pcs_placements(lines: Sequence[Line]) -> Iterator[Placement]:
     """Yield the scores in the stripped lines under `Location Constraints`."""
     subject = UNREAD_CONSTRAINT
-    for at, (_, text) in enumerate(lines):
+    for index, (_, text) in enumerate(lines):
         if heading := _PCS_RESOURCE.fullmatch(text):
             # Older versions print a set of resources without any name.
             subject = _make_subject(heading[2], is_pattern=bool(heading[1])) if heading[2] else UNREAD_CONSTRAINT
-        elif newer := _NEWER_PCS.fullmatch(text):
-            pattern_mark, resource, verb, node_name, score = newer.groups()
+        elif newer_form := _NEWER_PCS.fullmatch(text):
+            pattern_mark, resource, verb, node_name, score = newer_form.groups()
             subject = _make_subject(resource, is_pattern=bool(pattern_mark))
             if verb:
                 sign = "-" if verb == "avoids" else ""
@@ -120,7 +120,7 @@ def pcs_placements(lines: Sequence[Line]) -> Iterator[Placement]:
         elif node := _PCS_NODE.fullmatch(text):
             yield subject._replace(score=parse_score(node[2]), node=node[1])
         elif rule := _PCS_RULE.fullmatch(text):
-            yield _place_by_rule(subject, rule[1], _find_only_expression(lines[at + 1 : at + 3]))
+            yield _place_by_rule(subject, rule[1], _find_only_expression(lines[index + 1 : index + 3]))
 
 
 def _find_only_expression(following: Sequence[Line]) -> str:

@@ -73,7 +73,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
     def is_intact(section: Element) -> bool:
         """Whether the section is closed and has no omission. The checker notes an omission, for the error at the end."""
-        return section not in unclosed and checker.of(_words_in(section))
+        return section not in unclosed and checker.of(_list_stray_text(section))
 
     yield Observation("cluster.service", "pacemaker", Source(file, cib.line, "cib"))
     quorum = boolean(cib.get("have-quorum"))
@@ -88,11 +88,11 @@ def read(evidence: Evidence) -> Iterator[Found]:
         # The feature set of Pacemaker 1 is 3.0 at most.
         is_pacemaker_1 = (cib.get("crm_feature_set") or "").startswith(("1.", "2.", "3.0."))
         yield from read_options(options, file, is_pacemaker_1=is_pacemaker_1, is_intact=is_intact(options))
-    attributes = list(_attributes(cib, file))
+    attributes = list(_list_attributes(cib, file))
     yield from attribute_facts(attributes)
 
     section = cib.at(*path, "resources")
-    resources = [] if section is None else list(_resources(section, file))
+    resources = [] if section is None else list(_list_resources(section, file))
     has_all_resources = section is not None and is_intact(section)
     if section is not None and has_all_resources:
         yield from without_resources(resources, Source(file, section.line))
@@ -101,7 +101,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield from constraint_facts(cib_constraints(constraints, file), resources)
     nodes = cib.at(*path, "nodes")
     if nodes is not None:
-        yield from _members(nodes, file, whole=is_intact(nodes))
+        yield from _read_members(nodes, file, whole=is_intact(nodes))
 
     if configuration is not None and section is not None:
         topology = configuration.child("fencing-topology")
@@ -114,28 +114,28 @@ def read(evidence: Evidence) -> Iterator[Found]:
             Detail.CONFIGURATION if has_all_resources else Detail.EXCERPT,
             members=members,
             levels=levels,
-            placements=_placements(configuration, whole=is_intact(configuration)),
+            placements=_read_location_scores(configuration, whole=is_intact(configuration)),
             attributes=attributes,
         )
 
     if syntax_error is not None:
         raise syntax_error
     status = cib.child("status")
-    if status is not None and not any(words.strip() for _, words in _words_in(status)):
+    if status is not None and not any(words.strip() for _, words in _list_stray_text(status)):
         yield from faults_in_cib(cib, resources, file)
     checker.settle()
 
 
-def _words_in(section: Element) -> Iterator[Line]:
+def _list_stray_text(section: Element) -> Iterator[Line]:
     """Yield the text between a section's elements. A real CIB has none, so it marks an omission (`...`, `(snip)`)."""
-    waiting = [section]
-    while waiting:
-        element = waiting.pop()
+    pending = [section]
+    while pending:
+        element = pending.pop()
         yield element.line, element.text
-        waiting += element.children
+        pending += element.children
 
 
-def _placements(configuration: Element, *, whole: bool) -> Iterator[Placement]:
+def _read_location_scores(configuration: Element, *, whole: bool) -> Iterator[Placement]:
     """Yield the scores of the location constraints."""
     shared_names = {element.get("id") for tag in ("tag", "template") for element in configuration.all(tag)}
     if not whole:
@@ -145,14 +145,14 @@ def _placements(configuration: Element, *, whole: bool) -> Iterator[Placement]:
         yield from widen_shared(cib_placements(location), shared_names)
 
 
-def _resources(section: Element, file: str) -> Iterator[Resource]:
+def _list_resources(section: Element, file: str) -> Iterator[Resource]:
     """Yield the primitives and bundles in the order of the file. A primitive inherits from its template, its group and its clone."""
     templates = {template.get("id"): template for template in section.all("template") if template.get("id")}
-    waiting: list[tuple[Element, tuple[_Parent, ...]]] = [(child, ()) for child in reversed(section.children)]
-    while waiting:
-        element, parents = waiting.pop()
+    pending: list[tuple[Element, tuple[_Parent, ...]]] = [(child, ()) for child in reversed(section.children)]
+    while pending:
+        element, parents = pending.pop()
         name, source = element.get("id") or f"line {element.line}", Source(file, element.line)
-        meta = _pairs(element, "meta_attributes")
+        meta = _read_pairs(element, "meta_attributes")
         if element.tag == "primitive":
             # Without a template, the primitive's own attributes are read in its place.
             template = templates.get(element.get("template"), element)
@@ -160,13 +160,13 @@ def _resources(section: Element, file: str) -> Iterator[Resource]:
             if template is not element:
                 operations += _operations(template)
             agent = agent_name(":".join(template.get(key) or "" for key in ("class", "provider", "type")))
-            parameters = _pairs(template, "instance_attributes") | _pairs(element, "instance_attributes")
+            parameters = _read_pairs(template, "instance_attributes") | _read_pairs(element, "instance_attributes")
             yield Resource(
                 name,
                 agent,
                 source,
                 parameters,
-                disabled=is_stopped(meta, _pairs(template, "meta_attributes"), *(parent.meta for parent in parents)),
+                disabled=is_stopped(meta, _read_pairs(template, "meta_attributes"), *(parent.meta for parent in parents)),
                 parents=tuple(parent.name for parent in parents),
                 cloned=any(parent.tag in _CLONES for parent in parents),
                 operations=operations,
@@ -176,17 +176,17 @@ def _resources(section: Element, file: str) -> Iterator[Resource]:
             technology = next((child.tag for child in element.children if child.tag in _CONTAINERS), None)
             yield bundle(name, technology, source)
         parents_of_children = (_Parent(element.tag, name, meta), *parents)[:_PARENTS_MAX]
-        waiting += [(child, parents_of_children) for child in reversed(element.children)]
+        pending += [(child, parents_of_children) for child in reversed(element.children)]
 
 
 def _operations(resource: Element) -> tuple[tuple[str, bool], ...]:
-    listed = resource.child("operations")
-    if listed is None:
+    section = resource.child("operations")
+    if section is None:
         return ()
-    return tuple(operation(op.get("name") or "", {**_pairs(op, "meta_attributes"), **op.attributes}) for op in listed.children)
+    return tuple(operation(op.get("name") or "", {**_read_pairs(op, "meta_attributes"), **op.attributes}) for op in section.children)
 
 
-def _attributes(cib: Element, file: str) -> Iterator[Attribute]:
+def _list_attributes(cib: Element, file: str) -> Iterator[Attribute]:
     """Yield the properties, and the permanent and transient attributes of the nodes."""
     for tag in ("cluster_property_set", "node", "node_state"):
         for owner in cib.all(tag):
@@ -195,7 +195,7 @@ def _attributes(cib: Element, file: str) -> Iterator[Attribute]:
                 yield Attribute(pair.get("name") or "", pair.get("value") or "", Source(file, pair.line), node)
 
 
-def _pairs(resource: Element, tag: str) -> dict[str, str]:
+def _read_pairs(resource: Element, tag: str) -> dict[str, str]:
     """Return the first value of each name in a resource's own sets. A set with a rule may not be in effect, and is left out."""
     pairs: dict[str, str] = {}
     for attributes in resource.children:
@@ -205,7 +205,7 @@ def _pairs(resource: Element, tag: str) -> dict[str, str]:
     return pairs
 
 
-def _members(nodes: Element, file: str, *, whole: bool) -> Iterator[Observation | Listed]:
+def _read_members(nodes: Element, file: str, *, whole: bool) -> Iterator[Observation | Listed]:
     """Yield the member list, if it is not empty and every entry has a known type and a name."""
     names: list[str] = []
     for node in nodes.children:

@@ -64,11 +64,11 @@ def constraint_facts(constraints: Iterable[Constraint], resources: Sequence[Reso
         for name in (resource.name, *resource.parents):
             agents.setdefault(name, set()).add(resource.agent)
     # A group of different agents is left out, because a constraint does not say which member it is meant for.
-    only_agent = {name: next(iter(used)) for name, used in agents.items() if len(used) == 1}
-    yield from shown_by("settings", [_describe(constraint, only_agent) for constraint in constraints])
+    only_agent = {name: next(iter(agent_names)) for name, agent_names in agents.items() if len(agent_names) == 1}
+    yield from shown_by("settings", [_as_named_resource(constraint, only_agent) for constraint in constraints])
 
 
-def _describe(constraint: Constraint, agents: Mapping[str, str]) -> Named:
+def _as_named_resource(constraint: Constraint, agents: Mapping[str, str]) -> Named:
     """Describe a constraint for the signs. `agents` has the agent of each resource, group and clone."""
     if isinstance(constraint, Location):
         return Named("location", constraint.source._replace(place="location constraint"), {"rules": str(constraint.rules)})
@@ -107,12 +107,12 @@ def crm_constraint(definition: str, source: Source) -> Constraint | None:
 
 def pcs_colocations(lines: Sequence[Line], file: str) -> Iterator[Colocation]:
     """Yield the constraints in the stripped lines under `Colocation Constraints`. Newer versions print the score on the next line."""
-    for at, (number, text) in enumerate(lines):
-        following = lines[at + 1][1] if at + 1 < len(lines) else ""
-        if older := _OLDER_PCS_COLOCATION.fullmatch(text):
-            dependent, primary, score, dependent_role, primary_role = older.groups("")
-        elif (newer := _PCS_COLOCATION.fullmatch(text)) and (score_match := _PCS_SCORE.match(following)):
-            dependent_role, dependent, primary_role, primary = newer.groups("")
+    for index, (number, text) in enumerate(lines):
+        next_line = lines[index + 1][1] if index + 1 < len(lines) else ""
+        if older_form := _OLDER_PCS_COLOCATION.fullmatch(text):
+            dependent, primary, score, dependent_role, primary_role = older_form.groups("")
+        elif (newer_form := _PCS_COLOCATION.fullmatch(text)) and (score_match := _PCS_SCORE.match(next_line)):
+            dependent_role, dependent, primary_role, primary = newer_form.groups("")
             score = score_match[1]
         else:
             continue

@@ -1,7 +1,7 @@
 """Reports what an output shows of fencing, for the readers of all Pacemaker formats.
 
-A reader passes in the resources and whatever else it found. Out come the number of fence devices, and a `Setup`: the devices with their
-hosts, levels and location scores. From that, `evidence/fencing/` later decides which members can be fenced.
+A reader passes in the resources and whatever else it found. Out come the number of fence devices, and a `FencingSetup`: the devices with
+their hosts, levels and location scores. From that, `evidence/fencing/` later decides which members can be fenced.
 """
 
 from __future__ import annotations

@@ -31,25 +31,25 @@ _NAME = re.compile(r"\w[\w.-]{0,255}")
 def faults_in_text(lines: Iterable[Line], file: str) -> Iterator[Observation]:
     """Yield the faults in the logical lines of `crm_mon -1`, `crm status` or `pcs status`."""
     devices: dict[str, Source] = {}
-    running: set[str] = set()
-    failed: set[str] = set()
+    running_names: set[str] = set()
+    failed_names: set[str] = set()
     for number, line in lines:
         source = Source(file, number)
         if offline := _OFFLINE_LIST.fullmatch(line) or _OFFLINE_NODE.match(line):
             for name in offline[1].split():
                 yield from _observe(FaultKind.OFFLINE_NODE, machine_name(name), source)
         elif action := _FAILED_ACTION.match(line):
-            failed.add(action[1])
+            failed_names.add(action[1])
         elif device := status_resource(line, source):
             if not device.is_fencing_device or device.disabled:
                 continue
             words = line.split()
             if "FAILED" in words:
-                failed.add(device.name)
+                failed_names.add(device.name)
             elif "Started" in words:
-                running.add(device.name)
+                running_names.add(device.name)
             devices.setdefault(device.name, source)
-    yield from _observe_failed_devices(devices, failed - running)
+    yield from _observe_failed_devices(devices, failed_names - running_names)
 
 
 def faults_in_xml(root: Element, file: str) -> Iterator[Observation]:
@@ -59,17 +59,17 @@ def faults_in_xml(root: Element, file: str) -> Iterator[Observation]:
         if node.get("type") == "member" and boolean(node.get("online")) is False:
             yield from _observe(FaultKind.OFFLINE_NODE, machine_name(node.get("name")), Source(file, node.line))
     # The key of an operation is RESOURCE_ACTION_INTERVAL.
-    failed = {(failure.get("op_key") or "").rsplit("_", 2)[0] for failure in root.all("failure")}
+    failed_names = {(failure.get("op_key") or "").rsplit("_", 2)[0] for failure in root.all("failure")}
     devices: dict[str, Source] = {}
-    running: set[str] = set()
+    running_names: set[str] = set()
     for resource in filter(_is_device_in_use, root.all("resource")):
         name = _resource_name(resource)
         devices.setdefault(name, Source(file, resource.line))
         if boolean(resource.get("failed")):
-            failed.add(name)
+            failed_names.add(name)
         elif boolean(resource.get("active")):
-            running.add(name)
-    yield from _observe_failed_devices(devices, failed - running)
+            running_names.add(name)
+    yield from _observe_failed_devices(devices, failed_names - running_names)
 
 
 def _is_device_in_use(resource: Element) -> bool:
@@ -84,8 +84,8 @@ def faults_in_cib(cib: Element, resources: Sequence[Resource], file: str) -> Ite
     if nodes is None or status is None or not status.children:
         return
     states = {state.get("uname"): state for state in status.children}
-    failed: set[str] = set()
-    running: set[str] = set()
+    failed_names: set[str] = set()
+    running_names: set[str] = set()
     for node in nodes.children:
         if node.get("type") in ("remote", "ping"):
             continue
@@ -97,11 +97,11 @@ def faults_in_cib(cib: Element, resources: Sequence[Resource], file: str) -> Ite
             continue
         for history in state.all("lrm_resource"):
             if _is_running(history):
-                running.add(_resource_name(history))
+                running_names.add(_resource_name(history))
             elif any(map(_is_failure, history.children)):
-                failed.add(_resource_name(history))
+                failed_names.add(_resource_name(history))
     devices = {device.name: device.source for device in resources if device.is_fencing_device and not device.disabled}
-    yield from _observe_failed_devices(devices, failed - running)
+    yield from _observe_failed_devices(devices, failed_names - running_names)
 
 
 def _is_offline(state: Element) -> bool:
@@ -111,8 +111,8 @@ def _is_offline(state: Element) -> bool:
 
 def _is_running(history: Element) -> bool:
     """Return whether the last operation on a node found or left the resource running."""
-    last = max(history.children, key=_order_operation, default=None)
-    return last is not None and last.get("operation") != "stop" and last.get("rc-code") == "0"
+    last_operation = max(history.children, key=_order_operation, default=None)
+    return last_operation is not None and last_operation.get("operation") != "stop" and last_operation.get("rc-code") == "0"
 
 
 def _order_operation(operation: Element) -> tuple[int, str, bool]:
@@ -132,9 +132,9 @@ def _resource_name(element: Element) -> str:
     return (element.get("id") or "").partition(":")[0]
 
 
-def _observe_failed_devices(devices: dict[str, Source], failed: set[str]) -> Iterator[Observation]:
+def _observe_failed_devices(devices: dict[str, Source], failed_names: set[str]) -> Iterator[Observation]:
     for name, source in devices.items():
-        if name in failed:
+        if name in failed_names:
             yield from _observe(FaultKind.FAILED_DEVICE, name, source)
 
 

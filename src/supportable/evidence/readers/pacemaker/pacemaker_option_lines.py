@@ -42,14 +42,14 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         for form in _FORMS:
             if option := form.fullmatch(line.strip()):
                 options.append((option, number))
-    given = {match[1]: match[2] for match, _ in options}
+    values = {match[1]: match[2] for match, _ in options}
     defaults = {match[1] for match, _ in options if match[0].endswith(PRINTED_DEFAULT)}
     # An option with two names (`stonith-enabled`, `fencing-enabled`) may be printed under both, of which only one is in effect.
-    ignored = list_idle_defaults(given, defaults)
-    ignored |= ignored_options(given.keys() - ignored, given.get("dc-version", ""))
+    ignored_names = list_idle_defaults(values, defaults)
+    ignored_names |= ignored_options(values.keys() - ignored_names, values.get("dc-version", ""))
     for match, number in options:
         name, text = match.groups()
-        if name not in ignored:
+        if name not in ignored_names:
             source = Source(evidence.name, number, name)
             yield from configured({name: (text, source)}, source, whole=False)
 

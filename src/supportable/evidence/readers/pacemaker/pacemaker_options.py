@@ -75,53 +75,53 @@ def list_idle_defaults(options: Container[str], defaults: Container[str]) -> set
     return idle
 
 
-def configured(given: Given, listed: Source, *, whole: bool) -> Iterator[Observation]:
-    """Yield the facts for these options. If they are the `whole` list, an unset option is `ABSENT`, and cites the source `listed`."""
-    dc_version = _dc_version(given)
-    ignored = ignored_options(given, dc_version)
-    given = {option: setting for option, setting in given.items() if option not in ignored}
+def configured(settings: Given, list_source: Source, *, whole: bool) -> Iterator[Observation]:
+    """Yield the facts for these options. If they are the `whole` list, an unset option is `ABSENT`, and cites the source `list_source`."""
+    dc_version = _dc_version(settings)
+    ignored = ignored_options(settings, dc_version)
+    settings = {option: setting for option, setting in settings.items() if option not in ignored}
     for field, spellings in {**OPTIONS, **WRITTEN_BY_THE_CLUSTER}.items():
-        options = [option for option in spellings if option in given]
+        options = [option for option in spellings if option in settings]
         older_name = OLDER_NAMES.get(field, "")
-        if not options and older_name in given:
+        if not options and older_name in settings:
             # Later versions ignore the old name, so its effect is unknown without a version.
             if not dc_version.startswith("1."):
                 continue
             options = [older_name]
         for option in options:
-            yield from observe_value(field, *given[option])
+            yield from observe_value(field, *settings[option])
         if not options and whole and field in OPTIONS:
-            yield Observation(field, ABSENT, listed._replace(place=f"no property {' or '.join(spellings)}"))
-    yield from watchdog(given, listed, whole=whole)
+            yield Observation(field, ABSENT, list_source._replace(place=f"no property {' or '.join(spellings)}"))
+    yield from watchdog(settings, list_source, whole=whole)
 
 
-def _dc_version(given: Given) -> str:
+def _dc_version(settings: Given) -> str:
     """Return Pacemaker's version on the designated controller, or an empty string."""
-    text, _ = given.get("dc-version", ("", None))
+    text, _ = settings.get("dc-version", ("", None))
     return text
 
 
-def watchdog(given: Given, listed: Source, *, whole: bool) -> Iterator[Observation]:
+def watchdog(settings: Given, list_source: Source, *, whole: bool) -> Iterator[Observation]:
     """Yield whether watchdog fencing is active, which requires SBD and a non-zero timeout (pacemaker eaa71db837).
 
     Pacemaker calculates a negative timeout itself. An unset timeout is zero since 2.0 (check_sbd_timeout(), lib/common/watchdog.c, and the
     default since 2.0.5).
     """
-    if "have-watchdog" not in given:
+    if "have-watchdog" not in settings:
         return
-    sbd_text, sbd_source = given["have-watchdog"]
+    sbd_text, sbd_source = settings["have-watchdog"]
     has_sbd = boolean(sbd_text)
     if has_sbd is None:
         return
     if not has_sbd:
         yield Observation("cluster.watchdog_fencing", False, sbd_source)
         return
-    timeouts = [given[option] for option in WATCHDOG_TIMEOUTS if option in given]
+    timeouts = [settings[option] for option in WATCHDOG_TIMEOUTS if option in settings]
     for text, source in timeouts:
         seconds = re.match(r"\s*[+-]?[0-9]{1,9}", text)
         if seconds is not None:
             yield Observation("cluster.watchdog_fencing", int(seconds[0]) != 0, source)
-    version = value("cluster.version", _dc_version(given))
+    version = value("cluster.version", _dc_version(settings))
     if whole and not timeouts and re.match(r"[2-9]\.", str(version)):
         place = f"no {WATCHDOG_TIMEOUTS[0]}, which Pacemaker {version} treats as 0"
-        yield Observation("cluster.watchdog_fencing", False, listed._replace(place=place), from_absence=True)
+        yield Observation("cluster.watchdog_fencing", False, list_source._replace(place=place), from_absence=True)

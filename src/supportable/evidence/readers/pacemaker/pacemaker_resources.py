@@ -65,13 +65,13 @@ class Resource(NamedTuple):
         return self.is_fencing_device and not self.disabled and fences(self.agent_type)
 
 
-def agent_name(written: str) -> str:
+def agent_name(text: str) -> str:
     """Normalise a resource agent to `class:provider:type` or `class:type`. `crm` omits the default class and provider.
 
     >>> agent_name("ocf::heartbeat:IPaddr2"), agent_name("IPaddr2"), agent_name("ocf:IPaddr2"), agent_name("systemd::nginx")
     ('ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'systemd:nginx')
     """
-    parts = [part for part in written.split(":") if part]
+    parts = [part for part in text.split(":") if part]
     if parts and parts[:-1] in ([], ["ocf"]):
         return f"ocf:heartbeat:{parts[-1]}"
     return ":".join(parts)
@@ -132,8 +132,8 @@ def resource_facts(resources: Sequence[Resource], *, whole: bool = False) -> Ite
     """Yield what the resources show by their signs, and the fence agent. `whole` means that the cluster has no others."""
     # A container may hold anything, and so may a resource with an unknown agent.
     may_hide = any(resource.agent_class in (BUNDLE, "") for resource in resources)
-    yield from shown_by("agent", _with_context(resources, whole=whole), whole=whole and not may_hide)
-    yield from _fence_agent(resources)
+    yield from shown_by("agent", _add_computed_parameters(resources, whole=whole), whole=whole and not may_hide)
+    yield from _observe_fence_agent(resources)
 
 
 def without_resources(resources: Sequence[Resource], source: Source) -> Iterator[Found]:
@@ -142,11 +142,11 @@ def without_resources(resources: Sequence[Resource], source: Source) -> Iterator
         yield no_application(source)
 
 
-def _with_context(resources: Sequence[Resource], *, whole: bool) -> Iterator[Named]:
+def _add_computed_parameters(resources: Sequence[Resource], *, whole: bool) -> Iterator[Named]:
     """Yield each resource with its parameters, and with these further ones that signs can test.
 
     `@distinct-NAME`: how many different values the resources of this agent have for the parameter NAME.
-    `@cloned`: whether it is in a clone. `@monitor`: see `_monitoring`. `@fstype`: the file system that holds its `directory`.
+    `@cloned`: whether it is in a clone. `@monitor`: see `_describe_monitoring`. `@fstype`: the file system that holds its `directory`.
     """
     values: dict[tuple[str, str], set[str]] = {}
     for resource in resources:
@@ -157,12 +157,12 @@ def _with_context(resources: Sequence[Resource], *, whole: bool) -> Iterator[Nam
     for resource in resources:
         context = {f"@distinct-{name}": str(len(values[resource.agent, name])) for name in resource.parameters}
         context["@cloned"] = str(resource.cloned)
-        context["@monitor"] = _monitoring(resource, whole=whole)
+        context["@monitor"] = _describe_monitoring(resource, whole=whole)
         context["@fstype"] = _file_system_of(resource.parameters.get("directory", ""), file_systems)
         yield Named(resource.agent, resource.source, {**resource.parameters, **context})
 
 
-def _monitoring(resource: Resource, *, whole: bool) -> str:
+def _describe_monitoring(resource: Resource, *, whole: bool) -> str:
     """Return `on`, `off` or `none`, or nothing if the operations are not shown or may be cut off."""
     monitors = [enabled for name, enabled in resource.operations if name == "monitor"]
     if monitors:
@@ -178,7 +178,7 @@ def _file_system_of(directory: str, file_systems: Mapping[str, str]) -> str:
     return file_systems.get(path, "") if path else ""
 
 
-def _fence_agent(resources: Sequence[Resource]) -> Iterator[Observation]:
+def _observe_fence_agent(resources: Sequence[Resource]) -> Iterator[Observation]:
     """Yield the kind of the fence agents, if they have only one: a second kind may serve guests, and says nothing about the members."""
     kinds = {kind_of(device.agent_type): device for device in reversed(resources) if device.can_fence}
     kinds.pop(None, None)

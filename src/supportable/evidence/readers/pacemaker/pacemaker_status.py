@@ -29,11 +29,11 @@ _CONTROLLER = re.compile(
     r"Current DC: (?P<node>\S{1,255})(?: \([0-9]{1,12}\))?(?: \(version (?P<version>[^()]{1,200})\))?"
     r" [-\u2013] (?:MIXED-VERSION )?partition (?P<quorum>with|WITHOUT) quorum"
 )
-_CONFIGURED = re.compile(r"([0-9]{1,5}) [Nn]odes? (?:and [0-9]{1,6} resources? )?configured\b.*")
+_NODE_COUNT = re.compile(r"([0-9]{1,5}) [Nn]odes? (?:and [0-9]{1,6} resources? )?configured\b.*")
 _MEMBERS = re.compile(r"(?:Online|OFFLINE): \[ (.*) \]")
 _WHOLE_MEMBER_LIST = re.compile(r"(?:Online|OFFLINE): \[(?: \w[\w.-]{0,255}| \([0-9]{1,12}\))+ \]")
 # Where a lost line break joins two lines, as in `2 nodes configuredOnline: [ n1 n2 ]`.
-_GLUED = re.compile(r"(?:(?<=configured)|(?<= \]))(?=Online: |OFFLINE: |Full list )")
+_LOST_LINE_BREAK = re.compile(r"(?:(?<=configured)|(?<= \]))(?=Online: |OFFLINE: |Full list )")
 # `Node n2: standby`
 _ONE_MEMBER = re.compile(r"Node (\S{1,255})(?: \([0-9]{1,12}\))?: .*")
 # `Clone Set: db-clone [db]`
@@ -64,8 +64,8 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
     resources: list[Resource] = []
     clones: list[Named] = []
     has_stack_line = False
-    for number, words in _logical_lines(lines):
-        title, _, text = words.partition(": ")
+    for number, logical_line in _logical_lines(lines):
+        title, _, text = logical_line.partition(": ")
         is_in_summary = node_count is None
         if title == "Stack" and is_in_summary:
             has_stack_line = True
@@ -73,24 +73,24 @@ def cluster_status(lines: list[str], file: str) -> Iterator[Found]:
             yield from observe_value("cluster.stack", text.removesuffix(" (Pacemaker is running)"), Source(file, number, title))
         elif title in _TITLES and is_in_summary:
             yield from observe_value(_TITLES[title], text, Source(file, number, title))
-        elif match := _CONTROLLER.fullmatch(words):
+        elif match := _CONTROLLER.fullmatch(logical_line):
             source = Source(file, number, "Current DC")
             if not has_stack_line and match["version"]:
                 yield Observation("cluster.service", "pacemaker", source)
             yield Observation("cluster.have_quorum", match["quorum"] == "with", source)
             yield from observe_value("cluster.version", match["version"], source)
             controller = _Controller(machine_name(match["node"]), source)
-        elif match := _CONFIGURED.fullmatch(words):
+        elif match := _NODE_COUNT.fullmatch(logical_line):
             node_count = _NodeCount(int(match[1]), Source(file, number, "nodes configured"))
-        elif match := _MEMBERS.fullmatch(words):
+        elif match := _MEMBERS.fullmatch(logical_line):
             names += [name for name in match[1].split() if not _NODE_ID.fullmatch(name)]
-        elif match := _ONE_MEMBER.fullmatch(words):
+        elif match := _ONE_MEMBER.fullmatch(logical_line):
             names.append(match[1])
-        elif resource := status_resource(words, Source(file, number)):
+        elif resource := status_resource(logical_line, Source(file, number)):
             resources.append(resource)
-        elif match := _CLONE.fullmatch(words):
+        elif match := _CLONE.fullmatch(logical_line):
             clones.append(Named("clone", Source(file, number, "name of a clone"), {"resource": match[1]}))
-        elif words == "Resource management is DISABLED ***":
+        elif logical_line == "Resource management is DISABLED ***":
             yield Observation("cluster.maintenance_mode", True, Source(file, number, "Resource management is DISABLED"))
         if names and not first_name_line:
             first_name_line = number
@@ -118,20 +118,20 @@ def _list_members(names: list[str], source: Source, node_count: _NodeCount | Non
 def _node_attributes(lines: list[str], file: str) -> Iterator[Attribute]:
     """Yield the `NAME : VALUE` lines below each node's title, as `crm_mon -A` prints them."""
     node = ""
-    for number, words in _logical_lines(lines):
-        if title := _NODE_TITLE.fullmatch(words):
+    for number, logical_line in _logical_lines(lines):
+        if title := _NODE_TITLE.fullmatch(logical_line):
             node = title[1]
-        elif node and (pair := _ATTRIBUTE.fullmatch(words)):
+        elif node and (pair := _ATTRIBUTE.fullmatch(logical_line)):
             yield Attribute(pair[1], pair[2], Source(file, number), node)
 
 
 def _logical_lines(lines: list[str]) -> Iterator[Line]:
     """Yield the logical lines, rejoining those wrapped by email and splitting those joined by a ticket system."""
     for number, line in enumerate(lines, 1):
-        words = " ".join(line.split()).lstrip("*\u2022 ")
-        if words.startswith(("Current DC:", "Online: [", "OFFLINE: [")):
-            words = _complete_line(words, following=lines[number : number + 3])
-        yield from ((number, part) for part in _GLUED.split(words))
+        logical_line = " ".join(line.split()).lstrip("*\u2022 ")
+        if logical_line.startswith(("Current DC:", "Online: [", "OFFLINE: [")):
+            logical_line = _complete_line(logical_line, following=lines[number : number + 3])
+        yield from ((number, part) for part in _LOST_LINE_BREAK.split(logical_line))
 
 
 def _complete_line(start: str, following: list[str]) -> str:

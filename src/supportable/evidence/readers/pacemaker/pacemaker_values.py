@@ -44,12 +44,12 @@ def parse_score(text: str | None) -> int | None:
     >>> parse_score("-inf"), parse_score("+50"), parse_score("pingd")
     (-1000000, 50, None)
     """
-    written = (text or "").strip().upper()
-    if re.fullmatch(r"[+-]?INF(?:INITY)?", written):
-        return -INFINITY if written.startswith("-") else INFINITY
-    if not re.fullmatch(r"[+-]?[0-9]{1,9}", written):
+    clean_text = (text or "").strip().upper()
+    if re.fullmatch(r"[+-]?INF(?:INITY)?", clean_text):
+        return -INFINITY if clean_text.startswith("-") else INFINITY
+    if not re.fullmatch(r"[+-]?[0-9]{1,9}", clean_text):
         return None
-    return max(-INFINITY, min(INFINITY, int(written)))
+    return max(-INFINITY, min(INFINITY, int(clean_text)))
 
 
 def version(text: str | None) -> str | None:
@@ -60,9 +60,9 @@ def version(text: str | None) -> str | None:
     >>> version("2.0.1+20190304.9e909a5bd-1.4-2.0.1+20190304.9e909a5bd")
     '2.0.1+20190304.9e909a5bd-1.4'
     """
-    written = (text or "").strip()[:300]
-    match = _WITH_REVISION.fullmatch(written) or _WITHOUT_REVISION.fullmatch(written)
-    return match[1] if match and not _BY_HEARTBEAT.fullmatch(written) else None
+    clean_text = (text or "").strip()[:300]
+    match = _WITH_REVISION.fullmatch(clean_text) or _WITHOUT_REVISION.fullmatch(clean_text)
+    return match[1] if match and not _BY_HEARTBEAT.fullmatch(clean_text) else None
 
 
 def observe_value(field: str, text: str | None, source: Source) -> Iterator[Observation]:

@@ -45,7 +45,7 @@ from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `pcs config` again and save its output"
 # Recognises text with one of the headings that only `pcs config` prints.
-_OPENS = re.compile(r"(?:^|\n)(?:Corosync Nodes|Pacemaker Nodes|Cluster Properties): ?[\w-]{0,100}\r?\n")
+_TYPICAL_LINE = re.compile(r"(?:^|\n)(?:Corosync Nodes|Pacemaker Nodes|Cluster Properties): ?[\w-]{0,100}\r?\n")
 # All section headings from pcs 0.9 to 0.12. They are listed because other lines (`Attributes:`) look the same without indentation.
 _HEADING = re.compile(
     r"(Cluster Name|Corosync Nodes|Pacemaker Nodes|Resources|Stonith Devices|Fencing Levels|Ordering Constraints"
@@ -67,13 +67,13 @@ class _Section(NamedTuple):
     lines: list[Line]
 
 
-class _Output:
+class _ParsedConfig:
     """The sections of one output, in their order and by title."""
 
     def __init__(self, file: str, lines: list[str]) -> None:
         self.file = file
         self._lines = lines
-        self.sections = _sections(lines)
+        self.sections = _split_sections(lines)
         self.by_title = {section.title: section for section in reversed(self.sections)}  # Of two with one title, the first.
         self.first_line = self.sections[0].line if self.sections else 1
         self.last_title = self.sections[-1].title if self.sections else ""
@@ -88,7 +88,7 @@ class _Output:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the configuration. Raise `UnreadableEvidence` for binary data, or if an unrecognised line prevented a conclusion."""
     file = evidence.name
-    output = _Output(file, lines_of(evidence, _AGAIN))
+    output = _ParsedConfig(file, lines_of(evidence, _AGAIN))
     checker = LineChecker(file, _AGAIN)
     yield Observation("cluster.service", "pacemaker", Source(file, output.first_line, "pcs config"))
     if heading := output.by_title.get("Cluster Name"):
@@ -98,12 +98,12 @@ def read(evidence: Evidence) -> Iterator[Found]:
     if nodes := output.by_title.get("Corosync Nodes"):
         members = _member_names(nodes, checker)
         yield from nodes_named(members, Source(file, nodes.line, nodes.title), whole=output.last_title != nodes.title)
-    attributes = list(_attributes(output.sections, file))
+    attributes = list(_list_attributes(output.sections, file))
     yield from _read_resources_and_fencing(output, members, attributes, checker)
 
     if properties := output.by_title.get("Cluster Properties"):
         has_end = output.last_title != properties.title or _may_end_with(properties, output.sections)
-        yield from _properties(properties, file, whole=has_end and checker.of(properties.lines, _PROPERTY))
+        yield from _read_properties(properties, file, whole=has_end and checker.of(properties.lines, _PROPERTY))
     yield from attribute_facts(attributes)
     if quorum := output.by_title.get("Quorum"):
         yield from quorum_device(quorum.lines, file)
@@ -119,13 +119,15 @@ def _member_names(nodes: _Section, checker: LineChecker) -> list[str]:
     return []
 
 
-def _read_resources_and_fencing(output: _Output, members: list[str], attributes: list[Attribute], checker: LineChecker) -> Iterator[Found]:
+def _read_resources_and_fencing(
+    output: _ParsedConfig, members: list[str], attributes: list[Attribute], checker: LineChecker
+) -> Iterator[Found]:
     resource_lines = output.indented_lines("Resources")
     resources = pcs_resources(resource_lines, output.file)
     devices = pcs_resources(output.indented_lines("Stonith Devices"), output.file)
     complete_device_list = _find_all_devices(output.sections, output.file, checker)
-    levels = _levels(output)
-    placements: Iterable[Placement] = [UNREAD_CONSTRAINT] if levels is None else _placements(output.by_title, resources + devices)
+    levels = _read_levels(output)
+    placements: Iterable[Placement] = [UNREAD_CONSTRAINT] if levels is None else _read_location_scores(output.by_title, resources + devices)
     yield from fencing_facts(
         # A device in a group or clone is in both sections. The later entry wins, and only `Resources` shows the group or clone.
         devices + resources,
@@ -146,7 +148,7 @@ def _read_resources_and_fencing(output: _Output, members: list[str], attributes:
     yield from constraint_facts(_constraints(output), resources)
 
 
-def _constraints(output: _Output) -> Iterator[Constraint]:
+def _constraints(output: _ParsedConfig) -> Iterator[Constraint]:
     yield from pcs_locations(output.indented_lines("Location Constraints"), output.file)
     if section := output.by_title.get("Colocation Constraints"):
         yield from pcs_colocations(section.lines, output.file)
@@ -163,7 +165,7 @@ def _may_end_with(properties: _Section, sections: list[_Section]) -> bool:
     return has_start and is_new_format and has_last_property
 
 
-def _levels(output: _Output) -> list[Level] | None:
+def _read_levels(output: _ParsedConfig) -> list[Level] | None:
     """Return the fencing levels, or `None` if some may be lost."""
     section = output.by_title.get("Fencing Levels")
     if section is None:
@@ -174,7 +176,7 @@ def _levels(output: _Output) -> list[Level] | None:
     return list(pcs_levels(section.lines))
 
 
-def _placements(sections: dict[str, _Section], resources: list[Resource]) -> Iterator[Placement]:
+def _read_location_scores(sections: dict[str, _Section], resources: list[Resource]) -> Iterator[Placement]:
     if section := sections.get("Location Constraints"):
         placements = list(pcs_placements(section.lines))
         names = {name for resource in resources for name in (resource.name, *resource.parents)}
@@ -208,21 +210,21 @@ def _find_all_devices(sections: list[_Section], file: str, checker: LineChecker)
     return None
 
 
-def _properties(section: _Section, file: str, *, whole: bool) -> Iterator[Found]:
-    given: dict[str, tuple[str, Source]] = {}
+def _read_properties(section: _Section, file: str, *, whole: bool) -> Iterator[Found]:
+    settings: dict[str, tuple[str, Source]] = {}
     defaults = set()
     for number, text in section.lines:
         match = _PROPERTY.fullmatch(text)
         if match is not None:
-            given.setdefault(match[1], (match[2].strip(), Source(file, number, f"property {match[1]}")))
+            settings.setdefault(match[1], (match[2].strip(), Source(file, number, f"property {match[1]}")))
             if text.endswith(PRINTED_DEFAULT):
                 defaults.add(match[1])
-    for option in list_idle_defaults(given, defaults):
-        del given[option]
-    yield from configured(given, Source(file, section.line, "Cluster Properties"), whole=whole)
+    for option in list_idle_defaults(settings, defaults):
+        del settings[option]
+    yield from configured(settings, Source(file, section.line, "Cluster Properties"), whole=whole)
 
 
-def _attributes(sections: list[_Section], file: str) -> Iterator[Attribute]:
+def _list_attributes(sections: list[_Section], file: str) -> Iterator[Attribute]:
     """Yield the properties of every set, and the attributes of the nodes, which `pcs` prints as `NODE: NAME=VALUE ...`."""
     for section in sections:
         for number, text in section.lines:
@@ -233,7 +235,7 @@ def _attributes(sections: list[_Section], file: str) -> Iterator[Attribute]:
                 yield from (Attribute(name, setting, Source(file, number), node) for name, setting in pairs_in(pairs).items())
 
 
-def _sections(lines: list[str]) -> list[_Section]:
+def _split_sections(lines: list[str]) -> list[_Section]:
     """Return the sections in their order, each with its lines that are not empty."""
     sections: list[_Section] = []
     for number, line in enumerate(lines, 1):
@@ -245,4 +247,4 @@ def _sections(lines: list[str]) -> list[_Section]:
     return sections
 
 
-READER = Reader(name="pcs-config", reads="the output of `pcs config`", recognises=head_has(_OPENS), read=read)
+READER = Reader(name="pcs-config", reads="the output of `pcs config`", recognises=head_has(_TYPICAL_LINE), read=read)

@@ -25,7 +25,7 @@ from supportable.facts.fact import ABSENT, Observation, Source
 _AGAIN = "run `pcs quorum config` again and save its output"
 # Recognises text that starts with options of votequorum, or with a device that has a model.
 # The options of votequorum(5) that pcs shows, or the model of a device.
-_OPENS = re.compile(
+_TYPICAL_START = re.compile(
     r"\A\s{0,80}(?:(?:Options:\r?\n\s{0,80})?(?:auto_tie_breaker|last_man_standing(?:_window)?|wait_for_all): "
     r"|Device:\r?\n(?:[^\n]{0,300}\n){0,4}?\s{0,80}Model: )"
 )
@@ -70,4 +70,4 @@ def quorum_device(lines: Sequence[Line], file: str, checker: LineChecker | None 
         yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, device_line, "Device, no Heuristics"))
 
 
-READER = Reader(name="pcs-quorum-config", reads="the output of `pcs quorum config`", recognises=head_has(_OPENS), read=read)
+READER = Reader(name="pcs-quorum-config", reads="the output of `pcs quorum config`", recognises=head_has(_TYPICAL_START), read=read)

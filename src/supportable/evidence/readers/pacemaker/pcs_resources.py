@@ -39,8 +39,8 @@ class _Block(NamedTuple):
         """Add a line below the block's heading. Older versions print an operation on one line, newer ones its settings on the next."""
         pairs = pairs_in(text)
         self.pairs.update(pairs)
-        if started := _OPERATION.match(text):
-            self.operations.append((started[1], pairs))
+        if operation_start := _OPERATION.match(text):
+            self.operations.append((operation_start[1], pairs))
         elif self.operations:
             self.operations[-1][1].update(pairs)
 
@@ -48,30 +48,30 @@ class _Block(NamedTuple):
 def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
     """Return the resources in these lines, whose indentation shows the group or clone that each belongs to."""
     resources: list[tuple[Resource, list[_Block]]] = []
-    nested: list[_Block] = []  # The current block, and then those around it.
+    open_blocks: list[_Block] = []  # The current block, and then those around it.
     for number, line in lines:
         text = line.strip()
         resource, parent = AGENT.fullmatch(text), _PARENT.fullmatch(text)
         if resource is None and parent is None:
-            if nested and not text.startswith("Description:"):
-                nested[0].add(text)
+            if open_blocks and not text.startswith("Description:"):
+                open_blocks[0].add(text)
             continue
-        kind, _, named = text.partition(": ")
-        block = _Block(kind, named.partition(" ")[0], indent=len(line) - len(line.lstrip()), pairs={}, operations=[])
-        nested = [block, *(outer for outer in nested if outer.indent < block.indent)][:_DEPTH]
+        kind, _, after_kind = text.partition(": ")
+        block = _Block(kind, after_kind.partition(" ")[0], indent=len(line) - len(line.lstrip()), pairs={}, operations=[])
+        open_blocks = [block, *(outer for outer in open_blocks if outer.indent < block.indent)][:_DEPTH]
         if resource is not None:
             agent = agent_name(":".join(resource.groups("")[1:]))
-            resources.append((Resource(resource[1], agent, Source(file, number), block.pairs), nested))
+            resources.append((Resource(resource[1], agent, Source(file, number), block.pairs), open_blocks))
         elif parent is not None and parent[1] == "Bundle":
-            resources.append((bundle(parent[2], None, Source(file, number)), nested))
+            resources.append((bundle(parent[2], None, Source(file, number)), open_blocks))
     return [_complete_resource(resource, *blocks) for resource, blocks in resources]
 
 
-def _complete_resource(resource: Resource, own: _Block, *parents: _Block) -> Resource:
+def _complete_resource(resource: Resource, block: _Block, *parents: _Block) -> Resource:
     """Add what is known only once all lines of the resource and of its parents have been read."""
     return resource._replace(
-        disabled=is_stopped(own.pairs, *(parent.pairs for parent in parents)),
+        disabled=is_stopped(block.pairs, *(parent.pairs for parent in parents)),
         parents=tuple(parent.name for parent in parents),
         cloned=any(parent.kind in ("Clone", "Master") for parent in parents),
-        operations=tuple(operation(name, settings) for name, settings in own.operations),
+        operations=tuple(operation(name, settings) for name, settings in block.operations),
     )

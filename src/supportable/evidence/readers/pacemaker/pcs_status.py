@@ -30,9 +30,9 @@ from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint
 from supportable.facts.fact import Listed, Observation, Source, SourceKind
 
 _AGAIN = "run `pcs status` again and save its output"
-# With `_OPENS`, recognises text with the sections that `pcs` adds, or that starts with the cluster's name and the summary of `crm_mon`.
+# These two recognise text with the sections that `pcs` adds, or that starts with the cluster's name and the summary of `crm_mon`.
 _SECTION = re.compile(r"(?:^|\n)(?:PCSD|Daemon) Status:\r?\n")
-_OPENS = re.compile(r"\ACluster name: [^\n]{0,300}\n(?:[^\n]{0,300}\n){0,8}?(?:Stack: |Cluster Summary:|Last updated: |WARNINGS?:)")
+_TYPICAL_START = re.compile(r"\ACluster name: [^\n]{0,300}\n(?:[^\n]{0,300}\n){0,8}?(?:Stack: |Cluster Summary:|Last updated: |WARNINGS?:)")
 # `pcs` itself, and since 0.12.2 the words of crm_verify that it passes on.
 _NO_DEVICES_WARNING = re.compile(
     r"no stonith devices and stonith-enabled is not false|since no (?:stonith|fencing) resources have been defined", re.IGNORECASE
@@ -125,4 +125,6 @@ def _infer_no_sbd(lines: list[str], file: str) -> Iterator[Hint]:
         yield Hint("cluster.sbd", False, Source(file, heading_line, "Daemon Status, no sbd"), rank=INSTALLED, from_absence=True)
 
 
-READER = Reader(name="pcs-status", reads="the output of `pcs status`, short or `--full`", recognises=head_has(_SECTION, _OPENS), read=read)
+READER = Reader(
+    name="pcs-status", reads="the output of `pcs status`, short or `--full`", recognises=head_has(_SECTION, _TYPICAL_START), read=read
+)

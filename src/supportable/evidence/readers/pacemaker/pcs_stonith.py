@@ -26,20 +26,20 @@ from supportable.facts.fact import Observation, Source
 
 _AGAIN = "run `pcs stonith config` again and save its output"
 _STATUS = re.compile(r"(?:\* )?\S{1,200}[ \t]{1,80}\(stonith:([\w/-]{1,80})\):?.*")
-_NONE = re.compile(r"NO stonith devices configured")
+_NO_DEVICES = re.compile(r"NO stonith devices configured")
 _LEVEL = re.compile(r"Fencing Levels:|(?:Target|Node)(?: \(\w{1,20}\))?: .*|Level [0-9]{1,2}\b.*")
 
 
 def recognises(evidence: Evidence) -> bool:
     """Match text that begins with a fencing device, or says that there is none."""
-    first = evidence.head.lstrip().partition("\n")[0].strip()
-    return any(form.fullmatch(first) for form in (FENCING_DEVICE, _STATUS, _NONE))
+    first_line = evidence.head.lstrip().partition("\n")[0].strip()
+    return any(form.fullmatch(first_line) for form in (FENCING_DEVICE, _STATUS, _NO_DEVICES))
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the cluster service, the fence agent, and the count and hosts where every line was recognised."""
-    indented = numbered(lines_of(evidence, _AGAIN))
-    lines = [(number, line.strip()) for number, line in indented if line.strip()]
+    indented_lines = numbered(lines_of(evidence, _AGAIN))
+    lines = [(number, line.strip()) for number, line in indented_lines if line.strip()]
     if not lines:
         return
     first_number, first_text = lines[0]
@@ -48,7 +48,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
     checker = LineChecker(evidence.name, _AGAIN)
     if FENCING_DEVICE.fullmatch(first_text):
-        devices = pcs_resources(indented, evidence.name)
+        devices = pcs_resources(indented_lines, evidence.name)
         detail = Detail.DEVICES
         is_whole = checker.of(lines, FENCING_DEVICE, VALUES, _LEVEL)
     else:
@@ -56,7 +56,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         devices = [resource for resource in resources if resource]
         detail = Detail.STATUS
         may_be_excerpt = bool(devices) and "stonith" not in evidence.name.rpartition("/")[2]
-        is_whole = not may_be_excerpt and checker.of(lines, _STATUS, _NONE, _LEVEL)
+        is_whole = not may_be_excerpt and checker.of(lines, _STATUS, _NO_DEVICES, _LEVEL)
     yield from resource_facts(devices)
     yield from fencing_facts(devices, source, detail if is_whole else Detail.EXCERPT, levels=pcs_levels(lines))
     checker.settle()

@@ -29,7 +29,7 @@ _BUNDLE = re.compile(r"(?:\* )?(?:Container bundle|Bundle)\b")
 _RESOURCE = re.compile(r"(?:\* )?(?:\S{1,200}[ \t]*\([\w.-]{1,40}:[\w.:@/\\-]{1,120}\):?.*|Resource Group: .*|[Nn]o (?:active )?resources)")
 _HEADING = re.compile(r"[A-Z][A-Za-z ]{2,60}:")
 _NONE_CONFIGURED = re.compile(r"(?:\* |[0-9]{1,6} nodes? and )?0 [Rr]esources?(?: instances?)? configured\.?")
-_CONFIGURED = re.compile(r"\b([0-9]{1,6}) resources?(?: instances?)? configured")
+_RESOURCE_COUNT = re.compile(r"\b([0-9]{1,6}) resources?(?: instances?)? configured")
 
 
 def read_listed_devices(lines: list[str], file: str, checker: LineChecker) -> Iterator[Found]:
@@ -71,20 +71,20 @@ def _is_whole(lines: list[str], heading_line: int, checker: LineChecker) -> bool
     is_full = "full" in lines[heading_line - 1].lower()
     list_lines: list[Line] = []
     for number, line in enumerate(lines[heading_line:], heading_line + 1):
-        words = line.strip()
-        if line[:1].isalpha() and _HEADING.fullmatch(words):
+        stripped_line = line.strip()
+        if line[:1].isalpha() and _HEADING.fullmatch(stripped_line):
             if is_full:
                 return checker.of(list_lines, _RESOURCE, _CLONE, _INSTANCES)
             break
-        if _BUNDLE.match(words):
+        if _BUNDLE.match(stripped_line):
             return False
-        clone = _CLONE.fullmatch(words)
-        if clone and not _PROMOTABLE.search(words) and not _shows_its_agent(clone[1], below=lines[number : number + 1]):
+        clone = _CLONE.fullmatch(stripped_line)
+        if clone and not _PROMOTABLE.search(stripped_line) and not _shows_its_agent(clone[1], below=lines[number : number + 1]):
             return False
         list_lines.append((number, line))
-    configured = _CONFIGURED.search("\n".join(lines[:heading_line]))
+    count_match = _RESOURCE_COUNT.search("\n".join(lines[:heading_line]))
     primitives = sum(status_resource(line.strip(), Source("")) is not None for _, line in list_lines)
-    return configured is not None and int(configured[1]) == primitives + _count_clone_instances(list_lines)
+    return count_match is not None and int(count_match[1]) == primitives + _count_clone_instances(list_lines)
 
 
 def _count_clone_instances(list_lines: list[Line]) -> int:

@@ -17,7 +17,7 @@ from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader, h
 from supportable.facts.fact import Source
 
 # Recognises text that sets one of SBD's variables.
-_OPENS = re.compile(r"(?m)^SBD_(?:DEVICE|PACEMAKER|STARTMODE|WATCHDOG_DEV)=")
+_TYPICAL_LINE = re.compile(r"(?m)^SBD_(?:DEVICE|PACEMAKER|STARTMODE|WATCHDOG_DEV)=")
 # Only a literal value: one with `$` or a backtick would take a shell to evaluate.
 _DEVICES = re.compile(r"""SBD_DEVICE=(["']?)([^"'$`\\#]{0,2000})\1(?:[ \t]{1,80}#.*)?""")
 _KNOWN_LINE = re.compile(r"#.*|[A-Z][A-Z_]{1,60}=.*|")
@@ -56,4 +56,4 @@ def sbd_disks(devices: str | None, source: Source) -> Iterator[Hint]:
         yield Hint("cluster.sbd_devices", len(disks), source, needs=_IF_SBD_IS_USED, from_absence=devices is None)
 
 
-READER = Reader(name="sysconfig-sbd", reads="the file `/etc/sysconfig/sbd`", recognises=head_has(_OPENS), read=read)
+READER = Reader(name="sysconfig-sbd", reads="the file `/etc/sysconfig/sbd`", recognises=head_has(_TYPICAL_LINE), read=read)

@@ -112,9 +112,9 @@ class PowerShellObject(NamedTuple):
                         return self._resolve(child)
             elif container.tag == "DCT":
                 for entry in container.children:
-                    named = {child.get("N"): child for child in entry.children}
-                    if "Key" in named and "Value" in named and named["Key"].text.casefold() == folded:
-                        return self._resolve(named["Value"])
+                    children_by_name = {child.get("N"): child for child in entry.children}
+                    if "Key" in children_by_name and "Value" in children_by_name and children_by_name["Key"].text.casefold() == folded:
+                        return self._resolve(children_by_name["Value"])
         return None
 
     def word(self, name: str) -> str:
@@ -153,10 +153,10 @@ class PowerShellObject(NamedTuple):
 
     def at(self, *path: str) -> PowerShellObject | None:
         """Return the value at this property path, or `None` if a property is missing."""
-        here: PowerShellObject | None = self
+        current: PowerShellObject | None = self
         for name in path:
-            here = here.get(name) if here is not None else None
-        return here
+            current = current.get(name) if current is not None else None
+        return current
 
     def items(self) -> Iterator[PowerShellObject]:
         """Yield the members of a list, nothing for any other value."""
@@ -184,22 +184,22 @@ def read_clixml(evidence: Evidence) -> tuple[PowerShellObject, ...]:
             "export it with `Export-Clixml`",
         )
     document = _Document(evidence.name, {}, {})
-    waiting = list(reversed(root.children))
-    while waiting:
-        element = waiting.pop()
-        identity = element.get("RefId")
-        if identity is not None and element.tag == "Obj":
-            if identity in document.objects:
+    pending = list(reversed(root.children))
+    while pending:
+        element = pending.pop()
+        ref_id = element.get("RefId")
+        if ref_id is not None and element.tag == "Obj":
+            if ref_id in document.objects:
                 # A duplicate id would make every reference to it ambiguous.
                 raise UnreadableEvidence(
-                    f"two objects have the same RefId `{identity[:20]}`",
+                    f"two objects have the same RefId `{ref_id[:20]}`",
                     Place(evidence.name, element.line),
                     "export it again; two files may have been concatenated",
                 )
-            document.objects[identity] = element
-        elif identity is not None and element.tag == "TN":
-            document.types[identity] = _type_names(element)
-        waiting.extend(reversed(element.children))
+            document.objects[ref_id] = element
+        elif ref_id is not None and element.tag == "TN":
+            document.types[ref_id] = _type_names(element)
+        pending.extend(reversed(element.children))
     return tuple(PowerShellObject(child, document) for child in root.children)
 
 
@@ -210,8 +210,8 @@ def unescaped(text: str) -> str:
     'a\\r\\nb'
     """
 
-    def characters(found: re.Match[str]) -> str:
-        units = bytes.fromhex("".join(re.findall("_x(....)_", found[0])))
+    def characters(match: re.Match[str]) -> str:
+        units = bytes.fromhex("".join(re.findall("_x(....)_", match[0])))
         return units.decode("utf-16-be", "replace")
 
     return _ESCAPES.sub(characters, text)
@@ -236,12 +236,12 @@ def printed_object(file: str, properties: Mapping[str, tuple[str, int]], line: i
     line = min((line for _, line in properties.values()), default=line)
     root, container = Element("Obj", {}, line), Element("Props", {}, line)
     root.children.append(container)
-    for name, (text, at) in properties.items():
+    for name, (text, property_line) in properties.items():
         if text in ("True", "False"):
-            value = Element("B", {"N": name}, at)
+            value = Element("B", {"N": name}, property_line)
             value.text = text.lower()
         else:
-            value = Element("S" if text else "Nil", {"N": name}, at)
+            value = Element("S" if text else "Nil", {"N": name}, property_line)
             value.text = text
         container.children.append(value)
     return PowerShellObject(root, _Document(file, {}, {}))

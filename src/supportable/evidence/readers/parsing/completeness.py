@@ -22,7 +22,7 @@ from supportable.facts.fact import ABSENT, Listed, Observation, Source
 Line = tuple[int, str]
 """A 1-based line number and the line's text."""
 
-_COUNTS = (
+_COUNT_FIELDS = (
     "cluster.fencing_devices",
     "cluster.links",
     "cluster.quorum_devices",
@@ -38,16 +38,16 @@ _Form = re.Pattern[str] | Callable[[str], object]
 class LineChecker:
     """Records the first unrecognised line of a text.
 
-    A reader asks `of` before each conclusion that needs all lines, and calls `settle` after its last fact. That raises an error if any
-    check failed, with `again` as the advice to the user.
+    A reader asks `all_match` before each conclusion that needs all lines, and calls `raise_if_unrecognised` after its last fact. That
+    raises an error if any check failed, with `again` as the advice to the user.
     """
 
-    __slots__ = ("_again", "_file", "_first")
+    __slots__ = ("_file", "_first_unrecognised", "_hint")
 
     def __init__(self, file: str, again: str) -> None:
         self._file = file
-        self._again = again
-        self._first: int | None = None
+        self._hint = again
+        self._first_unrecognised: int | None = None
 
     def of(self, lines: Iterable[Line], *forms: _Form) -> bool:
         """Return whether every line is empty or matches one of the patterns. Record the first that does not."""
@@ -60,13 +60,13 @@ class LineChecker:
 
     def doubt(self, number: int) -> None:
         """Record an unrecognised line."""
-        self._first = min(number, self._first or number)
+        self._first_unrecognised = min(number, self._first_unrecognised or number)
 
     def settle(self) -> None:
-        """Raise `UnreadableEvidence` for the first unrecognised line, if any. Findings yielded earlier are kept."""
-        if self._first is not None:
+        """Raise `UnreadableEvidence` for the first unrecognised line, if any. Records yielded earlier are kept."""
+        if self._first_unrecognised is not None:
             message = "this line was not recognised, so lists, counts and missing settings are treated as unknown"
-            raise UnreadableEvidence(message, Place(self._file, self._first), self._again)
+            raise UnreadableEvidence(message, Place(self._file, self._first_unrecognised), self._hint)
 
 
 def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | Listed]:
@@ -78,9 +78,9 @@ def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterato
         yield from (Observation(field="nodes", value=name, source=source, item=name) for name in unique if name)
 
 
-def valid_for_partial_text(found: Iterable[Found]) -> Iterator[Found]:
-    """Yield the findings that remain valid for partial text: no complete lists, counts or absences."""
-    for entry in found:
+def valid_for_partial_text(records: Iterable[Found]) -> Iterator[Found]:
+    """Yield the records that remain valid for partial text: no complete lists, counts or absences."""
+    for entry in records:
         if isinstance(entry, Listed):
             yield from nodes_named(entry.names, entry.source, whole=False)
         elif isinstance(entry, InGroup):
@@ -99,7 +99,7 @@ def valid_for_partial_text(found: Iterable[Found]) -> Iterator[Found]:
 
 def _needs_all_lines(entry: Observation | Hint) -> bool:
     """Whether a fact is an absence or a count, which a lost line could change."""
-    return entry.value is ABSENT or entry.field in _COUNTS or entry.from_absence
+    return entry.value is ABSENT or entry.field in _COUNT_FIELDS or entry.from_absence
 
 
 def numbered(lines: Iterable[str]) -> list[Line]:
@@ -128,10 +128,10 @@ def unbroken(lines: Iterable[str], begins: re.Pattern[str]) -> Iterator[Line]:
     >>> list(unbroken(["OS: Windows 2012", "R2", "Host: a"], re.compile("[A-Z][a-zA-Z]+: ")))
     [(2, 'R2'), (3, 'Host: a')]
     """
-    before: Line | None = None
+    previous_line: Line | None = None
     for number, line in enumerate(lines, 1):
-        if before is not None and (not line.strip() or begins.match(line)):
-            yield before
-        before = (number, line)
-    if before is not None:
-        yield before
+        if previous_line is not None and (not line.strip() or begins.match(line)):
+            yield previous_line
+        previous_line = (number, line)
+    if previous_line is not None:
+        yield previous_line

@@ -44,8 +44,8 @@ def read_json(evidence: Evidence, again: str) -> Node:
     return tree
 
 
-def read_document(evidence: Evidence, says: Callable[[Node, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
-    """Yield the facts that the function `says` finds, given the document's tree and the file's name.
+def read_document(evidence: Evidence, read_facts: Callable[[Node, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
+    """Yield the facts that the function `read_facts` finds, given the document's tree and the file's name.
 
     If the document is truncated, yield what its start proves, and then raise like `read_json`.
     """
@@ -54,9 +54,9 @@ def read_document(evidence: Evidence, says: Callable[[Node, str], Iterable[Found
     except UnreadableEvidence:
         beginning, problems = read_marked(_close_brackets(_BREAKS.sub(" ", evidence.text)), evidence.name)
         if beginning is not None and not problems:
-            yield from valid_for_partial_text(says(beginning, evidence.name))
+            yield from valid_for_partial_text(read_facts(beginning, evidence.name))
         raise
-    yield from says(tree, evidence.name)
+    yield from read_facts(tree, evidence.name)
 
 
 def _close_brackets(text: str) -> str:

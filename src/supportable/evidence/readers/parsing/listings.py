@@ -32,7 +32,7 @@ _PROC_ROW = re.compile(
 _SIZE_DIGITS = 5
 """A smaller number may be a year."""
 TRACE_TITLE = "Modules linked in:"
-_TRACED = re.compile(r"(?a)(?P<name>[\w-]{1,64})(?P<taints>(?:\([A-Za-z+-]{1,20}\)){0,3})")
+_TRACED_MODULE = re.compile(r"(?a)(?P<name>[\w-]{1,64})(?P<taints>(?:\([A-Za-z+-]{1,20}\)){0,3})")
 # `dm_mod`, `drbd(OE)` and `ext4` are not prose.
 _UNLIKE_A_WORD = re.compile(r"[_(]|[a-z][0-9]")
 
@@ -107,33 +107,33 @@ def listings_in(lines: Sequence[str], *wanted: Listing) -> list[Span]:
     """
     spans: list[Span] = []
     stray_lines = 0  # The lines since the last row that are neither rows nor empty.
-    for at, line in enumerate(lines):
+    for index, line in enumerate(lines):
         if not line:
             continue
-        last = spans[-1] if spans else None
+        last_span = spans[-1] if spans else None
         below_trace = False
-        if last is not None and last.listing is Listing.TRACE:
-            below_trace = at - last.end <= _STRAY_LINES_MAX and all(map(traced_modules, lines[last.end : at]))
+        if last_span is not None and last_span.listing is Listing.TRACE:
+            below_trace = index - last_span.end <= _STRAY_LINES_MAX and all(map(traced_modules, lines[last_span.end : index]))
         row = _classify_line(line, below_trace=below_trace)
 
         if row is None:
-            if last is not None and last.end == at:
-                is_wrapped_driver = last.listing in OF_DRIVERS and _REST_OF_DRIVER.search(line)
+            if last_span is not None and last_span.end == index:
+                is_wrapped_driver = last_span.listing in OF_DRIVERS and _REST_OF_DRIVER.search(line)
                 if is_wrapped_driver:
-                    spans[-1] = last._replace(end=at + 1)
+                    spans[-1] = last_span._replace(end=index + 1)
             stray_lines += 1
             continue
 
-        if last is not None and last.listing is row.listing and stray_lines <= _STRAY_LINES_MAX:
+        if last_span is not None and last_span.listing is row.listing and stray_lines <= _STRAY_LINES_MAX:
             # A line of another output, such as a date, may look like a row of modules. It must not join a real list further down.
             is_certain_module = row.is_certain and row.listing is Listing.MODULES
-            follows_lookalike = is_certain_module and not last.is_certain and stray_lines > 0
+            follows_lookalike = is_certain_module and not last_span.is_certain and stray_lines > 0
             if not follows_lookalike:
-                spans[-1] = last._replace(end=at + 1, is_certain=last.is_certain or row.is_certain)
+                spans[-1] = last_span._replace(end=index + 1, is_certain=last_span.is_certain or row.is_certain)
                 stray_lines = 0
                 continue
-        start = at - 1 if row.has_title_above and stray_lines else at
-        spans.append(Span(row.listing, start, end=at + 1, is_certain=row.is_certain))
+        start = index - 1 if row.has_title_above and stray_lines else index
+        spans.append(Span(row.listing, start, end=index + 1, is_certain=row.is_certain))
         stray_lines = 0
 
     certain = [span for span in spans if span.is_certain]
@@ -156,7 +156,7 @@ def traced_modules(line: str) -> list[re.Match[str]]:
     ['a(OE)', 'b']
     """
     names = re.split(rf"{TRACE_TITLE}|kernel:|[\]>]", line.partition("[last")[0])[-1]
-    matches = [_TRACED.fullmatch(word) for word in names.split()]
+    matches = [_TRACED_MODULE.fullmatch(word) for word in names.split()]
     if TRACE_TITLE not in line and not all(matches):
         return []
     return [match for match in matches if match]

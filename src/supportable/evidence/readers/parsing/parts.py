@@ -41,7 +41,7 @@ def parts(evidence: Evidence) -> tuple[Part, ...] | None:
     """Return the parts of a file that holds several, `None` for any other."""
     if "#==[ " not in evidence.head or _FIRST_HEADING.match(evidence.head) is None:
         return None
-    found = []
+    file_parts = []
     has_cib = False
     for section, pieces in sections([evidence.text]):
         if section.kind != "Command" and section.title not in _WANTED_FILES:
@@ -51,6 +51,6 @@ def parts(evidence: Evidence) -> tuple[Part, ...] | None:
         is_cib = text.startswith("<cib")
         is_copy_of_cib = is_cib and has_cib and section.kind != "Command"
         if text.strip() and not is_copy_of_cib:
-            found.append(Part(f"{evidence.name}/{file_name(section.title)}", text, lines_before))
+            file_parts.append(Part(f"{evidence.name}/{file_name(section.title)}", text, lines_before))
         has_cib |= is_cib
-    return tuple(found)
+    return tuple(file_parts)

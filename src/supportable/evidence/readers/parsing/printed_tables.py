@@ -132,18 +132,18 @@ def _continues_type(row: Row, line: str) -> bool:
 
 def _find_header(lines: list[str], dashes: re.Pattern[str]) -> _Header | None:
     """Return the first titles with dashes below them, or else the first line that consists of known titles."""
-    for at, line in enumerate(lines):
+    for index, line in enumerate(lines):
         if not dashes.fullmatch(line):
             continue
         starts = [match.start() for match in re.finditer("-+", line)]
         if _WITHOUT_TITLES.match("\n".join(lines)):
-            return _Header(at + 1, ["Name", "State", "Type"], starts)
-        if title_line := _last_title_line(lines[:at]):
+            return _Header(index + 1, ["Name", "State", "Type"], starts)
+        if title_line := _last_title_line(lines[:index]):
             names = _titles(title_line)
             if len(names) != len(starts):
                 # A title may have several words.
                 names = [title.replace(" ", "") for title in _cut(title_line, starts)]
-            return _Header(at + 1, names, starts)
+            return _Header(index + 1, names, starts)
     for number, line in enumerate(lines, 1):
         names = _titles(line)
         if row_pattern(names) is not None:

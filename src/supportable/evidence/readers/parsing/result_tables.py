@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 _LONGEST_LINE = 20_000
 # A line of dashes, or of the frame of a box.
-_RULE = re.compile(r"(?=.*[-─═])[-+|,;:= \t─═┌┬┐├┼┤└┴┘]+")
+_RULER_LINE = re.compile(r"(?=.*[-─═])[-+|,;:= \t─═┌┬┐├┼┤└┴┘]+")
 # `-[ RECORD 1 ]` of psql, `*** 1. row ***` of mysql.
 _RECORD = re.compile(r"[-─]\[ RECORD (\d{1,9}) \].*|\*{3,} (\d{1,9})\. row \*{3,}")
 # `(2 rows)`, `2 rows in set (0.00 sec)`, `(2 Zeilen betroffen)`
@@ -136,7 +136,7 @@ def _cut(line: str, starts: Sequence[int]) -> list[str]:
 def _parse_header(line: str, below: str, columns: Columns) -> _Layout | None:
     """Return the table layout if this line is a header, or `None`."""
     separator = separator_of(line)
-    is_underlined = _RULE.fullmatch(below) is not None
+    is_underlined = _RULER_LINE.fullmatch(below) is not None
     starts: list[int] = []
     if separator:
         names = split(line, separator)
@@ -169,7 +169,7 @@ def _parse_pair(line: str) -> tuple[str, str]:
     return (title_of(match[1]), match[2].strip("|│ \t").strip("\"'")) if match else ("", "")
 
 
-class _Scan:
+class _ResultScanner:
     """One pass over the lines of a text. Each line is the first of these that fits.
 
     1. A footer, `(2 rows)`, ends the result.
@@ -208,7 +208,7 @@ class _Scan:
             if "1" in record.groups():  # The first record of another result.
                 self.close()
             self._record = None
-        elif _RULE.fullmatch(text):
+        elif _RULER_LINE.fullmatch(text):
             is_below_rows = self._layout and self._result and self._result.rows
             if is_below_rows and text[0] in "+└":
                 self._awaits_bottom_frame = False
@@ -298,10 +298,10 @@ def results_in(lines: Sequence[str], columns: Columns) -> list[Result]:
     >>> [(result.rows, result.whole) for result in results_in(["x | size", "--+--", "a | 3", "(2 rows)"], known)]
     [([{'size': Cell(text='3', line=3)}], False)]
     """
-    scan = _Scan(columns)
+    scan = _ResultScanner(columns)
     filled = list(filled_lines(lines))
-    for at, (number, line) in enumerate(filled):
-        below = filled[at + 1][1] if at + 1 < len(filled) else ""
+    for index, (number, line) in enumerate(filled):
+        below = filled[index + 1][1] if index + 1 < len(filled) else ""
         scan.take(number, line, below, after_gap=number > 1 and not lines[number - 2].strip())
     scan.close()
     return [result for result in scan.results if result.rows]

@@ -40,19 +40,19 @@ class Element:
 
     def all(self, tag: str) -> Iterator[Element]:
         """Yield every descendant with this tag, in document order."""
-        waiting = list(reversed(self.children))
-        while waiting:
-            element = waiting.pop()
+        pending = list(reversed(self.children))
+        while pending:
+            element = pending.pop()
             if element.tag == tag:
                 yield element
-            waiting.extend(reversed(element.children))
+            pending.extend(reversed(element.children))
 
     def at(self, *path: str) -> Element | None:
         """Return the first element down this path of tags, or `None`."""
-        here: Element | None = self
+        current: Element | None = self
         for tag in path:
-            here = here.child(tag) if here is not None else None
-        return here
+            current = current.child(tag) if current is not None else None
+        return current
 
 
 class _Refused(Exception):

@@ -22,12 +22,14 @@ from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 # Recognises text with a handle of the DMI table, or its System Information.
-_OPENS = re.compile(r"(?:\A|\n)Handle 0x[0-9A-Fa-f]{4,8}, DMI type [0-9]{1,3}, |(?:\A|\n)System Information\r?\n[ \t]{0,8}Manufacturer: ")
+_TYPICAL_LINE = re.compile(
+    r"(?:\A|\n)Handle 0x[0-9A-Fa-f]{4,8}, DMI type [0-9]{1,3}, |(?:\A|\n)System Information\r?\n[ \t]{0,8}Manufacturer: "
+)
 _PAIR = re.compile(r"[ \t]{0,8}(Manufacturer|Product Name|Version|Asset Tag): (.{1,200})")
 # How the command's lines begin. If a line is followed by text that begins otherwise, it may have been wrapped, and is not used.
-_BEGINS = re.compile(r"[ \t]+\S|Handle 0x|[A-Z][A-Za-z -]{2,40}:")
+_LINE_START = re.compile(r"[ \t]+\S|Handle 0x|[A-Z][A-Za-z -]{2,40}:")
 _AGAIN = "run `dmidecode` as root, whole or with `-t system`"
-_AMAZON = "foreman_rh_cloud, cloud of a host by its BIOS version"
+_AWS_CITATION = "foreman_rh_cloud, cloud of a host by its BIOS version"
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -35,7 +37,7 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     section = ""
     values: dict[tuple[str, str], SourcedText] = {}
     lines = lines_of(evidence, _AGAIN)
-    for number, line in unbroken(lines, _BEGINS):
+    for number, line in unbroken(lines, _LINE_START):
         if line and not line[0].isspace() and ":" not in line:
             section = line.strip()
         pair = _PAIR.fullmatch(line)
@@ -47,8 +49,8 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     yield from cloud_of_chassis(values.get(("Chassis Information", "Asset Tag")), THIS_MACHINE)
     is_xen = vendor is not None and vendor.text == "Xen"
     if is_xen and version is not None and version.text.endswith(".amazon"):
-        yield version.observe("nodes.cloud", "aws", THIS_MACHINE)._replace(named_by=_AMAZON)
+        yield version.observe("nodes.cloud", "aws", THIS_MACHINE)._replace(named_by=_AWS_CITATION)
     yield from machine_kind(vendor, model, THIS_MACHINE)
 
 
-READER = Reader(name="dmidecode", reads="the output of `dmidecode`", recognises=head_has(_OPENS), read=read)
+READER = Reader(name="dmidecode", reads="the output of `dmidecode`", recognises=head_has(_TYPICAL_LINE), read=read)

@@ -17,7 +17,7 @@ from supportable.evidence.readers.reader import Evidence, Found, Reader, head_ha
 from supportable.facts.fact import Source
 
 # Recognises text with the version of one of the two main packages.
-_OPENS = re.compile(r"(?m)^[ \t]{0,12}(?:proxmox-ve: |pve-manager(?:/|: ))[0-9]")
+_TYPICAL_LINE = re.compile(r"(?m)^[ \t]{0,12}(?:proxmox-ve: |pve-manager(?:/|: ))[0-9]")
 _PACKAGE = re.compile(r"([a-z][a-z0-9.+-]{1,80})(?:/|: )([0-9][\w.+~:-]{0,80})(?:/\w{1,40})?(?: (?:\(running|#).{0,200})?")
 
 
@@ -28,4 +28,4 @@ def read(evidence: Evidence) -> Iterator[Found]:
             yield from shown_by_package(package[1], package[2], Source(evidence.name, number))
 
 
-READER = Reader(name="pveversion", reads="the output of `pveversion`, with or without `-v`", recognises=head_has(_OPENS), read=read)
+READER = Reader(name="pveversion", reads="the output of `pveversion`, with or without `-v`", recognises=head_has(_TYPICAL_LINE), read=read)

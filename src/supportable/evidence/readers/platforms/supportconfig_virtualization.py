@@ -25,7 +25,7 @@ from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 # Recognises text with the lines on hypervisor and identity.
-_OPENS = re.compile(r"(?m)^Hypervisor: {1,20}\S[^\n]{0,200}\nIdentity: ")
+_TYPICAL_LINES = re.compile(r"(?m)^Hypervisor: {1,20}\S[^\n]{0,200}\nIdentity: ")
 _PAIR = re.compile(r"(Manufacturer|Hardware|Hypervisor|Identity|Type): {1,20}(\S.{0,200})")
 _HOST = "Virtual Machine Server"
 
@@ -49,5 +49,8 @@ def read(evidence: Evidence) -> Iterator[Observation]:
 
 
 READER = Reader(
-    name="supportconfig-virtualization", reads="the section `# Virtualization` of a supportconfig", recognises=head_has(_OPENS), read=read
+    name="supportconfig-virtualization",
+    reads="the section `# Virtualization` of a supportconfig",
+    recognises=head_has(_TYPICAL_LINES),
+    read=read,
 )

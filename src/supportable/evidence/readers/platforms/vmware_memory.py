@@ -18,12 +18,12 @@ _MEGABYTE = 1024**2
 def guest_memory(memory: PowerShellObject) -> Iterator[Observation]:
     """Yield the fact if memory was taken, or if all of it is reserved. An empty balloon alone shows nothing."""
     total = memory.get("TotalPhysicalMemory")
-    if _bytes(memory.word("balloon")):
+    if _parse_bytes(memory.word("balloon")):
         yield observed(_FIELD, True, memory, "VMware Tools, stat balloon", THIS_MACHINE)
-    elif total is not None and 0 < (total.number or 0) <= _bytes(memory.word("memres")):
+    elif total is not None and 0 < (total.number or 0) <= _parse_bytes(memory.word("memres")):
         yield observed(_FIELD, False, memory, "VMware Tools, stat memres", THIS_MACHINE)
 
 
-def _bytes(text: str) -> int:
+def _parse_bytes(text: str) -> int:
     size = re.fullmatch(r"([0-9]{1,9}) MB", text.strip())
     return int(size[1]) * _MEGABYTE if size else 0

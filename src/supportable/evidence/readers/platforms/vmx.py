@@ -57,9 +57,9 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         yield Observation("nodes.hypervisor", "vmware", first_source._replace(place="a .vmx file"), THIS_MACHINE)
     # An unrecognised line could disable a device or make a disk a raw device mapping.
     if is_understood:
-        present = {name: settings for name, settings in devices.items() if _value(settings, "present") != "false"}
+        present_devices = {name: settings for name, settings in devices.items() if _value(settings, "present") != "false"}
         # Disks on one controller repeat its facts.
-        yield from dict.fromkeys(_shared_disk_facts(present))
+        yield from dict.fromkeys(_shared_disk_facts(present_devices))
     checker.settle()
 
 

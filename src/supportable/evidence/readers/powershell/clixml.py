@@ -18,7 +18,7 @@ from supportable.evidence.readers.powershell.powershell_kinds import kind_of_pro
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation
 
-_SELECTED = ("System.Management.Automation.PSCustomObject", "System.Management.Automation.PSObject")
+_TYPES_AFTER_SELECT = ("System.Management.Automation.PSCustomObject", "System.Management.Automation.PSObject")
 # The registry value ProductName. Only 2008 R2 and later, because 2003 and 2003 R2 have the same name there.
 _PRODUCT_NAME = re.compile(r"Windows Server 20(?:08 R2|12|12 R2|16|19|22|25) (?:Standard|Enterprise|Datacenter)")
 
@@ -30,26 +30,26 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from one export; raise `UnreadableEvidence` when it is damaged."""
-    top = read_clixml(evidence)
-    if len(top) == 1 and top[0].is_string:
-        yield from _registry_value(top[0])
+    top_objects = read_clixml(evidence)
+    if len(top_objects) == 1 and top_objects[0].is_string:
+        yield from _registry_value(top_objects[0])
         return
-    with_kinds = ((_kind_of(ps_object), ps_object) for ps_object in _flatten(top))
+    with_kinds = ((_kind_of(ps_object), ps_object) for ps_object in _flatten(top_objects))
     yield from observed_objects((kind, ps_object) for kind, ps_object in with_kinds if kind is not None)
 
 
-def _flatten(top: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:
+def _flatten(top_objects: Iterable[PowerShellObject]) -> Iterator[PowerShellObject]:
     """Yield each exported object once, flattening lists that were exported as one object."""
     seen: set[int] = set()
-    waiting = list(reversed(list(top)))
-    while waiting:
-        ps_object = waiting.pop()
+    pending = list(reversed(list(top_objects)))
+    while pending:
+        ps_object = pending.pop()
         if id(ps_object.element) in seen:
             continue
         seen.add(id(ps_object.element))
         members = list(ps_object.items()) if _kind_of(ps_object) is None else []
         if members:
-            waiting.extend(reversed(members))
+            pending.extend(reversed(members))
         else:
             yield ps_object
 
@@ -60,7 +60,7 @@ def _kind_of(ps_object: PowerShellObject) -> str | None:
     kind = next(filter(None, map(kind_of_type, types)), None)
     if kind is not None:
         return kind
-    has_lost_its_type = not types or any(name in _SELECTED for name in types)
+    has_lost_its_type = not types or any(name in _TYPES_AFTER_SELECT for name in types)
     return kind_of_properties(ps_object.names) if has_lost_its_type else None
 
 
@@ -70,9 +70,9 @@ def _registry_value(value: PowerShellObject) -> Iterator[Observation]:
     if text in IS_SERVER_CORE:
         yield observed("nodes.os.server_core", IS_SERVER_CORE[text], value, "registry value InstallationType", THIS_MACHINE)
     elif _PRODUCT_NAME.fullmatch(text):
-        for field, named in (("nodes.os.release", release_in(text)), ("nodes.os.edition", edition_in(text))):
-            if named is not None:
-                yield observed(field, named, value, "registry value ProductName", THIS_MACHINE)
+        for field, field_value in (("nodes.os.release", release_in(text)), ("nodes.os.edition", edition_in(text))):
+            if field_value is not None:
+                yield observed(field, field_value, value, "registry value ProductName", THIS_MACHINE)
 
 
 READER = Reader(

@@ -20,42 +20,42 @@ from supportable.files.yaml_nodes import Items, Node, Table
 # Names of properties begin with a capital, which keeps out most JSON of other programs.
 _KEY = re.compile(r'"([A-Z]\w{1,60})"\s{0,4}:')
 # Cluster objects contain nested objects, so their identifying properties may lie beyond the start of the file.
-_EARLY = {"QuorumResource", "NodeWeight", "AutoFailbackType", "OwnerGroup"}
+_EARLY_PROPERTIES = {"QuorumResource", "NodeWeight", "AutoFailbackType", "OwnerGroup"}
 
 
 def recognises(evidence: Evidence) -> bool:
     """Match JSON with properties that only objects of these cmdlets have."""
     head = evidence.head
     names = set(_KEY.findall(head)) if opens_object(head) else set()
-    return kind_of_properties(names) is not None or not names.isdisjoint(_EARLY)
+    return kind_of_properties(names) is not None or not names.isdisjoint(_EARLY_PROPERTIES)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the objects; raise `UnreadableEvidence` for invalid JSON."""
-    return read_document(evidence, _document, again="export it again, as in `Get-ClusterNode | ConvertTo-Json -Depth 2`")
+    return read_document(evidence, _read_tree, again="export it again, as in `Get-ClusterNode | ConvertTo-Json -Depth 2`")
 
 
-def _document(tree: Node, file: str) -> Iterator[Found]:
+def _read_tree(tree: Node, file: str) -> Iterator[Found]:
     # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell.powershell_facts import observed_objects
 
-    return observed_objects(_objects(tree, file))
+    return observed_objects(_list_objects(tree, file))
 
 
-def _objects(tree: Node, file: str) -> Iterator[tuple[str, PowerShellObject]]:
+def _list_objects(tree: Node, file: str) -> Iterator[tuple[str, PowerShellObject]]:
     """Yield the objects in a document: the root, list items, and values under its keys."""
-    waiting: list[Node] = [tree]
+    pending: list[Node] = [tree]
     for depth in range(3):
-        level, waiting = waiting, []
+        level, pending = pending, []
         for node in level:
             if isinstance(node, Items):
-                waiting += node.items
+                pending += node.items
             elif isinstance(node, Table):
                 kind = kind_of_properties([key.text for key, _ in node.pairs])
                 if kind is not None:
                     yield kind, json_object(file, node)
                 elif depth < 2:
-                    waiting += [value for _, value in node.pairs]
+                    pending += [value for _, value in node.pairs]
 
 
 READER = Reader(

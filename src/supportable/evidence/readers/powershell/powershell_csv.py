@@ -40,7 +40,7 @@ def _find_header(evidence: Evidence) -> tuple[str, str, int] | None:
     """Return the kind of object, the separator, and the number of lines before the header."""
     lines = [line.rstrip() for line in evidence.head.split("\n", _LINES_ABOVE + 1)]
     kind_by_type: str | None = None
-    for above, (line, below) in enumerate(pairwise(lines)):
+    for lines_above, (line, below) in enumerate(pairwise(lines)):
         if (match := _TYPE.match(line)) is not None:
             kind_by_type = kind_of_type(plain_type(match[1]))
         elif (match := _TITLES.fullmatch(line)) is not None and not below.lstrip().startswith("--"):
@@ -55,7 +55,7 @@ def _find_header(evidence: Evidence) -> tuple[str, str, int] | None:
             else:
                 kind = kind_of_properties(titles)
             if kind is not None and (separator != "\t" or all(titles)):
-                return kind, separator, above
+                return kind, separator, lines_above
     return None
 
 
@@ -71,17 +71,17 @@ def read(evidence: Evidence) -> Iterator[Found]:
     lines, header = lines_of(evidence, _AGAIN), _find_header(evidence)
     if header is None:
         return
-    kind, separator, above = header
+    kind, separator, lines_above = header
     checker = LineChecker(evidence.name, _AGAIN)
-    table = csv.reader((f"{line}\n" for line in lines[above:]), delimiter=separator, skipinitialspace=True, strict=True)
+    table = csv.reader((f"{line}\n" for line in lines[lines_above:]), delimiter=separator, skipinitialspace=True, strict=True)
     ps_objects: list[tuple[str, PowerShellObject]] = []
-    whole = True
-    number = above + 1  # The line on which the next row starts. A quoted value can span lines.
+    is_whole = True
+    number = lines_above + 1  # The line on which the next row starts. A quoted value can span lines.
     try:
         titles = next(table)
         names = _property_names(titles)
         name_columns = {"Name", "NodeName"}.intersection(names)
-        number = above + table.line_num + 1
+        number = lines_above + table.line_num + 1
         for cells in table:
             if not any(map(str.strip, cells)) or cells == titles:
                 pass  # An empty row, or the header again.
@@ -89,15 +89,15 @@ def read(evidence: Evidence) -> Iterator[Found]:
                 row = {name: (cell.strip(), number) for name, cell in zip(names, cells, strict=True) if _is_value(cell)}
                 ps_objects.append((kind, printed_object(evidence.name, row, line=number)))
                 if not row.keys() >= name_columns:
-                    whole = False  # This object has lost its name.
+                    is_whole = False  # This object has lost its name.
             else:
                 checker.doubt(number)
-                whole = False
-            number = above + table.line_num + 1
+                is_whole = False
+            number = lines_above + table.line_num + 1
     except csv.Error:
         checker.doubt(min(number, len(lines)))
-        whole = False
-    yield from observed_rows(ps_objects, whole=whole)
+        is_whole = False
+    yield from observed_rows(ps_objects, whole=is_whole)
     checker.settle()
 
 

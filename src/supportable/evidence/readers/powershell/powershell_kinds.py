@@ -174,8 +174,8 @@ def kind_of_properties(names: Collection[str]) -> str | None:
     >>> kind_of_properties(["Name", "HAEnabled"]), kind_of_properties(["Name", "S2DEnabled"]), kind_of_properties(["Name"])
     ('vsphere-cluster', 'cluster', None)
     """
-    shown = set(names)
-    return next((kind for kind, needed in _IDENTIFYING if not any(map(shown.isdisjoint, needed))), None)
+    properties = set(names)
+    return next((kind for kind, alternatives in _IDENTIFYING if not any(map(properties.isdisjoint, alternatives))), None)
 
 
 def kind_of_output(file: str, names: Collection[str]) -> str | None:

@@ -1,7 +1,8 @@
 """Extracts facts about the domain controllers and the witness server from the objects that our Windows collector exports.
 
 Controllers with `OperatingSystem` "Windows Server 2016 Standard" and "Windows Server 2022 Standard" give these as the directory's
-oldest and newest release. A `Hint` of the rank `INSTALLED` is a weak observation, which a stronger source for its field overrules.
+oldest and newest release. A `ConditionalObservation` of the rank `INSTALLED` is a weak observation, which a stronger source for its field
+overrules.
 """
 
 from __future__ import annotations
@@ -16,7 +17,7 @@ from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
 
 _OLDEST, _NEWEST = "directory.oldest_server_release", "directory.newest_server_release"
-_WITNESS_SYSTEM = "cluster.witness.os.release"
+_WITNESS_OS = "cluster.witness.os.release"
 _WRITABLE = "cluster.writable_domain_controller"
 _ON_DFS = "cluster.witness.on_dfs"
 _CLIENT = re.compile(r"Windows (7|8\.1|10|11) ")
@@ -61,9 +62,9 @@ def _controller_releases(controllers: Sequence[PowerShellObject]) -> Iterator[Ob
     if not controllers or not controllers[0].is_collected_as("Get-ADDomainController"):
         return
     by_release = {release_in(controller.word("OperatingSystem")): controller for controller in controllers}
-    ordered = [release for release in FIELDS[_OLDEST].values if release in by_release]
-    if len(ordered) == len(by_release):
-        for field, release in ((_OLDEST, ordered[0]), (_NEWEST, ordered[-1])):
+    ordered_releases = [release for release in FIELDS[_OLDEST].values if release in by_release]
+    if len(ordered_releases) == len(by_release):
+        for field, release in ((_OLDEST, ordered_releases[0]), (_NEWEST, ordered_releases[-1])):
             yield observed(field, release, by_release[release], "Get-ADDomainController OperatingSystem")._replace(from_absence=True)
 
 
@@ -71,8 +72,8 @@ def _witness_server(computer: PowerShellObject) -> Iterator[Observation]:
     """Yield the facts of a witness server that has an account in the node's own domain."""
     yield observed("cluster.witness.in_domain", True, computer, "Get-ADComputer")
     yield observed("cluster.witness.same_forest", True, computer, "Get-ADComputer")
-    system = computer.word("OperatingSystem")
-    client = _CLIENT.match(system)
-    release = f"windows-{client[1]}" if client else release_in(system)
-    if release is not None and release in FIELDS[_WITNESS_SYSTEM].values:
-        yield observed(_WITNESS_SYSTEM, release, computer, "Get-ADComputer OperatingSystem")
+    os_name = computer.word("OperatingSystem")
+    client = _CLIENT.match(os_name)
+    release = f"windows-{client[1]}" if client else release_in(os_name)
+    if release is not None and release in FIELDS[_WITNESS_OS].values:
+        yield observed(_WITNESS_OS, release, computer, "Get-ADComputer OperatingSystem")

@@ -40,18 +40,18 @@ def named_machine(ps_object: PowerShellObject, *names: str) -> str:
 
 def operating_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from one Win32_OperatingSystem object."""
-    kind = system.get("ProductType")
-    if kind is None or kind.number != WORKSTATION:
+    product_type = system.get("ProductType")
+    if product_type is None or product_type.number != WORKSTATION:
         yield from _release_facts(system, command, machine)
         yield from _edition_facts(system, command, machine)
-    if kind is not None and kind.number == DOMAIN_CONTROLLER:
-        yield observed("nodes.domain_role", "domain-controller", kind, f"{command}.ProductType", machine)
+    if product_type is not None and product_type.number == DOMAIN_CONTROLLER:
+        yield observed("nodes.domain_role", "domain-controller", product_type, f"{command}.ProductType", machine)
     version = system.get("Version")
     if version is not None and re.fullmatch(r"[0-9]{1,3}(\.[0-9]{1,6}){2,3}", version.text or ""):
         yield observed("nodes.os.build", _with_revision(version.text or "", system), version, f"{command}.Version", machine)
-    pack = system.get("ServicePackMajorVersion")
-    if pack is not None and pack.number is not None and 0 <= pack.number < 100:
-        yield observed("nodes.os.service_pack", pack.number, pack, f"{command}.ServicePackMajorVersion", machine)
+    service_pack = system.get("ServicePackMajorVersion")
+    if service_pack is not None and service_pack.number is not None and 0 <= service_pack.number < 100:
+        yield observed("nodes.os.service_pack", service_pack.number, service_pack, f"{command}.ServicePackMajorVersion", machine)
     bits = system.get("OSArchitecture")
     if bits is not None:
         architecture = architecture_of(bits.text or "", _text_of(system.get("Caption")))
@@ -96,8 +96,8 @@ def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iter
     if caption is not None:
         is_server = by_caption is not None
     else:
-        kind = system.get("ProductType")
-        is_server = kind is not None and kind.number in (DOMAIN_CONTROLLER, SERVER)
+        product_type = system.get("ProductType")
+        is_server = product_type is not None and product_type.number in (DOMAIN_CONTROLLER, SERVER)
     if is_server:
         yield observed("nodes.os.release", by_build.release, build, f"{command}.BuildNumber", machine)
 
@@ -115,10 +115,10 @@ def _edition_facts(system: PowerShellObject, command: str, machine: str) -> Iter
 
 def _release_of_2003(system: PowerShellObject) -> str | None:
     """Distinguish Windows Server 2003 from 2003 R2, which differ only in OtherTypeDescription."""
-    other = system.get("OtherTypeDescription")
-    if other is None:
+    description = system.get("OtherTypeDescription")
+    if description is None:
         return None
-    return "windows-server-2003-r2" if (other.text or "").strip().casefold() == "r2" else "windows-server-2003"
+    return "windows-server-2003-r2" if (description.text or "").strip().casefold() == "r2" else "windows-server-2003"
 
 
 def computer_system(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:

@@ -23,7 +23,7 @@ from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Observation, Source
 
 # With `_TITLES`, recognises text with the line that `cluster.exe` writes above its tables, or with the headers of its nodes.
-_OPENS = re.compile(r"(?:^|\n)Listing status (?:for all available (?:nodes|resources|resource groups):|for node ')")
+_TYPICAL_LINE = re.compile(r"(?:^|\n)Listing status (?:for all available (?:nodes|resources|resource groups):|for node ')")
 _TITLES = re.compile(r"^Node +Node ID +Status\r?$", re.MULTILINE)
 _NODE = re.compile(r"(\S{1,255})[ \t]+[0-9]{1,5}[ \t]+(?:Up|Down|Paused|Joining|Unavailable)")
 _AGAIN = "run `cluster node` again and save its output"
@@ -48,5 +48,5 @@ def read(evidence: Evidence) -> Iterator[Observation]:
 
 
 READER = Reader(
-    name="cluster-exe", reads="the outputs of `cluster node` and `cluster resource`", recognises=head_has(_OPENS, _TITLES), read=read
+    name="cluster-exe", reads="the outputs of `cluster node` and `cluster resource`", recognises=head_has(_TYPICAL_LINE, _TITLES), read=read
 )

@@ -35,13 +35,16 @@ def objects_of(info: PowerShellObject) -> list[tuple[str, PowerShellObject]]:
         if value is not None and value.text:
             text = value.text if value.truth is None else str(value.truth)
             properties[name] = (text, value.line)
-    system = {wmi_name: properties[name] for name, wmi_name in _WMI_NAMES.items() if name in properties}
-    computer = {name.removeprefix("Cs"): cell for name, cell in properties.items() if name.startswith("Cs")}
-    role, line = computer.get("DomainRole", ("", 0))
+    os_properties = {wmi_name: properties[name] for name, wmi_name in _WMI_NAMES.items() if name in properties}
+    computer_properties = {name.removeprefix("Cs"): cell for name, cell in properties.items() if name.startswith("Cs")}
+    role, line = computer_properties.get("DomainRole", ("", 0))
     if role in _ROLE_NUMBERS:
-        computer["DomainRole"] = (_ROLE_NUMBERS[role], line)
-        computer.setdefault("PartOfDomain", (str(role != "StandaloneServer"), line))
-    return [("operating-system", printed_object(info.file, system)), ("computer-system", printed_object(info.file, computer))]
+        computer_properties["DomainRole"] = (_ROLE_NUMBERS[role], line)
+        computer_properties.setdefault("PartOfDomain", (str(role != "StandaloneServer"), line))
+    return [
+        ("operating-system", printed_object(info.file, os_properties)),
+        ("computer-system", printed_object(info.file, computer_properties)),
+    ]
 
 
 def observe_other_properties(info: PowerShellObject) -> Iterator[Observation]:

@@ -3,7 +3,7 @@ r"""Reads the drivers of Windows from `driverquery`, as a table, a list or CSV, 
     "Module Name","Display Name","Description","Driver Type","Start Mode","State","Path"
     "AcmeMon","Acme monitor","Acme monitor","Kernel ","Auto","Running","\??\C:\Program Files\Acme\mon.sys"
 
-Each driver becomes an `Entry`, and `windows_software` finds its product. `_entries` lists the five layouts in the order of trial.
+Each driver becomes a `SoftwareEntry`, and `windows_software` finds its product. `_read_drivers` lists the five layouts in order.
 The format follows published output. Only `/v` shows whether a driver runs and where its file is; without it, a product is only installed.
 """
 
@@ -54,19 +54,19 @@ def recognises(evidence: Evidence) -> bool:
     if listings_in(lines, *OF_DRIVERS) or any(map(_TITLES.match, lines)) or _is_english_list(lines):
         return True
     if evidence.name.rpartition("/")[2].casefold().startswith("driverquery"):
-        return bool(_entries(lines, evidence.name))
+        return bool(_read_drivers(lines, evidence.name))
     return any(entry.path for entry in _read_any_list(lines, evidence.name))
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the components among the drivers."""
-    entries = _entries([line.strip()[:_LINE_MAX] for line in lines_of(evidence, _AGAIN)], evidence.name)
+    entries = _read_drivers([line.strip()[:_LINE_MAX] for line in lines_of(evidence, _AGAIN)], evidence.name)
     if not entries:
         raise UnreadableEvidence("none of its rows was recognised as a driver", Place(evidence.name, 1), _AGAIN)
     yield from software_in(entries)
 
 
-def _entries(lines: Sequence[str], file: str) -> list[Entry]:
+def _read_drivers(lines: Sequence[str], file: str) -> list[Entry]:
     """Return the drivers, by the first of these layouts that fits.
 
     1. CSV with English titles.
@@ -129,7 +129,7 @@ def _read_any_list(lines: Sequence[str], file: str) -> Iterator[Entry]:
             values = []
 
 
-def _entry(values: dict[str, str], source: Source) -> Entry:
+def _make_driver(values: dict[str, str], source: Source) -> Entry:
     name, title, state, path = (values.get(key, "") for key in ("Module Name", "Display Name", "State", "Path"))
     return Entry(Trace.DRIVER, name, source, is_running=state.casefold() == "running", title=title, path=path)
 
@@ -138,7 +138,7 @@ def _read_titled_csv(lines: Sequence[str], separator: str, file: str, *, is_quot
     rows = rejoined(numbered(lines), _QUOTED.match if is_quoted else bool, longest=_LINE_MAX)
     titles = next((split(line, separator) for _, line in rows if _TITLES.match(line)), [])
     for number, line in rows:
-        yield _entry(dict(zip(titles, split(line, separator), strict=False)), Source(file, number))
+        yield _make_driver(dict(zip(titles, split(line, separator), strict=False)), Source(file, number))
 
 
 def _read_english_list(lines: Sequence[str], file: str) -> list[Entry]:
@@ -149,7 +149,7 @@ def _read_english_list(lines: Sequence[str], file: str) -> list[Entry]:
             drivers.append(({}, Source(file, number)))
         if pair and drivers:
             drivers[-1][0][pair[1]] = pair[2]
-    return [_entry(values, source) for values, source in drivers]
+    return [_make_driver(values, source) for values, source in drivers]
 
 
 def _read_table(lines: Sequence[str], file: str) -> Iterator[Entry]:
@@ -168,8 +168,8 @@ def _complete_name(name: str) -> str:
     if len(name) != _NAME_WIDTH:
         return name
     known_drivers = (driver for product in products() for driver in product.drivers)
-    longer = [driver for driver in known_drivers if driver.startswith(name.casefold())]
-    return name + longer[0][_NAME_WIDTH:].rstrip("*") if len(longer) == 1 else name
+    longer_names = [driver for driver in known_drivers if driver.startswith(name.casefold())]
+    return name + longer_names[0][_NAME_WIDTH:].rstrip("*") if len(longer_names) == 1 else name
 
 
 READER = Reader(name="driverquery", reads="the drivers of Windows: `driverquery`", recognises=recognises, read=read)

@@ -73,7 +73,7 @@ def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Itera
     for cluster in objects["cluster"]:
         yield from _cluster_facts(cluster)
     for nodes in _split_by_cluster(objects["node"]):
-        yield from _node_list(nodes)
+        yield from _observe_node_list(nodes)
     for quorum in objects["quorum"]:
         yield from _quorum_facts(quorum)
     for resource in objects["resource"]:
@@ -81,15 +81,17 @@ def failover_cluster(objects: Mapping[str, Sequence[PowerShellObject]]) -> Itera
     yield from _find_offline_nodes(objects["node"])
     yield from _find_failed_witness(objects["quorum"], objects["resource"])
     yield from _resource_signs(objects["resource"])
-    yield from _failback(objects["group"])
+    yield from _observe_failback(objects["group"])
     for volume in objects["shared-volume"][:1]:
         yield observed("cluster.shared_volumes", True, volume, "Get-ClusterSharedVolume")
     # Our collector writes such an object for a command that succeeded and returned nothing.
-    for nothing in objects["no-objects"]:
-        if nothing.word("Command") == "Get-ClusterSharedVolume":
-            yield observed("cluster.shared_volumes", False, nothing, "no volume in Get-ClusterSharedVolume")._replace(from_absence=True)
-        elif nothing.word("Command") == "validation":
-            yield observed("cluster.validation_report", ABSENT, nothing, "no validation report on this node")
+    for empty_result in objects["no-objects"]:
+        if empty_result.word("Command") == "Get-ClusterSharedVolume":
+            yield observed("cluster.shared_volumes", False, empty_result, "no volume in Get-ClusterSharedVolume")._replace(
+                from_absence=True
+            )
+        elif empty_result.word("Command") == "validation":
+            yield observed("cluster.validation_report", ABSENT, empty_result, "no validation report on this node")
 
 
 def _split_by_cluster(nodes: Sequence[PowerShellObject]) -> list[Sequence[PowerShellObject]]:
@@ -113,12 +115,12 @@ def _cluster_facts(cluster: PowerShellObject) -> Iterator[Observation]:
         yield observed("cluster.name", name, cluster.get("Name") or cluster, "Get-Cluster Name")
     if level := functional_levels().get(cluster.word("ClusterFunctionalLevel")):
         yield _observe_property("cluster.functional_level", level, cluster, "Get-Cluster", "ClusterFunctionalLevel")
-    for field, shown, values in _SETTINGS:
-        if cluster.word(shown) in values:
-            yield _observe_property(field, values[cluster.word(shown)], cluster, "Get-Cluster", shown)
+    for field, property_name, values in _SETTINGS:
+        if cluster.word(property_name) in values:
+            yield _observe_property(field, values[cluster.word(property_name)], cluster, "Get-Cluster", property_name)
 
 
-def _node_list(nodes: Sequence[PowerShellObject]) -> Iterator[Found]:
+def _observe_node_list(nodes: Sequence[PowerShellObject]) -> Iterator[Found]:
     name_or_none = [node.get("Name") or node.get("NodeName") for node in nodes]
     properties = [name for name in name_or_none if name is not None]
     if not properties:
@@ -131,17 +133,17 @@ def _node_list(nodes: Sequence[PowerShellObject]) -> Iterator[Found]:
 
 def _quorum_facts(quorum: PowerShellObject) -> Iterator[Observation]:
     witness = quorum.get("QuorumResource")
-    cited = quorum.get("QuorumType") or witness
-    if cited is None:
+    cited_property = quorum.get("QuorumType") or witness
+    if cited_property is None:
         return
     quorum_type, witness_type = quorum.word("QuorumType"), _witness_type(quorum)
     model = _quorum_model(quorum_type, witness_type, has_no_witness=witness is not None and witness.is_nil)
     if model is not None and quorum_type:
         written = f"{quorum_type}, {witness_type}" if witness_type else quorum_type
-        yield observed("cluster.quorum", model, cited, "Get-ClusterQuorum QuorumType")._replace(written=written)
+        yield observed("cluster.quorum", model, cited_property, "Get-ClusterQuorum QuorumType")._replace(written=written)
     witness_kind = _WITNESSES.get(witness_type or model or "")
     if witness_kind is not None:
-        yield observed("cluster.witness.kind", witness_kind, cited, "Get-ClusterQuorum QuorumResource")
+        yield observed("cluster.witness.kind", witness_kind, cited_property, "Get-ClusterQuorum QuorumResource")
 
 
 def _quorum_model(quorum_type: str, witness_type: str, *, has_no_witness: bool) -> str | None:
@@ -180,8 +182,8 @@ def _resource_facts(resource: PowerShellObject) -> Iterator[Observation]:
         where = "in-default-group" if group == _CORE_GROUP else "in-other-group"
         yield _observe_property("cluster.msdtc", where, resource, "Get-ClusterResource", "OwnerGroup")
     # A witness that was replaced may be left behind offline, and a disk votes only as a core resource.
-    votes = kind.endswith(" Witness") or (kind == "Physical Disk" and resource.word("IsCoreResource") == "true")
-    if votes and kind in _WITNESSES and resource.word("State") in _ONLINE:
+    has_vote = kind.endswith(" Witness") or (kind == "Physical Disk" and resource.word("IsCoreResource") == "true")
+    if has_vote and kind in _WITNESSES and resource.word("State") in _ONLINE:
         yield observed("cluster.witness.kind", _WITNESSES[kind], resource, "Get-ClusterResource ResourceType")
 
 
@@ -226,19 +228,19 @@ def _resource_signs(resources: Sequence[PowerShellObject]) -> Iterator[Found]:
     for resource, group in zip(resources, groups, strict=True):
         types.setdefault(group, set()).add(resource.word("ResourceType"))
     group_types = {group: ",".join(sorted(kinds)) for group, kinds in types.items() if group}
-    named = []
+    named_resources = []
     for resource, group in zip(resources, groups, strict=True):
         parameters = {"name": resource.word("Name"), "state": resource.word("State"), "@group-types": group_types.get(group, "")}
         source = Source(resource.file, (resource.get("ResourceType") or resource).line)
-        named.append(Named(resource.word("ResourceType"), source, parameters))
-    yield from shown_by("resource_type", named)
-    first_sources = {entry.name: entry.source for entry in reversed(named)}
+        named_resources.append(Named(resource.word("ResourceType"), source, parameters))
+    yield from shown_by("resource_type", named_resources)
+    first_sources = {entry.name: entry.source for entry in reversed(named_resources)}
     for kind, source in first_sources.items():
         if product := product_leading(kind):
             yield from in_use(of_product(product), source._replace(place="Get-ClusterResource ResourceType"))
 
 
-def _failback(groups: Sequence[PowerShellObject]) -> Iterator[Observation]:
+def _observe_failback(groups: Sequence[PowerShellObject]) -> Iterator[Observation]:
     """Yield whether any group fails back automatically. "No" requires an unfiltered list, indicated by the core cluster group."""
     setting_or_none = [group.get("AutoFailbackType") for group in groups]
     settings = [setting for setting in setting_or_none if setting is not None]

@@ -48,9 +48,9 @@ def _list_line_indexes(file: str, lines: list[str]) -> list[int]:
 
     If none is recognised but the output is named after `fltmc`, every line that looks like a row counts.
     """
-    listed = [index for span in listings_in(lines, Listing.FILTERS) for index in range(span.start, span.end)]
-    if listed or not file.rpartition("/")[2].casefold().startswith(_COMMAND):
-        return listed
+    indexes = [index for span in listings_in(lines, Listing.FILTERS) for index in range(span.start, span.end)]
+    if indexes or not file.rpartition("/")[2].casefold().startswith(_COMMAND):
+        return indexes
     return [index for index, line in enumerate(lines) if _filter_in(line)]
 
 

@@ -27,9 +27,9 @@ from supportable.facts.signs import signs_named
 
 _TITLES = re.compile(r"MPIO Disk\s{1,20}System Disk\s{1,20}LB Policy\s{1,20}DSM Name")
 _ROW = re.compile(r"MPIO Disk ?(?P<disk>[0-9]{1,5})\s{1,20}Disk [0-9]{1,5}\s{1,20}\S{1,12}\s{1,20}(?P<module>\S.{0,99})")
-_OF_ONE_DISK = re.compile(r"Controlling DSM: (?P<module>\S.{0,99})")
+_CONTROLLING_DSM = re.compile(r"Controlling DSM: (?P<module>\S.{0,99})")
 _LINE_START = re.compile(r"MPIO Disk|\w[\w ]{1,40}: ")
-_RULE = re.compile(r"-{20,200}")
+_RULER_LINE = re.compile(r"-{20,200}")
 _NO_DISKS = "No MPIO disks are present."
 _UNKNOWN_KIND = "storage-software"
 _AGAIN = "run `mpclaim -s -d` again and save its output"
@@ -40,7 +40,7 @@ def recognises(evidence: Evidence) -> bool:
     lines = [line.strip() for line in evidence.head.split("\n") if line.strip()]
     if _NO_DISKS in lines:
         return True
-    return any(pattern.fullmatch(line) for pattern in (_TITLES, _ROW, _OF_ONE_DISK) for line in lines)
+    return any(pattern.fullmatch(line) for pattern in (_TITLES, _ROW, _CONTROLLING_DSM) for line in lines)
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
@@ -48,14 +48,14 @@ def read(evidence: Evidence) -> Iterator[Observation]:
     lines = numbered(line.strip() for line in lines_of(evidence, _AGAIN))
     modules: dict[str, Source] = {}
     for number, line in unbroken((line for _, line in lines), _LINE_START):
-        match = _ROW.fullmatch(line) or _OF_ONE_DISK.fullmatch(line)
+        match = _ROW.fullmatch(line) or _CONTROLLING_DSM.fullmatch(line)
         if match and (name := plain_words(match["module"])):
             modules.setdefault(name, Source(evidence.name, number, f"multipath module {name}"))
     for name, source in modules.items():
         yield from _component_facts(name, source)
     header = next((number for number, line in lines if _TITLES.fullmatch(line)), None)
     checker = LineChecker(evidence.name, _AGAIN)
-    is_whole = header is not None and checker.of(lines[header:], _ROW, _RULE) and _has_every_disk(lines)
+    is_whole = header is not None and checker.of(lines[header:], _ROW, _RULER_LINE) and _has_every_disk(lines)
     if is_whole and (software := plain_words(", ".join(sorted(modules)))):
         yield Observation("nodes.multipath_software", software, next(iter(modules.values())), THIS_MACHINE)
     checker.settle()
@@ -70,8 +70,8 @@ def _has_every_disk(lines: Sequence[Line]) -> bool:
 
 def _component_facts(name: str, source: Source) -> list[Observation]:
     """Return a module as a known product or else as unknown storage software, unless the packs list it as a driver of the platform."""
-    if mentioned := products_in(name):
-        _, _, product = mentioned[0]
+    if mentions := products_in(name):
+        _, _, product = mentions[0]
         return in_use(of_product(product), source)
     kind = None if signs_named("driver", name) else kind_named(_UNKNOWN_KIND)
     return in_use(of_kind(kind, name), source) if kind else []

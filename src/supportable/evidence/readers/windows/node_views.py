@@ -1,6 +1,6 @@
 """Extracts what one node sees of things that span the cluster, from the objects that our collector exports.
 
-Whether any cluster disk is mounted in a folder, for example, can be seen only by each disk's owner. So a node yields a `Part` for
+Whether any cluster disk is mounted in a folder, for example, can be seen only by each disk's owner. So a node yields a `FieldPart` for
 every disk, whose value is `None` if it cannot see that disk. `evidence/concluding/node_views.py` joins the parts of all nodes.
 """
 
@@ -46,10 +46,10 @@ def _sector_sizes(copy: PowerShellObject) -> Part:
 
 def _round_trip(ping: PowerShellObject) -> Iterator[Part]:
     """Yield the measured time, and the opposite direction without a value, so that the other node's measurement is needed too."""
-    here, there = ping.word("From").casefold(), ping.word("To").casefold()
+    sender, receiver = ping.word("From").casefold(), ping.word("To").casefold()
     source = Source(ping.file, ping.line, "Win32_PingStatus ResponseTime")
-    yield Part(_ROUND_TRIP, f"{here} {there}", _non_negative_number(ping, "ResponseTime"), source)
-    yield Part(_ROUND_TRIP, f"{there} {here}", None, source)
+    yield Part(_ROUND_TRIP, f"{sender} {receiver}", _non_negative_number(ping, "ResponseTime"), source)
+    yield Part(_ROUND_TRIP, f"{receiver} {sender}", None, source)
 
 
 def _instance_parts(files: Sequence[PowerShellObject], flag: str, field: str) -> Iterator[Part]:

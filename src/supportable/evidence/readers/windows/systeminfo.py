@@ -36,7 +36,7 @@ _IN_ANY_LANGUAGE = re.compile(
 )
 """Name, system and version, which are the first three lines; the name may be cut off."""
 # Lists that PowerShell prints can start with the same three values.
-_OF_POWERSHELL = re.compile(r"(?m)^(?:OsName|Caption|WindowsProductName) +:")
+_POWERSHELL_LABEL = re.compile(r"(?m)^(?:OsName|Caption|WindowsProductName) +:")
 _ANY_PAIR = re.compile(r"([^:\s][^:]{1,60}):[ \t]{1,60}(\S.{0,250})")
 _ANY_LINE_START = re.compile(r"[^:\s][^:]{1,60}:|[ \t]+\S")
 # "10.0.17763 Nicht zutreffend Build 17763"
@@ -51,7 +51,9 @@ _ARCHITECTURES = {"x64-based PC": "x64", "X86-based PC": "x86", "Itanium-based P
 def recognises(evidence: Evidence) -> bool:
     """Match text with a line `OS Name:` that names a system of Microsoft, or that starts with the same lines in another language."""
     head = evidence.head
-    return _ENGLISH_OS_NAME.search(head) is not None or (_IN_ANY_LANGUAGE.match(head) is not None and _OF_POWERSHELL.search(head) is None)
+    return _ENGLISH_OS_NAME.search(head) is not None or (
+        _IN_ANY_LANGUAGE.match(head) is not None and _POWERSHELL_LABEL.search(head) is None
+    )
 
 
 def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
@@ -62,7 +64,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
         yield Observation(field="nodes", value=machine, source=name.source, item=machine)
-    yield from _system_facts(values, machine)
+    yield from _os_facts(values, machine)
     role = values.get("OS Configuration")
     if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
         yield role.observe("nodes.domain_role", DOMAIN_ROLE_WORDS[role.text.casefold()], machine)
@@ -84,11 +86,11 @@ def _credential_guard(lines: list[str], file: str, machine: str) -> Iterator[Obs
 
 def _unwrap_lines(lines: list[str]) -> list[str]:
     """Rejoin the operating system name and version lines if email wrapped them."""
-    rejoined = list(lines)
-    for at, (line, rest) in enumerate(pairwise(lines)):
+    joined_lines = list(lines)
+    for index, (line, rest) in enumerate(pairwise(lines)):
         if _WRAPPED_REST.fullmatch(rest) and _NAME_OR_VERSION_LINE.match(line) and len(line) + len(rest.split()[0]) >= _NARROWEST_MAIL:
-            rejoined[at : at + 2] = f"{line.rstrip()} {rest.strip()}", ""
-    return rejoined
+            joined_lines[index : index + 2] = f"{line.rstrip()} {rest.strip()}", ""
+    return joined_lines
 
 
 def _english_values(lines: list[str], file: str) -> dict[str, SourcedText]:
@@ -112,14 +114,14 @@ def _translated_values(lines: list[str], file: str) -> dict[str, SourcedText]:
     version = _TRANSLATED_VERSION.fullmatch(values["OS Version"].text) if "OS Version" in values else None
     if version is not None:
         values["OS Version"] = values["OS Version"]._replace(text=f"{version[1]} {version[2] or 'N/A'} Build {version[3]}")
-    for at, pair in enumerate(pairs):
-        if pair.text in _ARCHITECTURES and at > len(titles) + 1:
-            values |= {"System Manufacturer": pairs[at - 2], "System Model": pairs[at - 1], "System Type": pair}
+    for index, pair in enumerate(pairs):
+        if pair.text in _ARCHITECTURES and index > len(titles) + 1:
+            values |= {"System Manufacturer": pairs[index - 2], "System Model": pairs[index - 1], "System Type": pair}
             break
     return values
 
 
-def _system_facts(values: dict[str, SourcedText], machine: str) -> Iterator[Observation | Unsettled]:
+def _os_facts(values: dict[str, SourcedText], machine: str) -> Iterator[Observation | Unsettled]:
     caption, version, system_type = values.get("OS Name"), values.get("OS Version"), values.get("System Type")
     release = release_in(caption.text) if caption is not None else None
     if caption is not None:

@@ -1,6 +1,6 @@
 """Reads the files that `Test-Cluster` saves: the result in `Validation Data*.xml`, and only the name and date of the report for people.
 
-Each file gives one `ValidationRun`. Its result is a number made of the bits in `_Result`: 9 is "completed" and "warnings".
+Each file gives one `ValidationRun`. Its result is a number made of the bits in `_ResultBits`: 9 is "completed" and "warnings".
 
 No sample was available. The elements and bits follow Microsoft's module AzStackHci.EnvironmentChecker. The Windows collector writes those
 elements alone, with the name and time of their file. `evidence/concluding/validations.py` turns the runs into facts.
@@ -37,7 +37,7 @@ _NOT_READ = (
 )
 
 
-class _Result(IntFlag):
+class _ResultBits(IntFlag):
     COMPLETED = 1
     UNSELECTED_TESTS = 2
     FAILURES = 4
@@ -80,20 +80,20 @@ def _with_result(run: ValidationRun, report: Element) -> ValidationRun:
         return run
     code = int(value.text)
     tests = dict(_tests(channel))
-    failed = frozenset(title for title, result in tests.items() if "fail" in result)
+    failed_tests = frozenset(title for title, result in tests.items() if "fail" in result)
     with_result = [title for title, result in tests.items() if result]
-    passed = frozenset(title for title in with_result if not _NOT_RUN.search(tests[title])) - failed
-    if code & _Result.FAILURES and not failed:
+    passed_tests = frozenset(title for title in with_result if not _NOT_RUN.search(tests[title])) - failed_tests
+    if code & _ResultBits.FAILURES and not failed_tests:
         # The results are in another language, so any of the tests may have failed.
-        failed, passed = passed, frozenset()
-    is_partial = bool(code & _Result.UNSELECTED_TESTS) or not code & _Result.COMPLETED or len(tests) == 1
+        failed_tests, passed_tests = passed_tests, frozenset()
+    is_partial = bool(code & _ResultBits.UNSELECTED_TESTS) or not code & _ResultBits.COMPLETED or len(tests) == 1
     return run._replace(
         source=Source(run.source.file, value.line, "ValidationResult"),
         result=_outcome(code),
         is_partial=is_partial,
         is_spot_check=is_partial and not _has_main_categories(tests),
-        passed_tests=passed,
-        failed_tests=failed,
+        passed_tests=passed_tests,
+        failed_tests=failed_tests,
     )
 
 
@@ -114,14 +114,14 @@ def _has_main_categories(tests: Mapping[str, str]) -> bool:
 
 def _outcome(code: int) -> str | None:
     """Return the result of a run. Unselected tests do not prevent a pass: `Test-Cluster` reports them even if none was left out."""
-    if code & _Result.CANCELLED:
+    if code & _ResultBits.CANCELLED:
         return "cancelled"
-    if code & _Result.FAILURES:
+    if code & _ResultBits.FAILURES:
         return "failed"
-    harmless = code & (_Result.WARNINGS | _Result.NOT_APPLICABLE | _Result.UNSELECTED_TESTS)
-    if code - harmless != _Result.COMPLETED:
+    harmless = code & (_ResultBits.WARNINGS | _ResultBits.NOT_APPLICABLE | _ResultBits.UNSELECTED_TESTS)
+    if code - harmless != _ResultBits.COMPLETED:
         return None
-    return "passed-with-warnings" if code & _Result.WARNINGS else "passed"
+    return "passed-with-warnings" if code & _ResultBits.WARNINGS else "passed"
 
 
 def time_in(text: str) -> str:
@@ -130,14 +130,14 @@ def time_in(text: str) -> str:
     >>> time_in("Validation Report 2026.03.04 At 10.11.12"), time_in("2026-03-04"), time_in("2026.13.04")
     ('2026-03-04T10:11:12', '2026-03-04', '')
     """
-    found = _TIME.search(text)
-    if found is None:
+    match = _TIME.search(text)
+    if match is None:
         return ""
     try:
-        day = date.fromisoformat(found[1].replace(".", "-")).isoformat()
+        day = date.fromisoformat(match[1].replace(".", "-")).isoformat()
     except ValueError:
         return ""
-    return f"{day}T{found[2].replace('.', ':')}" if found[2] else day
+    return f"{day}T{match[2].replace('.', ':')}" if match[2] else day
 
 
 READER = Reader(name="validation-report", reads="the date and result of a `Test-Cluster` report", recognises=recognises, read=read)

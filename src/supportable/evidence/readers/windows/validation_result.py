@@ -24,7 +24,7 @@ from supportable.facts.fact import Observation, Source
 _RESULT = re.compile(
     r"Test Result:\s{1,80}((?:[A-Z][A-Za-z]{3,40},\s{0,40}){0,8}(?:Cluster|Had)[A-Z][A-Za-z]{3,40}(?:,\s{0,40}\w{4,40}){0,8})"
 )
-_APPROVED = {"ClusterApproved": "passed", "ClusterConditionallyApproved": "passed-with-warnings"}
+_RESULT_BY_APPROVAL = {"ClusterApproved": "passed", "ClusterConditionallyApproved": "passed-with-warnings"}
 _FAILED = "ClusterNotApproved"
 _PARTIAL = "HadUnselectedTests"
 _FAILED_TEST = re.compile(r"The test (?:has )?failed")
@@ -39,11 +39,11 @@ def read(evidence: Evidence) -> Iterator[Observation | ValidationRun]:
     runs = list(_RESULT.finditer(text))
     if not runs:
         raise UnreadableEvidence("it contains no result", Place(evidence.name, 1), _AGAIN)
-    last = runs[-1]
-    source = Source(evidence.name, text.count("\n", 0, last.start(1)) + 1, "Test-Cluster")
+    last_run = runs[-1]
+    source = Source(evidence.name, text.count("\n", 0, last_run.start(1)) + 1, "Test-Cluster")
     yield Observation("cluster.service", "mscs", source)
-    flags = re.findall(r"\w+", last[1])
-    output_of_last_run = text[runs[-2].end() if len(runs) > 1 else 0 : last.start()]
+    flags = re.findall(r"\w+", last_run[1])
+    output_of_last_run = text[runs[-2].end() if len(runs) > 1 else 0 : last_run.start()]
     # A plain `Test-Cluster` reports unselected tests, too. They matter if the user chose them, or if one of them may have failed before.
     may_hide_failure = _SELECTION.search(f"{evidence.name}\n{output_of_last_run}") or _FAILED in text or _FAILED_TEST.search(text)
     decisive_flags = flags
@@ -51,18 +51,18 @@ def read(evidence: Evidence) -> Iterator[Observation | ValidationRun]:
         decisive_flags = [flag for flag in flags if flag != _PARTIAL]
     if _FAILED in flags:
         result = "failed"
-    elif len(decisive_flags) == 1 and decisive_flags[0] in _APPROVED and not _FAILED_TEST.search(output_of_last_run):
-        result = _APPROVED[decisive_flags[0]]
+    elif len(decisive_flags) == 1 and decisive_flags[0] in _RESULT_BY_APPROVAL and not _FAILED_TEST.search(output_of_last_run):
+        result = _RESULT_BY_APPROVAL[decisive_flags[0]]
     else:
         raise UnreadableEvidence(_explain_doubt(flags), Place(evidence.name, source.line), _AGAIN)
     # The console wraps the path at any space.
-    report = REPORT_NAME.search(" ".join(text[last.end() : last.end() + 2000].split()))
+    report = REPORT_NAME.search(" ".join(text[last_run.end() : last_run.end() + 2000].split()))
     name = report[1] if report else ""
     yield ValidationRun(name, time_in(name), source, result, is_partial=_PARTIAL in flags)
 
 
 def _explain_doubt(flags: list[str]) -> str:
-    if _PARTIAL in flags and all(flag in (*_APPROVED, _PARTIAL) for flag in flags):
+    if _PARTIAL in flags and all(flag in (*_RESULT_BY_APPROVAL, _PARTIAL) for flag in flags):
         return f"this validation left out some tests (`{_PARTIAL}`), so it does not show that a complete one passes"
     return "this result does not show that the validation passed: open the report, and set `cluster.validation` in a deployment file"
 

@@ -26,7 +26,7 @@ _COMMANDS = {
     "availability-group": "Get-DatabaseAvailabilityGroup",
     "registry-key": "Get-ItemProperty",
 }
-_ONLY_ALONE = ("computer-system", "page-file", "availability-group")
+_SINGLE_OBJECT_KINDS = ("computer-system", "page-file", "availability-group")
 """The kinds that count only if the output has exactly one. Several may be of other machines or groups, and page files add up."""
 _MEGABYTE, _GIGABYTE = 1024**2, 1024**3
 
@@ -34,14 +34,14 @@ _MEGABYTE, _GIGABYTE = 1024**2, 1024**3
 def settings_of(objects: Mapping[str, Sequence[PowerShellObject]]) -> Iterator[Observation | Hint]:
     """Yield what the objects of one output show by their signs."""
     for kind, command in _COMMANDS.items():
-        listed = objects.get(kind, ())
-        if kind in _ONLY_ALONE and len(listed) > 1:
+        kind_objects = objects.get(kind, ())
+        if kind in _SINGLE_OBJECT_KINDS and len(kind_objects) > 1:
             continue
-        for ps_object in listed:
-            yield from shown_by_settings(command, _settings(ps_object), ps_object.file)
+        for ps_object in kind_objects:
+            yield from shown_by_settings(command, _read_settings(ps_object), ps_object.file)
 
 
-def _settings(ps_object: PowerShellObject) -> _Settings:
+def _read_settings(ps_object: PowerShellObject) -> _Settings:
     properties: dict[str, PowerShellObject] = {}
     for name in ps_object.names:
         if (value := ps_object.get(name)) is not None:

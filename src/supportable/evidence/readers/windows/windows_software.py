@@ -1,6 +1,6 @@
 """Finds third-party software among the drivers, services and libraries of Windows, for every reader that lists them.
 
-Readers pass a list of `Entry` to `software_in`. A running service with the title "Tanium Client" gives the product Tanium, as a
+Readers pass a list of `SoftwareEntry` to `software_in`. A running service with the title "Tanium Client" gives the product Tanium, as a
 *component*: an item in the system's list of third-party software. The packs' tables list such products, and as *signs* the
 drivers, companies and files that are no third-party software.
 
@@ -90,16 +90,16 @@ def product_leading(text: str) -> Product | None:
     return None
 
 
-def in_use(found: Found, source: Source) -> list[Observation]:
+def in_use(component: Found, source: Source) -> list[Observation]:
     """Return the observations of a component that runs outside the kernel, or whose driver is not shown."""
-    return [*found.observations(source), Observation(LOADED, True, source, found.item)]
+    return [*component.observations(source), Observation(LOADED, True, source, component.item)]
 
 
 def product_of(entry: Entry) -> Product | None:
     """Return the product that an entry belongs to, by its name, its title or its company."""
     name = entry.name.rpartition(".")[0] if entry.trace == Trace.LIBRARY else entry.name
-    listed = product_with(entry.trace, name) or (product_with(entry.trace, entry.title) if entry.trace == Trace.SERVICE else None)
-    return listed or product_leading(entry.title) or product_leading(entry.company)
+    listed_product = product_with(entry.trace, name) or (product_with(entry.trace, entry.title) if entry.trace == Trace.SERVICE else None)
+    return listed_product or product_leading(entry.title) or product_leading(entry.company)
 
 
 def _is_third_party(entry: Entry) -> bool:
@@ -120,8 +120,8 @@ def _component_name(entry: Entry) -> str:
     return plain_words(entry.name) or ""
 
 
-def _component_facts(found: Found, entry: Entry) -> Iterable[Observation | Hint]:
-    source = entry.source._replace(place=f"{entry.trace} {plain_words(entry.name) or found.item}")
+def _component_facts(component: Found, entry: Entry) -> Iterable[Observation | Hint]:
+    source = entry.source._replace(place=f"{entry.trace} {plain_words(entry.name) or component.item}")
     if not entry.is_running:
-        return only_installed(found, source)
-    return loaded(found, source) if entry.trace == Trace.DRIVER else in_use(found, source)
+        return only_installed(component, source)
+    return loaded(component, source) if entry.trace == Trace.DRIVER else in_use(component, source)

@@ -30,22 +30,26 @@ _EXCHANGE = ("exchange-server",)
 
 def software(services: Sequence[PowerShellObject], drivers: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
     """Yield the components and the signs among the services and drivers of one output."""
-    entries = [_entry(Trace.SERVICE, service) for service in services]
+    entries = [_make_software_entry(Trace.SERVICE, service) for service in services]
     # The two WMI classes have the same properties, so a selection of them may be either.
-    entries += [_entry(Trace.SERVICE if ".exe" in driver.word("PathName").casefold() else Trace.DRIVER, driver) for driver in drivers]
+    entries += [
+        _make_software_entry(Trace.SERVICE if ".exe" in driver.word("PathName").casefold() else Trace.DRIVER, driver) for driver in drivers
+    ]
     yield from software_in(entries)
     yield from _cluster_parts(drivers)
-    yield from _forefront(services)
+    yield from _hint_at_forefront(services)
     yield from shown_by_services(map(_named_service, services))
     driver_entries = [entry for entry in entries if entry.trace == Trace.DRIVER]
     yield from shown_by("driver", [(entry.name, entry.source) for entry in driver_entries if entry.is_running])
 
 
-def features(listed: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
+def features(feature_objects: Sequence[PowerShellObject]) -> Iterator[Observation | Hint]:
     """Yield what the features show by their signs. Each has the parameter `state`."""
-    states = ((feature, feature.word("InstallState")) for feature in listed)
-    named = (Named(feature.word("Name"), _source(feature), {"state": _INSTALL_STATES.get(state, state)}) for feature, state in states)
-    return shown_by("feature", named)
+    states = ((feature, feature.word("InstallState")) for feature in feature_objects)
+    named_features = (
+        Named(feature.word("Name"), _source(feature), {"state": _INSTALL_STATES.get(state, state)}) for feature, state in states
+    )
+    return shown_by("feature", named_features)
 
 
 def signatures(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
@@ -57,7 +61,7 @@ def signatures(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]:
     if not any(driver.word("SignatureType") == "Catalog" for driver in drivers):
         return
     for driver in drivers:
-        product = product_of(_entry(Trace.DRIVER, driver)) if driver.word("Status") == "NotSigned" else None
+        product = product_of(_make_software_entry(Trace.DRIVER, driver)) if driver.word("Status") == "NotSigned" else None
         if product and "storage-software" in product.kinds:
             yield observed(_SIGNED, False, driver, place, THIS_MACHINE)
 
@@ -70,13 +74,13 @@ def _cluster_parts(drivers: Sequence[PowerShellObject]) -> Iterator[Observation]
     for driver in drivers:
         if not driver.is_collected_as("Win32_SystemDriver") or service_state(driver) != "Running":
             continue
-        product = product_of(_entry(Trace.DRIVER, driver))
+        product = product_of(_make_software_entry(Trace.DRIVER, driver))
         if product and product.issuer != "microsoft" and {"antivirus", "storage-software"} & set(product.kinds):
             yield observed("nodes.third_party_cluster_parts", True, driver, f"driver of {product.name}", THIS_MACHINE)
             return
 
 
-def _forefront(services: Sequence[PowerShellObject]) -> Iterator[Hint]:
+def _hint_at_forefront(services: Sequence[PowerShellObject]) -> Iterator[Hint]:
     """Yield whether Forefront runs, as a hint that counts only on an Exchange cluster.
 
     "No" needs our collector's unfiltered list. It has the lowest rank, so that a node which has Forefront overrules it.
@@ -99,7 +103,7 @@ def _source(ps_object: PowerShellObject) -> Source:
     return Source(ps_object.file, (ps_object.get("Name") or ps_object).line)
 
 
-def _entry(trace: Trace, ps_object: PowerShellObject) -> Entry:
+def _make_software_entry(trace: Trace, ps_object: PowerShellObject) -> Entry:
     is_driver = trace == Trace.DRIVER
     return Entry(
         trace=trace,
