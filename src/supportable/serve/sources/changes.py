@@ -74,7 +74,8 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
     changed = {change.field for change in changes}
     changes += [change for change in _doubts_changed(before, after) if change.field not in changed]
     changes += [change for change in _unknown_marks_changed(old, new) if change.field not in changed]
-    changes += _programs_changed(before, after)
+    for old_program, new_program in compare_programs(before.programs, after.programs):
+        changes.append(Change("program", _describe_program(old_program) or NOT_KNOWN, _describe_program(new_program) or "removed"))
     changes += _waivers_changed(old, new)
     changes += _words_changed(before, after)
     return changes
@@ -118,12 +119,9 @@ def _words_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
             yield Change(f"“{phrase.words}”", "not recognised", "removed")
 
 
-def _programs_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
-    for before, after in compare_programs(old.programs, new.programs):
-        yield Change("program", _describe_program(before) if before else NOT_KNOWN, _describe_program(after) if after else "removed")
-
-
-def _describe_program(program: Program) -> str:
+def _describe_program(program: Program | None) -> str:
+    if program is None:
+        return ""
     name = program.full_name if program.presence is Presence.RUNNING else f"{program.full_name} ({program.presence})"
     return f"{name} on {program.node}" if program.node else name
 
@@ -206,7 +204,7 @@ def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledg
         return before
     # If the step changed PostgreSQL 12 to 16, and a later one 16 to 17, then 12 does not come back beside it.
     replaced = compare_programs(before.reading.deployment.programs, after.reading.deployment.programs)
-    changed_again = {("programs", change.before) for change in replaced if change.after and ("programs", change.after) not in current}
+    changed_again = {("programs", program) for program, successor in replaced if successor and ("programs", successor) not in current}
     for key in {**old, **new}:
         step_changed_it = old.get(key) != new.get(key)
         if step_changed_it and new.get(key) == current.get(key) and key not in changed_again:

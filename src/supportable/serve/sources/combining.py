@@ -33,7 +33,8 @@ from supportable.facts.updating import outdated_by, stated_facts, stated_fields,
 from supportable.serve.identifying.citations import is_live
 from supportable.serve.identifying.nodes import is_host_name, matched
 from supportable.serve.sources.changes import derived_again
-from supportable.serve.sources.program_edits import apply_edits
+from supportable.serve.sources.program_changes import identify_program
+from supportable.serve.sources.program_edits import with_chosen_main
 from supportable.serve.storage.knowledge import Knowledge, has_deployment_file, without_assumed
 
 _Facts = Mapping[str, Fact]
@@ -70,8 +71,11 @@ def combined(known: Knowledge, live: Live) -> Knowledge:
 
 
 def with_edits(live_facts: Knowledge, known: Knowledge) -> Knowledge:
-    """Return the facts of live sources after what people did to their programs."""
-    return with_deployment(live_facts, apply_edits(live_facts.reading.deployment, known))
+    """Return the facts of live sources with the main application that people chose, and without the programs that they overruled."""
+    deployment = with_chosen_main(live_facts.reading.deployment, known)
+    hidden = {identify_program(entry.program) for entry in known.overruled}
+    remaining = [program for program in deployment.programs if identify_program(program) not in hidden]
+    return with_deployment(live_facts, deployment.with_programs(remaining))
 
 
 def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:

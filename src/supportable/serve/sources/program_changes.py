@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from typing import NamedTuple
 
 from supportable.evidence.names.main_application import read_program
 from supportable.facts.field_names import NODES, PRODUCT
@@ -19,13 +18,6 @@ from supportable.facts.programs import Program
 from supportable.program_dates.table import shipped_table
 
 _FROM_THE_VERSION_ON = re.compile(r" v?\d.*")
-
-
-class ProgramChange(NamedTuple):
-    """A program that was added (no `before`), removed (no `after`), or replaced by another of its product."""
-
-    before: Program | None
-    after: Program | None
 
 
 def identify_program(program: Program) -> tuple[str, str, str]:
@@ -48,23 +40,21 @@ def identify_subject(program: Program) -> tuple[str, str, str]:
 
 def list_missing(programs: Iterable[Program], *, among: Iterable[Program]) -> list[Program]:
     """Return the programs that another list lacks, each once."""
-    seen = set(map(identify_program, among))
-    missing = []
+    present = set(map(identify_program, among))
+    first_by_key: dict[object, Program] = {}
     for program in programs:
-        if identify_program(program) not in seen:
-            seen.add(identify_program(program))
-            missing.append(program)
-    return missing
+        first_by_key.setdefault(identify_program(program), program)
+    return [program for key, program in first_by_key.items() if key not in present]
 
 
-def compare_programs(old: Iterable[Program], new: Iterable[Program]) -> list[ProgramChange]:
-    """Return the differences. A program that only has another source has not changed."""
+def compare_programs(old: Iterable[Program], new: Iterable[Program]) -> list[tuple[Program | None, Program | None]]:
+    """Pair each removed program with an added one of the same product, or with `None`. Another source alone is no change."""
     old, new = list(old), list(new)
     added: dict[str, list[Program]] = {}
     for program in list_missing(new, among=old):
         added.setdefault(identify_product(program), []).append(program)
-    changes = []
+    changes: list[tuple[Program | None, Program | None]] = []
     for removed in list_missing(old, among=new):
         successors = added.get(identify_product(removed))
-        changes.append(ProgramChange(removed, successors.pop(0) if successors else None))
-    return changes + [ProgramChange(None, program) for programs in added.values() for program in programs]
+        changes.append((removed, successors.pop(0) if successors else None))
+    return changes + [(None, program) for programs in added.values() for program in programs]

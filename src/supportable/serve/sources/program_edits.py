@@ -47,13 +47,6 @@ def _as_entered(program: Program) -> Program:
     return program._replace(source=Source(USER_INPUT), column="") if is_live(program.source) else program
 
 
-def apply_edits(live: Deployment, known: Knowledge) -> Deployment:
-    """Return what live sources give, with the chosen main application and without the overruled programs."""
-    live = with_chosen_main(live, known)
-    hidden = {identify_program(entry.program) for entry in known.overruled}
-    return live.with_programs(program for program in live.programs if identify_program(program) not in hidden)
-
-
 def with_chosen_main(live: Deployment, known: Knowledge) -> Deployment:
     """Return what a live source gives, as if it had chosen the same main application as the people did."""
     chosen = known.chosen_main

@@ -150,8 +150,8 @@ def knowledge_to_json(known: Knowledge) -> str:
         "set_aside": set_aside_to_store(reading.deployment),
         "machines": machines_to_store(reading.deployment),
         "disputes": _disputes_to_store(known),
-        "overruled": [list(map(_store_program, entry)) for entry in known.overruled],
-        "chosen_main": _store_program(known.chosen_main),
+        "overruled": [[program and plain_program(program) for program in entry] for entry in known.overruled],
+        "chosen_main": known.chosen_main and plain_program(known.chosen_main),
     }
     plain.update({key: value for key, value in optional.items() if value})
     text = json.dumps(plain, separators=(",", ":"))
@@ -211,10 +211,7 @@ def knowledge_from_json(text: str) -> Knowledge:
     unsettled = (*deployment.unsettled, *stored_configuration_losses(plain.get("lost", ())))
     outsiders, installed = _separate_installed(_load_observations(plain.get("outsiders", ())))
     deployment = deployment.with_programs((*deployment.programs, *installed, *_list_noted_releases(plain)))
-    asides = Asides(
-        mentioned=_load_observations(plain.get("mentioned", ())),
-        outsiders=outsiders,
-    )
+    asides = Asides(mentioned=_load_observations(plain.get("mentioned", ())), outsiders=outsiders)
     read = tuple((file, reader) for file, reader in plain["read"])
     unread = tuple(Unread(*entry) for entry in plain["unread"])
     unrecognised = tuple(_load_unknown_value(*entry) for entry in plain.get("unrecognised", ()))
@@ -230,17 +227,9 @@ def knowledge_from_json(text: str) -> Knowledge:
         asides=asides,
     )
     disputes = tuple(map(_load_dispute, plain.get("disputes", ())))
-    overruled = tuple(Overruled(program_from(program), _load_program(replacement)) for program, replacement in plain.get("overruled", ()))
-    chosen_main = _load_program(plain.get("chosen_main"))
+    overruled = tuple(Overruled(program_from(old), program_from(new) if new else None) for old, new in plain.get("overruled", ()))
+    chosen_main = program_from(plain["chosen_main"]) if "chosen_main" in plain else None
     return Knowledge(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes, overruled, chosen_main)
-
-
-def _store_program(program: Program | None) -> object:
-    return plain_program(program) if program else None
-
-
-def _load_program(stored: Mapping[str, Any] | None) -> Program | None:
-    return program_from(stored) if stored else None
 
 
 def _list_noted_releases(plain: Mapping[str, Any]) -> list[Program]:

@@ -247,7 +247,10 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         problems_by_text.setdefault(problem.text, finding_of(problem, answer.findings))
     asked_fields = [field for question in answer.questions for field in question.fields]
     main_products = releases or other_releases or products
-    program_rows = _list_program_rows(answer)
+    program_rows = []
+    if any(row.program for row in answer.stack):
+        # The main application counts too, because the answer may have chosen it among the programs.
+        program_rows = [row for row in answer.stack if row.program or row.layer is Layer.APPLICATION]
     running = [_list_filter_names(row)[-1] for row in program_rows if row.program is None or row.program.presence is Presence.RUNNING]
     return Summary(
         status=listed_status(answer),
@@ -270,13 +273,6 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         programs=tuple(name for name in dict.fromkeys(running) if name not in main_products),
         program_names=tuple(dict.fromkeys(name for row in program_rows for name in _list_filter_names(row))),
     )
-
-
-def _list_program_rows(answer: Answer) -> list[StackRow]:
-    """Return the rows of the programs. With them comes that of the main application, which the answer may have chosen among them."""
-    if not any(row.program for row in answer.stack):
-        return []
-    return [row for row in answer.stack if row.program or row.layer is Layer.APPLICATION]
 
 
 def _list_filter_names(row: StackRow) -> list[str]:

@@ -57,13 +57,13 @@ def edit(call: Call) -> SavedDeployment:
     if chosen is None and not is_addition:
         raise Refusal(422, "the deployment has no such program", "choose one under Facts")
 
-    others = list_missing(deployment.programs, among=[chosen] if chosen else [])
+    outgoing = [chosen] if chosen else []
+    others = list_missing(deployment.programs, among=outgoing)
     if chosen and call["action"] == _MAKE_MAIN:
         known = _make_main(call, stored, chosen)
     elif call["action"] == _REMOVE:
         known = set_programs(stored.known, others)
-        instances = list_instances(deployment)
-        remaining = list_missing(instances, among=[chosen] if chosen else [])
+        remaining = list_missing(list_instances(deployment), among=outgoing)
         if len(remaining) == 1:
             # With one instance left, the release of the application is no longer open.
             known = _make_main(call, stored._replace(known=known), remaining[0])

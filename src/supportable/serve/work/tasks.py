@@ -89,10 +89,9 @@ def plan(
     except ContradictionError as error:
         raise SupportableError(f"{error.headline}\n{error.message}", None, error.hint) from None
     report = {form: make.render(planned, form) for form in ("html", "json")}
-    if planned.advice is not None:
-        questions = [[entry["text"], entry["fields"], entry["how"]] for entry in json.loads(report["json"])["advice"]["questions"]]
-        assumptions = [entry._replace(value=None) for entry in planned.advice.last.assumed]
-        report[OPEN_QUESTIONS] = json.dumps([questions, assumptions])
+    questions = [[entry["text"], entry["fields"], entry["how"]] for entry in json.loads(report["json"])["advice"]["questions"]]
+    assumptions = [entry._replace(value=None) for entry in planned.advice.last.assumed]
+    report[OPEN_QUESTIONS] = json.dumps([questions, assumptions])
     return report
 
 
