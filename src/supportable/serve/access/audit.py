@@ -59,7 +59,8 @@ def entries(database: Database, *, kind: str = "", person: str = "", after: str 
         # SQLite's `lower` knows only ASCII.
         names = database.rows("SELECT DISTINCT person FROM audit_log WHERE tenant = 'local'")
         where.among("e.person", [name for (name,) in names if name.casefold() == person.casefold()])
-    query = f"SELECT {', '.join(Entry._fields)} FROM audit_log e WHERE {where} ORDER BY e.id LIMIT ?"  # noqa: S608 - values are bound
+    columns = "id, at, person, token, client, kind, action, detail"
+    query = f"SELECT {columns} FROM audit_log e WHERE {where} ORDER BY e.id LIMIT ?"  # noqa: S608 - values are bound
     return [Entry._make(row) for row in database.rows(query, *where.values, limit)]
 
 

@@ -17,7 +17,8 @@ def list_audit_entries(call: Call) -> Response:
     limit = call["limit"]
     entries = audit.entries(call.database, **{**call.given, "limit": limit + 1})
     cursor = entries[limit - 1].id if len(entries) > limit else ""
-    return page_reply(call, (entry._asdict() for entry in entries[:limit]), cursor)
+    keys = ("id", "at", "person", "token", "client", "kind", "action", "detail")
+    return page_reply(call, (dict(zip(keys, entry, strict=True)) for entry in entries[:limit]), cursor)
 
 
 ROUTES = (Route(f"GET {AT}/audit-log", list_audit_entries, (*FILTER, *PAGING), needs="audit", response="AuditEntry[]"),)

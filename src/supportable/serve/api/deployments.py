@@ -22,6 +22,7 @@ from supportable.serve.api.facts import export_facts
 from supportable.serve.api.replies import AT, PAGING, location, page, reply, when_ready
 from supportable.serve.api.sources import matches_json, source_json
 from supportable.serve.refusals import Refusal
+from supportable.serve.sources.changes import Change
 from supportable.serve.sources.readings import system_of
 from supportable.serve.storage import selection
 from supportable.serve.storage.knowledge import check_size
@@ -66,15 +67,27 @@ def judge(call: Call) -> Response:
 
 
 def _status_json(current: DeploymentStatus) -> dict[str, Any]:
-    plain = {name: value for name, value in current._asdict().items() if name != "group"}
-    return {**plain, "endings": [ending._asdict() for ending in current.endings]}
+    return {
+        "id": current.id,
+        "name": current.name,
+        "reading": current.reading,
+        "status": current.status,
+        "headline": current.headline,
+        "conditions": current.conditions,
+        "since": current.since,
+        "endings": [{"day": ending.day, "text": ending.text} for ending in current.endings],
+    }
+
+
+def _change_json(change: Change) -> dict[str, Any]:
+    return {"what": change.what, "before": change.before, "after": change.after, "field": change.field, "items": change.items}
 
 
 def _deployment_json(call: Call, stored: SavedDeployment) -> dict[str, Any]:
     reading = stored.known.reading
     advice = deployments.advice_for(call, stored.known, as_of=call.given.get("as_of", ""))
     files_read = [{"file": file, "reader": reader} for file, reader in reading.read]
-    files_unread = [unread._asdict() for unread in reading.unread]
+    files_unread = [{"file": unread.file, "reason": unread.reason} for unread in reading.unread]
     waiver_states = [
         {"clause": state.waiver.clause, "until": state.waiver.until, "counts": state.counts, "why": state.why}
         for state in advice.judgement.waivers
@@ -106,7 +119,7 @@ def list_deployments(call: Call) -> Response:
 def create_deployment(call: Call) -> Response:
     """Create a deployment from files and pasted text, from facts, or from a description."""
     stored = deployments.create(call)
-    looks_like = [other._asdict() for other in steps.matches(call, stored)]
+    looks_like = [{"id": other.id, "name": other.name, "why": other.why} for other in steps.matches(call, stored)]
     alike = {"looks_like": looks_like, "matches": matches_json(call, system_of(stored.id))}
     return reply({**_deployment_json(call, stored), **alike}, 201, headers=location("deployments", stored.id))
 
@@ -137,7 +150,7 @@ def _write_and_reply(call: Call, write: Callable[[Call], SavedDeployment]) -> Re
     changes = []
     if stored.number > number_before:
         newest = deployments.history(call, stored.id)[:1]
-        changes = [change._asdict() for step in steps.with_changes(call, stored, newest) for change in step.changes]
+        changes = [_change_json(change) for step in steps.with_changes(call, stored, newest) for change in step.changes]
     return reply({**_deployment_json(call, stored), "changes": changes}, 201, headers=location("deployments", stored.id))
 
 
@@ -169,7 +182,7 @@ def list_readings(call: Call) -> Response:
 
     def items(keys: list[str]) -> Iterator[dict[str, Any]]:
         for row, changes, can_be_undone in steps.with_changes(call, stored, [rows[key] for key in keys]):
-            details = {"changes": [change._asdict() for change in changes], "can_be_undone": can_be_undone}
+            details = {"changes": [_change_json(change) for change in changes], "can_be_undone": can_be_undone}
             yield {**row, "status": plain_status(row["status"]), **details}
 
     return page(call, rows, items=items)
@@ -183,7 +196,14 @@ def list_facts(call: Call) -> Response:
     facts = []
     for rows in groups.values():
         for row in rows:
-            fact = {name: getattr(row, name) for name in ("field", "label", "value", "items", "origin", "note")}
+            fact: dict[str, Any] = {
+                "field": row.field,
+                "label": row.label,
+                "value": row.value,
+                "items": row.items,
+                "origin": row.origin,
+                "note": row.note,
+            }
             fact["sources"] = [{"file": source.file, "line": source.line} for source in row.sources]
             fact["from"] = list(map(source_json, origins.get((row.field, row.items), ())))
             fact["choices"] = [choice.text for choice in row.form.question.choices] if row.form else []

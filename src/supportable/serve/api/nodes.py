@@ -15,13 +15,14 @@ from supportable.serve.web.calls import API, Call, Route
 
 def send_report(call: Call) -> Response:
     """Send a node's bundle from `supportable collect` as the body. The token selects the deployment. No answer is returned."""
-    return reply(enrolment.report(call)._asdict())
+    receipt = enrolment.report(call)
+    return reply({"deployment": receipt.deployment, "node": receipt.node, "result": receipt.result})
 
 
 def enrol_node(call: Call) -> Response:
     """Send a node's first bundle as the body, with an enrolment token. The server finds its cluster, and returns the node's own token."""
     receipt, token = enrolment.enrol(call)
-    return reply({**receipt._asdict(), "token": token})
+    return reply({"deployment": receipt.deployment, "node": receipt.node, "result": receipt.result, "token": token})
 
 
 def list_nodes(call: Call) -> Response:

@@ -87,7 +87,7 @@ def _releases_json(releases: Iterable[Release], day: str) -> list[dict[str, Any]
     rows = []
     for release in releases:
         state = release.state(day)[0]
-        periods = [period._asdict() for period in release.periods]
+        periods = [{"name": period.name, "until": period.until, "bought": period.bought} for period in release.periods]
         rows.append({"name": release.name, "out_since": release.released_on, "until": release.until, "state": state, "periods": periods})
     return rows
 

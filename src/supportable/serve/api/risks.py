@@ -16,7 +16,8 @@ from supportable.serve.web.calls import Call, Route
 
 
 def _risk_json(risk: Risk) -> dict[str, Any]:
-    stored = {name: value or None for name, value in risk.acceptance._asdict().items()}
+    keys = ("id", "problem", "status", "system", "owner", "person", "reason", "ticket", "until", "at")
+    stored = {key: value or None for key, value in zip(keys, risk.acceptance, strict=True)}
     return {**stored, "name": risk.name or None, "systems": risk.systems, "ended": risk.has_ended}
 
 

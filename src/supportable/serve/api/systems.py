@@ -18,26 +18,35 @@ from supportable.serve.storage import changes, selection
 from supportable.serve.storage.acceptances import accepted_until
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.selection import System, Tally
-from supportable.serve.storage.summaries import END, PRODUCT, QUESTION, RISK
+from supportable.serve.storage.summaries import END, PRODUCT, QUESTION, RISK, Finding, plain_summary
 from supportable.serve.use_cases import deployments, system_files, systems
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS
 from supportable.serve.use_cases.systems import AFTER, CHANGE, FILTER, FLEET, OWNER, RUN
 from supportable.serve.web.calls import MEDIA, Call, Route
 from supportable.serve.web.encoded_texts import encode_texts
 
-# The fields of a stored summary, and of each of its problems, that the API leaves out.
 _ONLY_FOR_COMPARING = ("known", "blind_spots", "may_lack_fixes", "asked_fields")
-_INTERNAL = ("cause", "node_count", "fields", "last_day", "without_nodes")
+"""The keys of a stored summary that the API leaves out."""
+
+
+def _problem_json(problem: Finding) -> dict[str, Any]:
+    return {
+        "status": problem.status,
+        "text": problem.text,
+        "fix": problem.fix,
+        "unless": problem.unless,
+        "clause": problem.clause,
+        "basis": problem.basis,
+        "final_phase": problem.final_phase,
+    }
 
 
 def _system_json(system: System, accepted_days: Mapping[str, str]) -> dict[str, Any]:
     """Return a system with its stored answer. `accepted_days` says, by system, until when its risks are accepted."""
     summary = system.summary
-    public_summary = {name: value for name, value in summary._asdict().items() if name not in _ONLY_FOR_COMPARING}
-    problems = []
-    for problem in summary.problems:
-        problems.append({key: value for key, value in problem._asdict().items() if key not in _INTERNAL})
-    endings = [end._asdict() for end in summary.endings]
+    public_summary = {key: value for key, value in plain_summary(summary).items() if key not in _ONLY_FOR_COMPARING}
+    problems = list(map(_problem_json, summary.problems))
+    endings = [{"day": end.day, "text": end.text} for end in summary.endings]
     owner = None if system.owner == NO_OWNER else system.owner
     last_seen = clock.day_of(system.seen_at) if system.seen_at else None
     return {
@@ -135,8 +144,9 @@ def list_changes(call: Call) -> Response:
     rows = changes.changes(call.database, chosen, after=last_id, limit=limit + 1)
     items = []
     for row in rows[:limit]:
-        item = {name: value or None for name, value in row._asdict().items()}
-        del item["id"], item["is_there"]
+        values = {"run": row.run, "at": row.at, "fleet": row.fleet, "system": row.system, "name": row.name, "owner": row.owner}
+        values |= {"kind": row.kind, "cause": row.cause, "why": row.why, "old_status": row.old_status, "new_status": row.new_status}
+        item = {key: value or None for key, value in values.items()}
         if row.owner == NO_OWNER:
             item["owner"] = None
         items.append(item)

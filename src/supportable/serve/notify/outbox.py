@@ -154,7 +154,8 @@ def remove_old(database: Database) -> None:
 
 
 def _select_messages(database: Database, rest: str, *values: object) -> list[Listed]:
-    query = f"SELECT {', '.join(Listed._fields)} FROM outbox WHERE tenant = 'local' {rest}"  # noqa: S608 - our own pieces
+    columns = "id, at, channel, target, subject, state, attempts, next_at, last_error"
+    query = f"SELECT {columns} FROM outbox WHERE tenant = 'local' {rest}"  # noqa: S608 - our own pieces
     return [Listed(*row) for row in database.rows(query, *values)]
 
 

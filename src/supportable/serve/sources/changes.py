@@ -237,7 +237,10 @@ def _take_apart(known: Knowledge) -> _State:
         "unattributed": deployment.unattributed,
         "nobody_knows": known.marked_unknown,
         "overruled": known.overruled,
-        **{name: getattr(reading, name) for name in ("read", "unread", "waivers", "silent")},
+        "read": reading.read,
+        "unread": reading.unread,
+        "waivers": reading.waivers,
+        "silent": reading.silent,
     }
     return state | {(name, member): True for name, members in sets.items() for member in members}
 

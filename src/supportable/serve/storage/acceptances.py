@@ -48,7 +48,7 @@ class Acceptance(NamedTuple):
         return f"Accepted until {day_in_words(self.until)} by {self.person}{ticket}: {self.reason}"
 
 
-_COLUMNS = ", ".join(f"k.{name}" for name in Acceptance._fields)
+_COLUMNS = "k.id, k.problem, k.status, k.system, k.owner, k.person, k.reason, k.ticket, k.until, k.at"
 _PROBLEMS = f"p.tenant = a.tenant AND p.answer = a.id AND p.kind = '{RISK}' AND p.day = ''"
 """`p` is a problem of the answer `a`."""
 _COVERS = "k.tenant = p.tenant AND k.problem = p.term AND k.system IN ('', {system}) AND k.owner IN ('', s.owner)"

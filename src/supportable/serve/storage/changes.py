@@ -63,7 +63,7 @@ def changes(database: Database, chosen: Selection, *, after: str = "", limit: in
     where.add("c.id > ?", max(after, chosen.run))
     if chosen.run:
         where.add("c.id < ?", _end_of_run(chosen.run))
-    columns = ", ".join(f"c.{name}" for name in Change._fields[:-1])
+    columns = "c.id, c.run, c.at, c.fleet, c.system, c.name, c.owner, c.kind, c.cause, c.why, c.old_status, c.new_status"
     listed = Where("s.tenant = c.tenant AND s.id = c.system").among("s.owner", chosen.owners)
     query = f"SELECT {columns}, EXISTS (SELECT 1 FROM systems s WHERE {listed}) FROM changes c WHERE {where} ORDER BY c.id LIMIT ?"
     return [Change._make((*row[:-1], bool(row[-1]))) for row in database.rows(query, *listed.values, *where.values, limit)]

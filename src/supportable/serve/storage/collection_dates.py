@@ -27,8 +27,6 @@ from supportable.facts.item_names import item_key
 from supportable.serve.identifying.citations import is_live, report_folder
 from supportable.serve.storage.database import Database
 
-_MACHINE_FIELDS = ("machine", "host", "cluster", "node_id", "addresses", "configured", "time", "zone")
-
 
 def dates_to_store(deployment: Deployment) -> list[tuple[str, ...]]:
     """Return the machine, file, date and remedies of the uploads, and of the reports with failed items."""
@@ -122,8 +120,18 @@ def machines_to_store(deployment: Deployment) -> dict[str, dict[str, object]]:
     stored: dict[str, dict[str, object]] = {}
     for record in _cited_uploads(deployment):
         if record.host:
-            plain = {name: getattr(record, name) for name in _MACHINE_FIELDS}
-            stored[record.source.file] = {**plain, "kind": record.kind.name, "belonging": record.belonging.value}
+            stored[record.source.file] = {
+                "machine": record.machine,
+                "host": record.host,
+                "cluster": record.cluster,
+                "node_id": record.node_id,
+                "addresses": record.addresses,
+                "configured": record.configured,
+                "time": record.time,
+                "zone": record.zone,
+                "kind": record.kind.name,
+                "belonging": record.belonging.value,
+            }
     return dict(sorted(stored.items()))
 
 

@@ -51,7 +51,7 @@ class HeldExport(NamedTuple):
 
 def by_fleet(database: Database) -> dict[str, HeldExport]:
     """Return the held export of each fleet that has one."""
-    query = f"SELECT {', '.join(HeldExport._fields)} FROM held_exports WHERE tenant = 'local' ORDER BY fleet"  # noqa: S608 - our own names
+    query = "SELECT fleet, id, at, person, name, reason, message, mapping, looks FROM held_exports WHERE tenant = 'local' ORDER BY fleet"
     return {row["fleet"]: HeldExport(*row)._replace(reason=Reason(row["reason"])) for row in database.rows(query)}
 
 

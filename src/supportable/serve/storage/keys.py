@@ -45,7 +45,7 @@ class Scope(NamedTuple):
 
 
 UNBOUND = Scope()
-_SELECT = f"SELECT substr(digest, 1, 16), person, account, name, may, ends_at, {', '.join(Scope._fields)} FROM keys"
+_SELECT = "SELECT substr(digest, 1, 16), person, account, name, may, ends_at, owner, deployment, new_deployment, node, bundle FROM keys"
 
 
 class Key(NamedTuple):
@@ -89,7 +89,8 @@ def _make_key(database: Database, who: Who, *, kind: str, lasts: timedelta, name
     row = {"digest": _digest(secret), "kind": kind, "tenant": TENANT, "person": who.person, "name": name, "may": who.may}
     row |= {"made_at": now(), "ends_at": now(lasts)}
     # Empty columns of schema 3 are left out, so that `serve token` and `serve link` work before the server has migrated its data.
-    later_columns = {"account": who.account, **scope._asdict()}
+    later_columns = {"account": who.account, "owner": scope.owner, "deployment": scope.deployment}
+    later_columns |= {"new_deployment": scope.new_deployment, "node": scope.node, "bundle": scope.bundle}
     row |= {column: value for column, value in later_columns.items() if value}
     database.write(f"INSERT INTO keys ({', '.join(row)}) VALUES ({', '.join('?' * len(row))})", *row.values())
     return secret

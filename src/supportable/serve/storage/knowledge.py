@@ -139,7 +139,7 @@ def knowledge_to_json(known: Knowledge) -> str:
         "more_unread": known.more_unread + len(reading.unread[FILES_LISTED:]),
         "silent": reading.silent,
         "unrecognised": [_store_unknown_value(entry) for entry in reading.unrecognised[:FILES_LISTED]],
-        "waivers": [waiver._asdict() for waiver in reading.waivers],
+        "waivers": list(map(_store_waiver, reading.waivers)),
         "nobody_knows": known.marked_unknown,
     }
     optional = {
@@ -276,13 +276,38 @@ def _load_phrase(stored: list[Any], written_for: Mapping[str, str]) -> Interpret
     )
 
 
-def _load_waiver(stored: Mapping[str, Any]) -> Waiver:
-    records: dict[str, Any] = {
-        "ending": Ending(*stored["ending"]),
-        "deployments": tuple(stored["deployments"]),
-        "source": Source(*stored["source"]),
+def _store_waiver(waiver: Waiver) -> dict[str, object]:
+    return {
+        "clause": waiver.clause,
+        "issuer": waiver.issuer,
+        "reference": waiver.reference,
+        "approver": waiver.approver,
+        "reason": waiver.reason,
+        "granted": waiver.granted,
+        "until": waiver.until,
+        "ending": waiver.ending,
+        "clause_digest": waiver.clause_digest,
+        "deployments": waiver.deployments,
+        "leaves": waiver.leaves,
+        "source": waiver.source,
     }
-    return Waiver(**{**stored, **records})
+
+
+def _load_waiver(stored: Mapping[str, Any]) -> Waiver:
+    return Waiver(
+        clause=stored["clause"],
+        issuer=stored["issuer"],
+        reference=stored["reference"],
+        approver=stored["approver"],
+        reason=stored["reason"],
+        granted=stored["granted"],
+        until=stored["until"],
+        ending=Ending(*stored["ending"]),
+        clause_digest=stored["clause_digest"],
+        deployments=tuple(stored["deployments"]),
+        leaves=stored["leaves"],
+        source=Source(*stored["source"]),
+    )
 
 
 def _store_observations(observations: Iterable[Observation]) -> list[object]:

@@ -71,6 +71,11 @@ CHANGE_KINDS = (*KINDS, CHANGED)
 """The kinds in the record of changes. A system has `changed` if it has another release, and is neither better nor worse."""
 TERM_MAX = 500
 _UNNAMED = ("other", "none")
+_STORED_KEYS = (
+    *("status", "headline", "conditions", "problems", "questions", "not_covered", "endings", "product", "system", "products"),
+    *("nodes", "known", "has_doubt", "causes", "blind_spots", "may_lack_fixes", "asked_fields", "programs", "program_names"),
+)
+"""The keys in the JSON of a `Summary`, in the order of its fields."""
 
 
 class Finding(NamedTuple):
@@ -317,9 +322,14 @@ def _list_names(deployment: Deployment, field: str) -> list[str]:
     return sorted(name_of(field, value) for value in distinct)
 
 
+def plain_summary(summary: Summary) -> dict[str, Any]:
+    """Return the values of a summary under their stored keys."""
+    return dict(zip(_STORED_KEYS, summary, strict=True))
+
+
 def summary_to_json(summary: Summary) -> str:
     """Return the stored form of a summary."""
-    return json.dumps(summary._asdict(), separators=(",", ":"))
+    return json.dumps(plain_summary(summary), separators=(",", ":"))
 
 
 def summary_from_json(text: str) -> Summary:
@@ -327,7 +337,8 @@ def summary_from_json(text: str) -> Summary:
     plain: dict[str, Any] = {name: _with_tuples(value) for name, value in json.loads(text).items()}
     problems = tuple(Finding(*fields) for fields in plain["problems"])
     endings = tuple(Ending(*fields) for fields in plain["endings"])
-    summary = Summary(**{name: value for name, value in plain.items() if name in Summary._fields})
+    field_by_key = zip(_STORED_KEYS, Summary._fields, strict=True)
+    summary = Summary(**{field: plain[key] for key, field in field_by_key if key in plain})
     summary = summary._replace(problems=problems, endings=endings, known=KnownFields(*plain.get("known", ())))
     if "causes" not in plain:
         # An earlier version stored it. The headline stands in until the answer is renewed, which an upgrade starts.

@@ -169,8 +169,9 @@ def _lines_of(plan: ConfigurationPlan, due: Mapping[Line, str]) -> Iterator[Line
         yield "due", due[job]
     if plan.outcome == "no way":
         yield "walls", " ".join(plan.obstacles) or "Rules that cannot be met together."
-    for name in ("checks", "waiting", "short", "offers", "asks"):
-        yield from ((name, text) for text in getattr(plan, name))
+    texts_by_section = {"checks": plan.checks, "waiting": plan.waiting, "short": plan.short, "offers": plan.offers, "asks": plan.asks}
+    for section, texts in texts_by_section.items():
+        yield from ((section, text) for text in texts)
 
 
 def _summarise(configurations: Sequence[Configuration], jobs: Sequence[Job], until: str, standing: Standing) -> dict[str, Any]:
