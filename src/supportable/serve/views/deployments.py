@@ -99,7 +99,10 @@ def _page_asked_for(call: Call, stored: SavedDeployment) -> Response | None:
     if asked.changes:
         return go_to("deployments", stored.id, "change", planned="\n".join(asked.changes))
     if asked.demand:
-        return go_to("advice", deployment=stored.id, **asked.demand._asdict())
+        demand = asked.demand
+        return go_to(
+            "advice", deployment=stored.id, demand=demand.demand, words=demand.words, component=demand.component, issuer=demand.issuer
+        )
     if asked.has_unclear_demand:
         return go_to("advice", deployment=stored.id)
     if asked.day:
