@@ -101,7 +101,7 @@ def _answer_id(source: Source, summary: Summary) -> str:
     product = (summary.product or summary.system).lower()
     letters = re.sub("[^a-z]", "", product)[:4].ljust(4, "0")
     digits = re.sub("[^0-9]", "", product)[:4].ljust(4, "0")
-    digest = sha256(ascii((source.id, summary)).encode()).hexdigest()[:16]
+    digest = sha256(ascii((source.id, summary_to_json(summary))).encode()).hexdigest()[:16]
     return f"{status_rank}{next_end}{letters}{digits}{digest}"
 
 
