@@ -239,7 +239,9 @@ def _merge_live_sources(live: Live) -> Knowledge:
     rows = [_as_part_of(row, tuple(nodes.values())) for row in live.rows]
     if rows and live.reports:
         reported = merged([report.reading.deployment for report in live.reports])
-        rows = [_without_reported_facts(row, reported) for row in rows]
+        rows = [giving_way(row, reported) for row in rows]
+        if reported.node_list.complete:
+            rows = [only_nodes_of(row, reported) for row in rows]
     sources = [*reports, *rows]
     return with_deployment(reduce(_with_files_of, sources), merged([source.reading.deployment for source in sources]))
 
@@ -252,12 +254,6 @@ def _as_part_of(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
         # An export without a column for the cluster has a row for each machine, so this is not the complete list of nodes.
         deployment = deployment.with_listing(NODES, Listing(row_nodes))
     return with_deployment(row, deployment)
-
-
-def _without_reported_facts(row: Knowledge, reported: Deployment) -> Knowledge:
-    """Return a row without the facts that reports state, and without the nodes that their complete list lacks."""
-    remaining = giving_way(row, reported)
-    return only_nodes_of(remaining, reported) if reported.node_list.complete else remaining
 
 
 def _without_cleared(live_facts: Knowledge, known: Knowledge) -> Knowledge:

@@ -48,9 +48,8 @@ def list_disputes(known: Knowledge) -> list[DisputeRow]:
             entered, reported = dispute
             dates = [record.date for record in deployment.collected if record.holds(reported.source.file)]
             file = entered.source.file if entered.source.file in files else ""
-            rows.append(
-                DisputeRow(fact_label(field), item, _describe_value(entered), file, _describe_value(reported), max(dates, default=""))
-            )
+            date = max(dates, default="")
+            rows.append(DisputeRow(fact_label(field), item, _describe_value(entered), file, _describe_value(reported), date))
     return rows
 
 

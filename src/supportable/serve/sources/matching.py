@@ -11,11 +11,11 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from supportable.serve.identifying.identity import Identity, has_other_domains, likeness
+from supportable.serve.sources.readings import system_of
 from supportable.serve.storage import joined, names, reports
-from supportable.serve.storage.answers import NO_OWNER, system_id
+from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.names import CLUSTER, NODE, Named
-from supportable.serve.storage.sources import Source
 
 
 class Offer(NamedTuple):
@@ -30,7 +30,7 @@ def listed_as(database: Database, system: Named) -> Named:
     part = joined.of_system(database, system.id)
     if part is None:
         return system
-    return names.with_id(database, system_id(Source(deployment=part.deployment), "")) or system
+    return names.with_id(database, system_of(part.deployment)) or system
 
 
 def can_be_joined(one: Named, other: Named) -> bool:

@@ -196,9 +196,8 @@ def _find_outdated(sent: Mapping[str, Fact], stored: Mapping[str, Fact], overtak
         for report in _find_overtaken_behind(fact.sources, overtaken):
             # Either a newer report states the field (or changes one that it depends on), or it has the same kinds of file as those that
             # the fact came from, and would have shown it.
-            if field in restated_fields_by_report[report] or all(
-                source.file in report.covered_files for source in filter(report.holds, fact.sources)
-            ):
+            files = {source.file for source in fact.sources if report.holds(source)}
+            if field in restated_fields_by_report[report] or files <= report.covered_files:
                 outdated.add(field)
     return outdated
 

@@ -38,14 +38,7 @@ from supportable.serve.storage.differences import (
 )
 from supportable.serve.storage.names import NAME_MAX, Named, index_names
 from supportable.serve.storage.sources import Basis, Notes, Source, basis_of
-from supportable.serve.storage.summaries import (
-    STATUSES,
-    Summary,
-    list_reworded,
-    summary_from_json,
-    summary_to_json,
-    term,
-)
+from supportable.serve.storage.summaries import STATUSES, Summary, list_reworded, summary_from_json, summary_to_json, term
 
 NO_OWNER = "(none)"
 """The stored owner of systems that have none, so that a filter can select them."""
@@ -127,7 +120,9 @@ def store_answers(
     database.begin()
     old_basis = basis_of(database, source)
     _store_source(database, source, basis, notes, due)
-    old_answers, old_systems = _load_answers(database, source), _load_systems(database, source)
+    answer_rows = database.rows("SELECT id, summary FROM answers WHERE tenant = 'local' AND source = ?", source.id)
+    old_answers = {answer: summary_from_json(text) for answer, text in answer_rows}
+    old_systems = _load_systems(database, source)
     new_systems = _with_earlier_ids(new_systems, old_systems)
     if source.deployment:
         acceptances.take_over(database, system_id(source, ""), deployment=source.deployment)
@@ -185,11 +180,6 @@ def _store_source(database: Database, source: Source, basis: Basis, notes: Notes
         facts = excluded.facts, mapping = excluded.mapping, day = excluded.day, policy = excluded.policy, notes = excluded.notes""",
         *(source.id, source.fleet or None, source.deployment or None, *basis, notes.stored, due),
     )
-
-
-def _load_answers(database: Database, source: Source) -> dict[str, Summary]:
-    rows = database.rows("SELECT id, summary FROM answers WHERE tenant = 'local' AND source = ?", source.id)
-    return {answer: summary_from_json(text) for answer, text in rows}
 
 
 def _load_systems(database: Database, source: Source) -> SystemsById:

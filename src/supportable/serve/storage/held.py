@@ -71,13 +71,11 @@ def read_export(database: Database, fleet: str) -> bytes:
 
 def release(database: Database, fleet: str) -> list[str]:
     """Make the held files those of the fleet, and return their roles."""
-    roles = [
-        role for (role,) in database.rows("SELECT role FROM held_files WHERE tenant = 'local' AND fleet = ? ORDER BY role DESC", fleet)
-    ]
+    query = "SELECT role FROM held_files WHERE tenant = 'local' AND fleet = ? ORDER BY role DESC"
+    roles = [role for (role,) in database.rows(query, fleet)]
     database.write_each("DELETE FROM fleet_files WHERE tenant = 'local' AND fleet = ? AND role = ?", ((fleet, role) for role in roles))
-    database.write(
-        "INSERT INTO fleet_files SELECT tenant, fleet, role, name, digest, data FROM held_files WHERE tenant = 'local' AND fleet = ?", fleet
-    )
+    copy = "INSERT INTO fleet_files SELECT tenant, fleet, role, name, digest, data FROM held_files WHERE tenant = 'local' AND fleet = ?"
+    database.write(copy, fleet)
     discard(database, fleet)
     return roles
 

@@ -74,9 +74,8 @@ def _adjust_joined_count(database: Database, system: str, change: int) -> None:
     """Add 1 or -1 to the number of joined systems that have this system's answer."""
     for owner, answer in database.rows("SELECT owner, answer FROM systems WHERE tenant = 'local' AND id = ?", system):
         database.write("UPDATE answers SET kept = kept + ? WHERE tenant = 'local' AND id = ?", change, answer)
-        database.write(
-            "UPDATE answer_owners SET kept = kept + ? WHERE tenant = 'local' AND owner = ? AND answer = ?", change, owner, answer
-        )
+        for_owner = "UPDATE answer_owners SET kept = kept + ? WHERE tenant = 'local' AND owner = ? AND answer = ?"
+        database.write(for_owner, change, owner, answer)
 
 
 def _load_joined(row: Row) -> Joined:

@@ -131,6 +131,7 @@ def knowledge_to_json(known: Knowledge) -> str:
     """Return the JSON to store; refuse a deployment that is too large."""
     reading = known.reading
     words = [_store_phrase(phrase) for phrase in reading.deployment.words]
+    unrecognised = reading.unrecognised[:FILES_LISTED]
     plain: dict[str, object] = {
         "deployment": plain_of(reading.deployment),
         "words": words,
@@ -138,7 +139,7 @@ def knowledge_to_json(known: Knowledge) -> str:
         "unread": reading.unread[:FILES_LISTED],
         "more_unread": known.more_unread + len(reading.unread[FILES_LISTED:]),
         "silent": reading.silent,
-        "unrecognised": [_store_unknown_value(entry) for entry in reading.unrecognised[:FILES_LISTED]],
+        "unrecognised": [(entry.field, entry.reason, entry.source, entry.item, entry.words, entry.is_newer) for entry in unrecognised],
         "waivers": list(map(_store_waiver, reading.waivers)),
         "nobody_knows": known.marked_unknown,
     }
@@ -317,10 +318,6 @@ def _store_observations(observations: Iterable[Observation]) -> list[object]:
 
 def _load_observations(listed: Iterable[list[Any]]) -> tuple[Observation, ...]:
     return tuple(Observation(field, value, Source(*source), item) for field, value, source, item in listed)
-
-
-def _store_unknown_value(entry: Unsettled) -> tuple[object, ...]:
-    return entry.field, entry.reason, entry.source, entry.item, entry.words, entry.is_newer
 
 
 def _load_unknown_value(field: str, reason: str, source: list[Any], item: str, words: str = "", is_newer: bool = False) -> Unsettled:

@@ -256,10 +256,8 @@ def _node_name_conditions(chosen: Selection) -> Where:
 def _ids_with_name(chosen: Selection) -> tuple[str, list[object]]:
     """Return a query for the systems that have the name or a node with it, and its values. A system may be listed twice."""
     system, node = _own_name_conditions(chosen), _node_name_conditions(chosen)
-    return (
-        f"SELECT s.id FROM systems s WHERE {system} UNION ALL SELECT n.system FROM system_names n WHERE {node}",
-        system.values + node.values,
-    )
+    query = f"SELECT s.id FROM systems s WHERE {system} UNION ALL SELECT n.system FROM system_names n WHERE {node}"
+    return query, system.values + node.values
 
 
 def _add_name_condition(where: Where, chosen: Selection) -> Where:
@@ -292,9 +290,8 @@ def with_name_resolved(database: Database, chosen: Selection, few: int = 300) ->
 
 def _select_systems(chosen: Selection) -> tuple[str, Where]:
     """Return the tables and conditions of the systems `s` with their answers `a`."""
-    where = (
-        _answer_conditions(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners).among("s.id", chosen.ids)
-    )
+    where = _answer_conditions(chosen).add("s.tenant = a.tenant AND s.answer = a.id")
+    where.among("s.owner", chosen.owners).among("s.id", chosen.ids)
     _add_name_condition(where, chosen).without_saved_rows("s.id", chosen)
     if _reads_systems_first(chosen):
         # Always true. With a column that no index has, SQLite looks up the ids instead of scanning an index of all systems.
@@ -328,11 +325,8 @@ def counted(chosen: Selection, *, by_owner: bool = False) -> tuple[str, Where, s
     if chosen.includes_saved_rows:
         return tables, where, f"{table_with_counts}.systems"
     # The column `kept` counts the systems that are joined into a deployment.
-    return (
-        tables,
-        where.add(f"{table_with_counts}.systems > {table_with_counts}.kept"),
-        f"{table_with_counts}.systems - {table_with_counts}.kept",
-    )
+    where.add(f"{table_with_counts}.systems > {table_with_counts}.kept")
+    return tables, where, f"{table_with_counts}.systems - {table_with_counts}.kept"
 
 
 def _make_tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
@@ -369,9 +363,8 @@ def by_term(database: Database, chosen: Selection, kind: str) -> list[Tally]:
 def by_owner(database: Database, chosen: Selection) -> list[Tally]:
     """Count the systems by owner, largest first."""
     tables, where, weight = counted(chosen, by_owner=True)
-    return _make_tallies(
-        database.rows(f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
-    )
+    query = f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3"
+    return _make_tallies(database.rows(query, *where.values))
 
 
 def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[str, int]]:

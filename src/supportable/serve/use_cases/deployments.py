@@ -394,6 +394,5 @@ def plan(call: Call, stored: SavedDeployment) -> tasks.Report | None:
 
 def timeline(call: Call, stored: SavedDeployment) -> tasks.Report | None:
     """Return the timeline, or `None` while it is being computed."""
-    return call.console.report(
-        ("timeline", stored.digest), partial(tasks.timeline, reading_without_words(call, stored.known), call.console.question())
-    )
+    task = partial(tasks.timeline, reading_without_words(call, stored.known), call.console.question())
+    return call.console.report(("timeline", stored.digest), task)

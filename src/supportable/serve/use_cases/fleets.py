@@ -84,12 +84,8 @@ def listed(call: Call) -> Sequence[Row]:
 def load(call: Call, fleet: str = "") -> Fleet:
     """Return the requested or the given fleet."""
     fleet = fleet or call.part("fleet")
-    files = {
-        row[0]: (row[1], row[2])
-        for row in call.database.rows(
-            "SELECT role, name, digest FROM fleet_files WHERE tenant = 'local' AND fleet = ? ORDER BY role", fleet
-        )
-    }
+    query = "SELECT role, name, digest FROM fleet_files WHERE tenant = 'local' AND fleet = ? ORDER BY role"
+    files = {role: (name, digest) for role, name, digest in call.database.rows(query, fleet)}
     row = call.database.row("SELECT * FROM fleets WHERE tenant = 'local' AND id = ?", fleet)
     if row is None:
         raise not_found("fleet")
@@ -242,9 +238,8 @@ def _finish_change(call: Call, fleet: str, *, mapping: str, roles: Sequence[str]
     has_new_mapping = bool(mapping) and mapping != saved.mapping
     if roles or has_new_mapping:
         profile = json.dumps({**saved.profile, **inspection})
-        call.database.write(
-            "UPDATE fleets SET mapping = ?, looks = ? WHERE tenant = 'local' AND id = ?", mapping or saved.mapping, profile, fleet
-        )
+        statement = "UPDATE fleets SET mapping = ?, looks = ? WHERE tenant = 'local' AND id = ?"
+        call.database.write(statement, mapping or saved.mapping, profile, fleet)
         _recheck(call, fleet)
     sent = [*roles, "mapping"] if mapping else roles
     call.audit(audit.CHANGE, f"Fleet “{saved.name}”: saved its {' and '.join(sent)}")

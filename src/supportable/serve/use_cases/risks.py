@@ -15,11 +15,10 @@ from supportable.serve import clock
 from supportable.serve.access import audit, visibility
 from supportable.serve.notify.returned_risks import record_returned
 from supportable.serve.refusals import Refusal, not_found, with_problems
+from supportable.serve.sources.readings import system_of
 from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
-from supportable.serve.storage.answers import system_id
 from supportable.serve.storage.selection import Selection, System
-from supportable.serve.storage.sources import Source
 from supportable.serve.storage.summaries import TERM_MAX, Finding, finding_of, term
 from supportable.serve.use_cases import systems
 from supportable.serve.web.calls import Call
@@ -63,7 +62,7 @@ def find_system(call: Call, system: str) -> System:
     """Return a system by an id from a form or a body. For one that is joined into a deployment, return the deployment's."""
     visibility.check_visible(call.database, call.who, "system", system)
     if part := joined.of_system(call.database, system):
-        system = system_id(Source(deployment=part.deployment), "")
+        system = system_of(part.deployment)
     rows = list(selection.systems(call.database, systems.selected(call, {})._replace(ids=(system,)), limit=1))
     if not rows:
         raise not_found("system")
@@ -73,9 +72,8 @@ def find_system(call: Call, system: str) -> System:
 def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
     """Accept a problem of one system, or of all systems of an owner, or of all systems."""
     if call["until"] < clock.today():
-        raise with_problems(
-            422, [ErrorDetail(f"{call['until']} is in the past", Place("/until"), "specify the last day of the acceptance")]
-        )
+        hint = "specify the last day of the acceptance"
+        raise with_problems(422, [ErrorDetail(f"{call['until']} is in the past", Place("/until"), hint)])
     if system and owner:
         raise Refusal(422, "both a system and an owner were specified", "send only one of them, or neither for all systems")
     call.database.begin()
@@ -93,9 +91,8 @@ def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
     added = Acceptance(token_hex(8), finding.risk, finding.status, system, owner, call.who.person, at=clock.now(), **decision)
     acceptances.add(call.database, added, deployment=one.deployment if one else "")
     risk = _build_risk(call, added)
-    call.audit(
-        audit.CHANGE, f"Accepted a risk for {_describe_scope(risk)} until {added.until} ({added.ticket or added.reason}): {added.problem}"
-    )
+    why = added.ticket or added.reason
+    call.audit(audit.CHANGE, f"Accepted a risk for {_describe_scope(risk)} until {added.until} ({why}): {added.problem}")
     return risk
 
 

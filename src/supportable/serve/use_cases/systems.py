@@ -100,15 +100,7 @@ def selected(call: Call, filters: Mapping[str, Any] | None = None) -> Selection:
     if seen not in ("", OVERDUE, CURRENT):
         # "30d" becomes the moment 30 days ago.
         seen = clock.now(-timedelta(days=int(seen.removesuffix("d"))))
-    return Selection(
-        owners=owners,
-        statuses=statuses,
-        ids=id_list,
-        days=days,
-        seen=seen,
-        cutoffs=cutoffs(call.console.settings),
-        **given,
-    )
+    return Selection(owners=owners, statuses=statuses, ids=id_list, days=days, seen=seen, cutoffs=cutoffs(call.console.settings), **given)
 
 
 def selected_deployments(call: Call) -> Selection:
@@ -136,9 +128,8 @@ def days_of(ends: str) -> tuple[str, str]:
     if re.fullmatch(r"[0-9]{1,4}d", ends):
         return clock.today(), clock.add_days(clock.today(), int(ends[:-1]))
     if not re.fullmatch(r"[12][0-9]{3}(-(0[1-9]|1[0-2])(-(0[1-9]|[12][0-9]|3[01]))?)?", ends):
-        raise Refusal(
-            422, f"`{ends}` is not a date, month or year", "for `ends`, write 2027-01-12, 2027-01, 2027, or 90d for the next 90 days"
-        )
+        hint = "for `ends`, write 2027-01-12, 2027-01, 2027, or 90d for the next 90 days"
+        raise Refusal(422, f"`{ends}` is not a date, month or year", hint)
     # A missing month or day is filled in from the end of these patterns.
     return ends + "0000-01-01"[len(ends) :], ends + "0000-12-31"[len(ends) :]
 
@@ -158,9 +149,8 @@ def pending(call: Call, fleet: str = "", *, wait: bool = True) -> list[Pending]:
     in_scope = [work for work in checks if fleet in ("", work.fleet)]
     failed = {work.fleet for work in in_scope if work.fleet and work.problems}
     visible = sorted(failed.intersection(selection.by_fleet(call.database, selected(call, {})))) if failed else []
-    return running + [
-        Pending(name, "", (ErrorDetail("its latest export could not be used", None, "ask whoever sends it"),)) for name in visible
-    ]
+    problem = ErrorDetail("its latest export could not be used", None, "ask whoever sends it")
+    return running + [Pending(name, "", (problem,)) for name in visible]
 
 
 def page_of(call: Call, chosen: Selection, limit: int) -> tuple[list[System], str]:
