@@ -27,7 +27,7 @@ from supportable.serve.sources.program_changes import compare_programs
 from supportable.serve.storage.knowledge import Knowledge, with_collected
 from supportable.upgrades.unfinished import differ_in
 
-_State = dict[tuple[Any, ...], Any]
+_StateParts = dict[tuple[Any, ...], Any]
 """A state taken apart, so that each part can be reverted by itself. The first element of a key is the kind of part:
 
     ("name",)                          the deployment's name
@@ -65,23 +65,23 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
     """Return the changes that matter to a user, ignoring sources and inferred facts."""
     before, after = old.reading.deployment, new.reading.deployment
     changes = [Change("name", before.name, after.name)] if before.name != after.name else []
-    changes += _newly_set_aside(before, after)
+    changes += _list_newly_set_aside(before, after)
     per_node = [field for field in ON_NODE if _is_only_on_nodes(field, before) or _is_only_on_nodes(field, after)]
     before, after = _show_on_nodes(per_node, before), _show_on_nodes(per_node, after)
-    changes += _facts_changed(before.facts, after.facts)
+    changes += _compare_facts(before.facts, after.facts)
     for name in {**before.listings, **after.listings}:
-        changes += _listing_changed(name, before.listing(name), after.listing(name))
-    changed = {change.field for change in changes}
-    changes += [change for change in _doubts_changed(before, after) if change.field not in changed]
-    changes += [change for change in _unknown_marks_changed(old, new) if change.field not in changed]
+        changes += _compare_listing(name, before.listing(name), after.listing(name))
+    changed_fields = {change.field for change in changes}
+    changes += [change for change in _compare_doubts(before, after) if change.field not in changed_fields]
+    changes += [change for change in _compare_unknown_marks(old, new) if change.field not in changed_fields]
     for old_program, new_program in compare_programs(before.programs, after.programs):
         changes.append(Change("program", _describe_program(old_program) or NOT_KNOWN, _describe_program(new_program) or "removed"))
-    changes += _waivers_changed(old, new)
-    changes += _words_changed(before, after)
+    changes += _compare_waivers(old, new)
+    changes += _compare_typed_words(before, after)
     return changes
 
 
-def _unknown_marks_changed(old: Knowledge, new: Knowledge) -> Iterator[Change]:
+def _compare_unknown_marks(old: Knowledge, new: Knowledge) -> Iterator[Change]:
     for field in new.marked_unknown:
         if field not in old.marked_unknown:
             yield Change(fact_label(field), "unanswered", _MARKED_UNKNOWN, field)
@@ -90,21 +90,21 @@ def _unknown_marks_changed(old: Knowledge, new: Knowledge) -> Iterator[Change]:
             yield Change(fact_label(field), _MARKED_UNKNOWN, "unanswered", field)
 
 
-def _waivers_changed(old: Knowledge, new: Knowledge) -> Iterator[Change]:
+def _compare_waivers(old: Knowledge, new: Knowledge) -> Iterator[Change]:
     """Compare the waivers, which are a vendor's written exceptions to a rule (`clause`). Another source alone is no change."""
     before = {waiver.clause: waiver for waiver in old.reading.waivers}
     after = {waiver.clause: waiver for waiver in new.reading.waivers}
     for clause, waiver in (before | after).items():
-        was, now = (side[clause]._replace(source=waiver.source) if clause in side else None for side in (before, after))
-        if was != now:
-            yield Change(f"waiver by {issuer_name(waiver.issuer)}", _describe_waiver(was), _describe_waiver(now))
+        old_waiver, new_waiver = (side[clause]._replace(source=waiver.source) if clause in side else None for side in (before, after))
+        if old_waiver != new_waiver:
+            yield Change(f"waiver by {issuer_name(waiver.issuer)}", _describe_waiver(old_waiver), _describe_waiver(new_waiver))
 
 
 def _describe_waiver(waiver: Waiver | None) -> str:
     return f"{waiver.reference}, until {waiver.ending.last_day}" if waiver else "none"
 
 
-def _words_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
+def _compare_typed_words(old: Deployment, new: Deployment) -> Iterator[Change]:
     """Compare the words that a user typed and that gave no fact."""
     if old.accepted != new.accepted:
         yield Change("accepted unchecked", ", ".join(old.accepted) or "none", ", ".join(new.accepted) or "none")
@@ -140,7 +140,7 @@ def _show_on_nodes(fields: list[str], deployment: Deployment) -> Deployment:
     return on_nodes.with_own_facts({field: fact for field, fact in deployment.facts.items() if field not in fields})
 
 
-def _doubts_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
+def _compare_doubts(old: Deployment, new: Deployment) -> Iterator[Change]:
     before, after = find_doubted(old), find_doubted(new)
     for field in in_order(before.keys() ^ after.keys()):
         facts = {**new.facts, **(new.nodes[0].facts if new.nodes else {})}
@@ -149,16 +149,16 @@ def _doubts_changed(old: Deployment, new: Deployment) -> Iterator[Change]:
         yield Change(fact_label(field), *sides, field)
 
 
-def _newly_set_aside(old: Deployment, new: Deployment) -> Iterator[Change]:
+def _list_newly_set_aside(old: Deployment, new: Deployment) -> Iterator[Change]:
     """Yield a change for each report (one machine's evidence) that newer evidence has just replaced, in whole or in part."""
-    earlier = {(record.source.file, record.date, record.use) for record in old.collected}
+    old_records = {(record.source.file, record.date, record.use) for record in old.collected}
     for record in new.collected:
-        is_new = (record.source.file, record.date, record.use) not in earlier
+        is_new = (record.source.file, record.date, record.use) not in old_records
         if is_new and record.date and record.use in _SET_ASIDE_WORDS:
             yield Change(f"report of {record.machine} from {day_in_words(record.date)}", NOT_KNOWN, _SET_ASIDE_WORDS[record.use])
 
 
-def _facts_changed(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator[Change]:
+def _compare_facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator[Change]:
     for field in in_order({*old, *new}):
         facts = old.get(field), new.get(field)
         before, after = (value_in_words(field, fact) for fact in facts)
@@ -169,14 +169,14 @@ def _facts_changed(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator
             yield Change(fact_label(OF_CLUSTER.get(field, field)), before, after, field)
 
 
-def _listing_changed(name: str, old: Listing, new: Listing) -> Iterator[Change]:
+def _compare_listing(name: str, old: Listing, new: Listing) -> Iterator[Change]:
     before, after = listing_in_words(old), listing_in_words(new)
     if before != after:
         yield Change(label(name), before, after, name)
-    earlier = {item.name: item.facts for item in old.items}
+    old_facts_by_item = {item.name: item.facts for item in old.items}
     items_by_change: dict[Change, list[str]] = {}
     for item in new.items:
-        for change in _facts_changed(earlier.get(item.name, {}), item.facts):
+        for change in _compare_facts(old_facts_by_item.get(item.name, {}), item.facts):
             items_by_change.setdefault(change, []).append(item.name)
     for change, names in items_by_change.items():
         is_of_all_nodes = name == "nodes" and len(names) >= len(new.items)
@@ -193,12 +193,14 @@ def listing_in_words(listing: Listing) -> str:
 
 def is_same(old: Knowledge, new: Knowledge) -> bool:
     """Whether two states are identical, including their sources."""
-    return _take_apart(old) == _take_apart(new) and not any(_newly_set_aside(old.reading.deployment, new.reading.deployment))
+    return _split_into_parts(old) == _split_into_parts(new) and not any(
+        _list_newly_set_aside(old.reading.deployment, new.reading.deployment)
+    )
 
 
 def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledge:
     """Return the current state without the step that led from `before` to `after`."""
-    current, old, new = _take_apart(now), _take_apart(before), _take_apart(after)
+    current, old, new = _split_into_parts(now), _split_into_parts(before), _split_into_parts(after)
     # No later step has changed anything.
     if current == new:
         return before
@@ -209,9 +211,9 @@ def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledg
         step_changed_it = old.get(key) != new.get(key)
         if step_changed_it and new.get(key) == current.get(key) and key not in changed_again:
             current[key] = old.get(key)
-    undone = _put_together({key: value for key, value in current.items() if value is not None}, now)
+    undone = _join_parts({key: value for key, value in current.items() if value is not None}, now)
 
-    # The records of reports (`collected`) and the disputes are not parts of a `_State`. Those from before the step are added back, and
+    # The records of reports (`collected`) and the disputes are not parts of a `_StateParts`. Those from before the step are added back, and
     # the records of archives that could not be read to their end (`losses`) stay only if they were there before it, or came later.
     with_losses = [record for record in after.reading.deployment.collected if record.losses]
     remaining_records = [record for record in now.reading.deployment.collected if record not in with_losses]
@@ -219,10 +221,10 @@ def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledg
     return with_collected(undone, (*remaining_records, *before.reading.deployment.collected))
 
 
-def _take_apart(known: Knowledge) -> _State:
-    reading, deployment = known.reading, known.reading.deployment
-    state: _State = {("name",): deployment.name, **{("fact", field): fact for field, fact in deployment.facts.items()}}
-    state[("chosen main",)] = known.chosen_main
+def _split_into_parts(knowledge: Knowledge) -> _StateParts:
+    reading, deployment = knowledge.reading, knowledge.reading.deployment
+    state: _StateParts = {("name",): deployment.name, **{("fact", field): fact for field, fact in deployment.facts.items()}}
+    state[("chosen main",)] = knowledge.chosen_main
     for name, listing in deployment.listings.items():
         state["listing", name] = listing._replace(items=())
         for item in listing.items:
@@ -235,8 +237,8 @@ def _take_apart(known: Knowledge) -> _State:
         "unchecked": deployment.unchecked,
         "unsettled": list_unsettled(deployment),
         "unattributed": deployment.unattributed,
-        "nobody_knows": known.marked_unknown,
-        "overruled": known.overruled,
+        "nobody_knows": knowledge.marked_unknown,
+        "overruled": knowledge.overruled,
         "read": reading.read,
         "unread": reading.unread,
         "waivers": reading.waivers,
@@ -245,8 +247,8 @@ def _take_apart(known: Knowledge) -> _State:
     return state | {(name, member): True for name, members in sets.items() for member in members}
 
 
-def _put_together(state: _State, like: Knowledge) -> Knowledge:
-    """Reverse `_take_apart`. What a `_State` does not hold is taken from `like`."""
+def _join_parts(state: _StateParts, template: Knowledge) -> Knowledge:
+    """Reverse `_split_into_parts`. What a `_StateParts` does not hold is taken from `template`."""
 
     def members(kind: str) -> tuple[Any, ...]:
         return tuple(key[1] for key in state if key[0] == kind)
@@ -257,11 +259,11 @@ def _put_together(state: _State, like: Knowledge) -> Knowledge:
             # The key is (kind, listing, item) for an item, which only creates it. For a fact, the field follows as `key[3]`.
             items.setdefault(key[1], {}).setdefault(key[2], {}).update(dict.fromkeys(key[3:], value))
     listings = {
-        name: state.get(("listing", name), Listing())._replace(items=tuple(item_of(item, facts) for item, facts in owned.items()))
-        for name, owned in items.items()
+        name: state.get(("listing", name), Listing())._replace(items=tuple(item_of(item, facts) for item, facts in facts_by_item.items()))
+        for name, facts_by_item in items.items()
     }
     rebuilt = deployment_of(state["name",], {field: state["fact", field] for field in members("fact")}, listings, members("unattributed"))
-    reading = like.reading._replace(
+    reading = template.reading._replace(
         deployment=derived_again(rebuilt)
         .with_programs(members("programs"))
         ._replace(words=members("words"), unsettled=members("unsettled"), accepted=members("accepted"), unchecked=members("unchecked")),
@@ -271,7 +273,9 @@ def _put_together(state: _State, like: Knowledge) -> Knowledge:
         silent=members("silent"),
     )
     chosen_main = state.get(("chosen main",))
-    return like._replace(reading=reading, marked_unknown=members("nobody_knows"), overruled=members("overruled"), chosen_main=chosen_main)
+    return template._replace(
+        reading=reading, marked_unknown=members("nobody_knows"), overruled=members("overruled"), chosen_main=chosen_main
+    )
 
 
 def derived_again(deployment: Deployment) -> Deployment:

@@ -50,18 +50,18 @@ class Live(NamedTuple):
     overdue_reports: Sequence[Knowledge] = ()
 
 
-def own_part(known: Knowledge) -> Knowledge:
+def own_part(knowledge: Knowledge) -> Knowledge:
     """Return only what people uploaded or stated, without the facts of live sources."""
-    return without_sources(known, is_live)
+    return without_sources(knowledge, is_live)
 
 
-def combined(known: Knowledge, live: Live) -> Knowledge:
-    """Return what people added to `known`, on top of the live sources."""
-    by_people = own_part(known)
+def combined(knowledge: Knowledge, live: Live) -> Knowledge:
+    """Return what people added to `knowledge`, on top of the live sources."""
+    by_people = own_part(knowledge)
     if not any(live):
         own_facts = by_people.reading.deployment
         return with_deployment(by_people, derived_again(own_facts)._replace(words=own_facts.words, collected=own_facts.collected))
-    live_facts = _without_cleared(with_edits(_merge_live_sources(live), known), known)
+    live_facts = _without_cleared(with_edits(_merge_live_sources(live), knowledge), knowledge)
     if live_facts.reading.deployment.facts or len(live_facts.reading.deployment.nodes) > 1:
         # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
         by_people = with_deployment(by_people, without_assumed(by_people.reading.deployment))
@@ -70,10 +70,10 @@ def combined(known: Knowledge, live: Live) -> Knowledge:
     return on_top(by_people, live_facts)
 
 
-def with_edits(live_facts: Knowledge, known: Knowledge) -> Knowledge:
+def with_edits(live_facts: Knowledge, knowledge: Knowledge) -> Knowledge:
     """Return the facts of live sources with the main application that people chose, and without the programs that they overruled."""
-    deployment = with_chosen_main(live_facts.reading.deployment, known)
-    hidden = {identify_program(entry.program) for entry in known.overruled}
+    deployment = with_chosen_main(live_facts.reading.deployment, knowledge)
+    hidden = {identify_program(entry.program) for entry in knowledge.overruled}
     remaining = [program for program in deployment.programs if identify_program(program) not in hidden]
     return with_deployment(live_facts, deployment.with_programs(remaining))
 
@@ -88,38 +88,38 @@ def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
     return with_deployment(_with_files_of(upper, lower), deployment)
 
 
-def giving_way(known: Knowledge, newer: Deployment) -> Knowledge:
-    """Return `known` without the facts that `newer` states, and without those that depend on a value that it changes.
+def giving_way(knowledge: Knowledge, newer: Deployment) -> Knowledge:
+    """Return `knowledge` without the facts that `newer` states, and without those that depend on a value that it changes.
 
     For example, another release of the application also removes the old release's service pack. A list that `newer` gives too is no
     longer complete, but keeps its items.
     """
-    old, newer = separate_versions(matched(known.reading.deployment, newer, fewer=True), newer)
+    old, newer = separate_versions(matched(knowledge.reading.deployment, newer, fewer=True), newer)
     newer_facts = _facts_by_item(newer)
 
     def without_outdated(facts: _Facts, listing: str, item: str) -> _Facts:
         outdated = outdated_by(facts, newer_facts.get((listing, item), {}))
         return {field: fact for field, fact in facts.items() if field not in outdated}
 
-    restated = stated_fields(newer)
+    restated_fields = stated_fields(newer)
     remaining = with_chosen_facts(make_room(old, newer), without_outdated)
     listings = {name: Listing(listing.items) if newer.listing(name).sources else listing for name, listing in remaining.listings.items()}
-    phrases = tuple(phrase for phrase in words_left(old, restated) if restated.isdisjoint(dict(phrase.fields)))
-    unattributed = tuple(observation for observation in old.unattributed if observation.field not in restated)
+    phrases = tuple(phrase for phrase in words_left(old, restated_fields) if restated_fields.isdisjoint(dict(phrase.fields)))
+    unattributed = tuple(observation for observation in old.unattributed if observation.field not in restated_fields)
     remaining = remaining._replace(listings=listings, words=phrases, unattributed=unattributed)
-    still_marked_unknown = tuple(field for field in known.marked_unknown if field not in restated)
-    return with_deployment(known, remaining)._replace(marked_unknown=still_marked_unknown)
+    still_marked_unknown = tuple(field for field in knowledge.marked_unknown if field not in restated_fields)
+    return with_deployment(knowledge, remaining)._replace(marked_unknown=still_marked_unknown)
 
 
 def changed_part(old: Deployment, new: Deployment) -> Deployment:
     """Return the facts of `new` whose values differ from `old`. A list stays complete only if its items have changed."""
-    earlier = _facts_by_item(old)
+    old_facts = _facts_by_item(old)
 
-    def changed(facts: _Facts, listing: str, item: str) -> _Facts:
-        before, now = (item_of("", side).values for side in (earlier.get((listing, item), {}), facts))
+    def keep_changed(facts: _Facts, listing: str, item: str) -> _Facts:
+        before, now = (item_of("", side).values for side in (old_facts.get((listing, item), {}), facts))
         return {field: fact for field, fact in facts.items() if before.get(field) != now.get(field)}
 
-    part = with_chosen_facts(new, changed)
+    part = with_chosen_facts(new, keep_changed)
     listings = {
         name: Listing(listing.items) if _item_keys(name, listing) == _item_keys(name, old.listing(name)) else listing
         for name, listing in part.listings.items()
@@ -127,50 +127,50 @@ def changed_part(old: Deployment, new: Deployment) -> Deployment:
     return part._replace(listings=listings)
 
 
-def making_room(known: Knowledge, other: Deployment) -> Knowledge:
-    """Prepare `known` to lie on top of a new source `other`, so that it hides a fact of that source only by having another value.
+def making_room(knowledge: Knowledge, other: Deployment) -> Knowledge:
+    """Prepare `knowledge` to lie on top of a new source `other`, so that it hides a fact of that source only by having another value.
 
     A list that lacks an item of `other` is no longer complete, and a field that `other` states is no longer marked as unknown.
     """
-    deployment = matched(known.reading.deployment, other, fewer=True)
+    deployment = matched(knowledge.reading.deployment, other, fewer=True)
     listings = {
         name: Listing(listing.items) if _item_keys(name, other.listing(name)) - _item_keys(name, listing) else listing
         for name, listing in deployment.listings.items()
     }
-    unknown = tuple(field for field in known.marked_unknown if field not in stated_fields(other))
-    return with_deployment(known, deployment._replace(listings=listings))._replace(marked_unknown=unknown)
+    unknown = tuple(field for field in knowledge.marked_unknown if field not in stated_fields(other))
+    return with_deployment(knowledge, deployment._replace(listings=listings))._replace(marked_unknown=unknown)
 
 
 def with_deleted_cleared(old: Knowledge, edited: Knowledge) -> Knowledge:
     """Mark the live facts that an edit deleted as "not known", so that they stay away until their source gives them anew."""
     remaining = _facts_by_item(edited.reading.deployment)
-    deleted = []
+    deleted_fields = []
     for (listing, item, field), fact in every_fact(old.reading.deployment):
         was_deleted = (listing, item) in remaining and field not in remaining[listing, item]
         if was_deleted and any(map(is_live, fact.sources)):
-            deleted.append(field)
-    return edited._replace(marked_unknown=tuple(dict.fromkeys((*edited.marked_unknown, *deleted))))
+            deleted_fields.append(field)
+    return edited._replace(marked_unknown=tuple(dict.fromkeys((*edited.marked_unknown, *deleted_fields))))
 
 
-def without_nodes(known: Knowledge, nodes: Collection[str]) -> Knowledge:
+def without_nodes(knowledge: Knowledge, nodes: Collection[str]) -> Knowledge:
     """Return facts without some nodes, given by their host names, and without the programs on those."""
-    deployment = known.reading.deployment
+    deployment = knowledge.reading.deployment
     deployment = deployment.with_programs(program for program in deployment.programs if item_key("nodes", program.node) not in nodes)
     remaining = [node for node in deployment.nodes if item_key("nodes", node.name) not in nodes]
-    return with_deployment(known, deployment.with_nodes(remaining)) if nodes else known
+    return with_deployment(knowledge, deployment.with_nodes(remaining)) if nodes else knowledge
 
 
-def only_nodes_of(known: Knowledge, other: Deployment) -> Knowledge:
+def only_nodes_of(knowledge: Knowledge, other: Deployment) -> Knowledge:
     """Return facts without the nodes that another source lacks."""
-    return without_nodes(known, _item_keys("nodes", known.reading.deployment.node_list) - _item_keys("nodes", other.node_list))
+    return without_nodes(knowledge, _item_keys("nodes", knowledge.reading.deployment.node_list) - _item_keys("nodes", other.node_list))
 
 
-def without_sources(known: Knowledge, is_gone: Callable[[Source], bool]) -> Knowledge:
-    """Return `known` without the sources that `is_gone` selects. A fact that also cites another source stays."""
-    reading = _drop_files(known.reading, is_gone)
+def without_sources(knowledge: Knowledge, is_gone: Callable[[Source], bool]) -> Knowledge:
+    """Return `knowledge` without the sources that `is_gone` selects. A fact that also cites another source stays."""
+    reading = _drop_files(knowledge.reading, is_gone)
     deployment = _drop_facts(reading.deployment, is_gone)
     deployment = _drop_records(deployment, is_gone)
-    return known._replace(reading=reading._replace(deployment=deployment))
+    return knowledge._replace(reading=reading._replace(deployment=deployment))
 
 
 def _drop_facts(old: Deployment, is_gone: Callable[[Source], bool]) -> Deployment:
@@ -236,7 +236,7 @@ def _merge_live_sources(live: Live) -> Knowledge:
         for node in source.reading.deployment.nodes:
             if is_host_name(node.name):
                 nodes[item_key("nodes", node.name)] = node
-    rows = [_as_part_of(row, tuple(nodes.values())) for row in live.rows]
+    rows = [_align_row_nodes(row, tuple(nodes.values())) for row in live.rows]
     if rows and live.reports:
         reported = merged([report.reading.deployment for report in live.reports])
         rows = [giving_way(row, reported) for row in rows]
@@ -246,7 +246,7 @@ def _merge_live_sources(live: Live) -> Knowledge:
     return with_deployment(reduce(_with_files_of, sources), merged([source.reading.deployment for source in sources]))
 
 
-def _as_part_of(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
+def _align_row_nodes(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
     """Match a row's nodes with `nodes`, which are those of all live sources."""
     deployment = matched(row.reading.deployment, deployment_of("", {}, {"nodes": Listing(nodes)}), fewer=True)
     row_nodes = deployment.nodes
@@ -256,46 +256,46 @@ def _as_part_of(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
     return with_deployment(row, deployment)
 
 
-def _without_cleared(live_facts: Knowledge, known: Knowledge) -> Knowledge:
+def _without_cleared(live_facts: Knowledge, knowledge: Knowledge) -> Knowledge:
     """Return live facts without those that somebody has set to "not known"."""
-    present = _facts_by_item(known.reading.deployment)
+    present = _facts_by_item(knowledge.reading.deployment)
 
     def without_marked_unknown(facts: _Facts, listing: str, item: str) -> _Facts:
-        # A mark names only a field. It applies to the items that lack that field in `known`, so another node keeps its value.
-        cleared = set(known.marked_unknown).difference(present.get((listing, item), {}))
+        # A mark names only a field. It applies to the items that lack that field in `knowledge`, so another node keeps its value.
+        cleared = set(knowledge.marked_unknown).difference(present.get((listing, item), {}))
         return {field: fact for field, fact in facts.items() if field not in cleared}
 
     return with_deployment(live_facts, with_chosen_facts(live_facts.reading.deployment, without_marked_unknown))
 
 
-def _with_files_of(known: Knowledge, other: Knowledge) -> Knowledge:
+def _with_files_of(knowledge: Knowledge, other: Knowledge) -> Knowledge:
     """Add the files, waivers and asides of another source."""
-    one, two = known.reading, other.reading
-    waived = {waiver.clause for waiver in one.waivers}
+    first, second = knowledge.reading, other.reading
+    waived_clauses = {waiver.clause for waiver in first.waivers}
     reading = Reading(
-        deployment=one.deployment,
-        read=tuple(dict.fromkeys(one.read + two.read)),
-        unread=tuple(dict.fromkeys(one.unread + two.unread)),
-        waivers=one.waivers + tuple(waiver for waiver in two.waivers if waiver.clause not in waived),
-        silent=tuple(dict.fromkeys(one.silent + two.silent)),
-        unrecognised=one.unrecognised + two.unrecognised,
+        deployment=first.deployment,
+        read=tuple(dict.fromkeys(first.read + second.read)),
+        unread=tuple(dict.fromkeys(first.unread + second.unread)),
+        waivers=first.waivers + tuple(waiver for waiver in second.waivers if waiver.clause not in waived_clauses),
+        silent=tuple(dict.fromkeys(first.silent + second.silent)),
+        unrecognised=first.unrecognised + second.unrecognised,
         asides=Asides(
-            mentioned=one.asides.mentioned + two.asides.mentioned,
-            outsiders=one.asides.outsiders + two.asides.outsiders,
-            keys=one.asides.keys.join(two.asides.keys),
+            mentioned=first.asides.mentioned + second.asides.mentioned,
+            outsiders=first.asides.outsiders + second.asides.outsiders,
+            keys=first.asides.keys.join(second.asides.keys),
         ),
     )
-    return known._replace(
+    return knowledge._replace(
         reading=reading,
-        more_unread=max(known.more_unread, other.more_unread),
-        disputes=known.disputes + other.disputes,
-        overruled=known.overruled + other.overruled,
+        more_unread=max(knowledge.more_unread, other.more_unread),
+        disputes=knowledge.disputes + other.disputes,
+        overruled=knowledge.overruled + other.overruled,
     )
 
 
-def with_deployment(known: Knowledge, deployment: Deployment) -> Knowledge:
+def with_deployment(knowledge: Knowledge, deployment: Deployment) -> Knowledge:
     """Return the same files and waivers with other facts."""
-    return known._replace(reading=known.reading._replace(deployment=deployment))
+    return knowledge._replace(reading=knowledge.reading._replace(deployment=deployment))
 
 
 def _item_keys(name: str, listing: Listing) -> set[str]:
@@ -312,9 +312,9 @@ def _facts_by_item(deployment: Deployment) -> dict[tuple[str, str], _Facts]:
 def with_chosen_facts(deployment: Deployment, choose: _FactFilter) -> Deployment:
     """Return a deployment with some of the facts that sources gave, and without the derived ones."""
 
-    def chosen(listing: str, item: Item) -> Item:
+    def filter_item(listing: str, item: Item) -> Item:
         return item_of(item.name, choose(stated_facts(item.facts), listing, item_key(listing, item.name)))
 
     for name in deployment.listings:
-        deployment = deployment.map_items(name, partial(chosen, name))
+        deployment = deployment.map_items(name, partial(filter_item, name))
     return deployment.with_own_facts(choose(stated_facts(deployment.facts), "", ""))

@@ -38,13 +38,13 @@ class DisputeRow(NamedTuple):
     date: str
 
 
-def list_disputes(known: Knowledge) -> list[DisputeRow]:
+def list_disputes(knowledge: Knowledge) -> list[DisputeRow]:
     """Return a row for each fact that is still disputed."""
-    deployment = known.reading.deployment
-    files = {file for file, _ in (*known.reading.read, *known.reading.unread)}
+    deployment = knowledge.reading.deployment
+    files = {file for file, _ in (*knowledge.reading.read, *knowledge.reading.unread)}
     rows = []
     for (_, item, field), fact in every_fact(deployment):
-        if dispute := _find_dispute(known, field, fact):
+        if dispute := _find_dispute(knowledge, field, fact):
             entered, reported = dispute
             dates = [record.date for record in deployment.collected if record.holds(reported.source.file)]
             file = entered.source.file if entered.source.file in files else ""
@@ -53,24 +53,24 @@ def list_disputes(known: Knowledge) -> list[DisputeRow]:
     return rows
 
 
-def settle_disputes(known: Knowledge, side: Side) -> Knowledge:
+def settle_disputes(knowledge: Knowledge, side: Side) -> Knowledge:
     """Return the facts with the values of one side, as the user's own statements."""
 
     def choose(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
-        chosen = dict(facts)
+        settled_facts = dict(facts)
         for field, fact in facts.items():
-            if dispute := _find_dispute(known, field, fact):
+            if dispute := _find_dispute(knowledge, field, fact):
                 claim = dispute.entered if side is Side.ENTERED else dispute.reported
-                chosen[field] = fact_for(claim.value, Source(USER_INPUT))
-        return chosen
+                settled_facts[field] = fact_for(claim.value, Source(USER_INPUT))
+        return settled_facts
 
-    before = known.reading.deployment
+    before = knowledge.reading.deployment
     settled = derived_again(with_chosen_facts(before, choose))
-    return with_deployment(known, settled._replace(words=before.words))
+    return with_deployment(knowledge, settled._replace(words=before.words))
 
 
-def _find_dispute(known: Knowledge, field: str, fact: Fact) -> Dispute | None:
-    return next((dispute for dispute in known.disputes if dispute.is_behind(field, fact)), None)
+def _find_dispute(knowledge: Knowledge, field: str, fact: Fact) -> Dispute | None:
+    return next((dispute for dispute in knowledge.disputes if dispute.is_behind(field, fact)), None)
 
 
 def _describe_value(claim: Observation) -> str:

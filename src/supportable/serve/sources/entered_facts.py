@@ -22,7 +22,7 @@ from supportable.serve.sources.combining import every_fact, giving_way, with_cho
 from supportable.serve.sources.program_edits import end_edits, with_chosen_main
 from supportable.serve.storage.knowledge import Dispute, Knowledge, without_assumed
 
-_Place = tuple[str, str, str]
+_FactKey = tuple[str, str, str]
 """A listing, the key of its item, and a field."""
 EntryTimes = Mapping[tuple[str, Fact], Entered]
 """When each fact was entered, by field and fact, because nodes can be renamed."""
@@ -66,48 +66,48 @@ def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
     just_now = enter_at(clock.now(), is_dated=False)
     entered_in_sent, entered_in_stored = list_entered(sent), list_entered(stored)
     stored_facts = dict(every_fact(stored))
-    winners: dict[_Place, Fact] = {}
+    winners: dict[_FactKey, Fact] = {}
     disputes = []
-    for place, sent_fact in every_fact(sent):
-        _, _, field = place
-        stored_fact = stored_facts.get(place)
+    for fact_key, sent_fact in every_fact(sent):
+        _, _, field = fact_key
+        stored_fact = stored_facts.get(fact_key)
         if stored_fact is None:
             continue
         if (field, sent_fact) not in entered_in_sent and (field, stored_fact) in entered_in_stored:
             # The stored fact is a person's, and the new one may be a report's.
-            result = _choose(field, stored_fact, times.get((field, stored_fact), just_now), reported=sent_fact, within=sent)
+            result = _choose_winner(field, stored_fact, times.get((field, stored_fact), just_now), reported=sent_fact, within=sent)
         elif (field, sent_fact) in entered_in_sent and not isinstance(stored_fact, Unknown):
             # The reverse: the new fact is a person's, and the stored one may be a report's.
-            result = _choose(field, sent_fact, times.get((field, sent_fact), just_now), reported=stored_fact, within=stored)
+            result = _choose_winner(field, sent_fact, times.get((field, sent_fact), just_now), reported=stored_fact, within=stored)
         else:
             continue
         if isinstance(result, Dispute):
             disputes.append(result)
             # Two observations with different values make an unknown fact.
-            winners[place] = fact_of(result)
+            winners[fact_key] = fact_of(result)
         elif result is not None and result != sent_fact:
-            winners[place] = result
+            winners[fact_key] = result
     if not winners:
         return Weighed(sent, stored)
-    return Weighed(_apply(winners, sent), _apply(winners, stored), tuple(disputes))
+    return Weighed(_apply_winners(winners, sent), _apply_winners(winners, stored), tuple(disputes))
 
 
-def give_way_to_report(known: Knowledge, reported: Deployment, times: EntryTimes) -> Knowledge:
+def give_way_to_report(knowledge: Knowledge, reported: Deployment, times: EntryTimes) -> Knowledge:
     """Return what people added, without what a node's report replaces."""
-    reported = with_chosen_main(reported, known)
-    known = end_edits(known, reported.programs)
-    weighed = weigh(reported, matched(known.reading.deployment, reported, fewer=True), times)
+    reported = with_chosen_main(reported, knowledge)
+    knowledge = end_edits(knowledge, reported.programs)
+    weighed = weigh(reported, matched(knowledge.reading.deployment, reported, fewer=True), times)
     # Where an entered fact won, `weigh` has copied it to the report's side. It must not replace itself.
     entered_winners = list_entered(weighed.sent) - list_entered(reported)
 
     def without_entered_winners(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
         return {field: fact for field, fact in facts.items() if (field, fact) not in entered_winners}
 
-    known = known._replace(disputes=known.disputes + weighed.disputes)
-    return giving_way(with_deployment(known, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
+    knowledge = knowledge._replace(disputes=knowledge.disputes + weighed.disputes)
+    return giving_way(with_deployment(knowledge, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
 
 
-def _choose(field: str, entered: Fact, time: Entered, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:
+def _choose_winner(field: str, entered: Fact, time: Entered, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:
     """Return the fact that counts, or a dispute; `None` if no report is among the sources of `reported`.
 
     `time` is when `entered` was entered, and `within` is the deployment that has the records of the reports.
@@ -142,11 +142,11 @@ def _list_observations(field: str, fact: Fact) -> list[Observation]:
     return [Observation(field, value, source) for source in fact.sources]
 
 
-def _apply(results: Mapping[_Place, Fact], deployment: Deployment) -> Deployment:
+def _apply_winners(winners: Mapping[_FactKey, Fact], deployment: Deployment) -> Deployment:
     """Return a deployment with the results, and without the facts that depend on a value that they replace."""
 
     def choose(facts: Mapping[str, Fact], listing: str, item: str) -> Mapping[str, Fact]:
-        chosen = {field: results[listing, item, field] for field in facts if (listing, item, field) in results}
+        chosen = {field: winners[listing, item, field] for field in facts if (listing, item, field) in winners}
         outdated = outdated_by(facts, chosen)
         return {field: fact for field, fact in facts.items() if field not in outdated} | chosen
 

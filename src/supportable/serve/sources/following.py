@@ -29,16 +29,16 @@ class Task(NamedTuple):
 
 def tasks(database: Database, heard_before: str) -> list[Task]:
     """Return what is to do. Reports that arrived before `heard_before` are overdue."""
-    due = []
+    due_tasks = []
     for deployment in joined.behind_their_rows(database):
         follow = partial(live_sources.follow_rows, deployment=deployment)
-        due.append(Task(follow, partial(_release_rows, database, deployment)))
+        due_tasks.append(Task(follow, partial(_release_rows, database, deployment)))
     for row in joined.waiting(database):
-        due.append(Task(partial(joining.join_waiting, system=row), partial(joined.stop_waiting, database, row)))
+        due_tasks.append(Task(partial(joining.join_waiting, system=row), partial(joined.stop_waiting, database, row)))
     for deployment in reports.wrongly_marked(database, heard_before):
         mark = partial(live_sources.mark_overdue, deployment=deployment, heard_before=heard_before)
-        due.append(Task(mark, partial(reports.mark_overdue, database, deployment, heard_before)))
-    return due
+        due_tasks.append(Task(mark, partial(reports.mark_overdue, database, deployment, heard_before)))
+    return due_tasks
 
 
 def perform(task: Task, readings: Readings) -> None:

@@ -36,7 +36,7 @@ _AUTOMATIC_DEPLOYMENTS_MAX = DEPLOYMENTS_MAX // 2
 """Two rows are joined unasked only while there are fewer deployments than this, so that two large exports leave room for uploads."""
 
 
-class _Moved(NamedTuple):
+class _MovedSources(NamedTuple):
     """What a deployment brought into a join: the nodes with a report, and the systems that were joined into it."""
 
     nodes: list[str]
@@ -73,8 +73,8 @@ def join_row(readings: Readings, deployment: str, row: Named) -> SavedDeployment
     part = _make_part(readings, row, deployment, stored.number + 1)
     joined.add(readings.database, part)
     joined.forget_apart(readings.database, row.id, [system_of(deployment)])
-    known = combining.making_room(live_sources.without_copied_rows(stored.known), joined_knowledge(part).reading.deployment)
-    return readings.write(with_live(readings, stored, known), how=How.JOINED)
+    knowledge = combining.making_room(live_sources.without_copied_rows(stored.known), joined_knowledge(part).reading.deployment)
+    return readings.write(with_live(readings, stored, knowledge), how=How.JOINED)
 
 
 def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDeployment:
@@ -106,19 +106,19 @@ def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDep
 
     # 5. The live sources of `other` move over. The part records which, so that `split` can move them back.
     moved = _sources_of(readings, other)
-    _move(readings, moved, of=other, to=deployment)
+    _transfer_sources(readings, moved, of=other, to=deployment)
     system, owner = system_of(other), listed_owner(sources.deployment(database, other).owner)
     joined.add(database, Joined(system, deployment, "", other, owner, json.dumps(moved), step=stored.number + 1))
     joined.forget_apart(database, system, [system_of(deployment)])
     return readings.write(with_live(readings, stored, by_people), how=How.JOINED)
 
 
-def _give_way_to_reports(readings: Readings, known: Knowledge, deployment: str, times: EntryTimes) -> Knowledge:
-    """Return `known` without what the current reports of a deployment's nodes replace."""
+def _give_way_to_reports(readings: Readings, knowledge: Knowledge, deployment: str, times: EntryTimes) -> Knowledge:
+    """Return `knowledge` without what the current reports of a deployment's nodes replace."""
     for report in reports.of_deployment(readings.database, deployment).values():
         if report.known and not report.overdue:
-            known = give_way_to_report(known, current_part(report, known), times)
-    return known
+            knowledge = give_way_to_report(knowledge, current_part(report, knowledge), times)
+    return knowledge
 
 
 def _find_last_addition(readings: Readings, deployment: str) -> str:
@@ -128,12 +128,12 @@ def _find_last_addition(readings: Readings, deployment: str) -> str:
     return max((at for at, how in steps if how not in tuple(How)), default="")
 
 
-def _sources_of(readings: Readings, deployment: str) -> _Moved:
+def _sources_of(readings: Readings, deployment: str) -> _MovedSources:
     key = (readings.database, deployment)
-    return _Moved(list(reports.of_deployment(*key)), [part.system for part in joined.parts_of(*key)])
+    return _MovedSources(list(reports.of_deployment(*key)), [part.system for part in joined.parts_of(*key)])
 
 
-def _move(readings: Readings, moved: _Moved, *, of: str, to: str) -> None:
+def _transfer_sources(readings: Readings, moved: _MovedSources, *, of: str, to: str) -> None:
     reports.move(readings.database, moved.nodes, of=of, to=to)
     for part in joined.parts_of(readings.database, of):
         if part.system in moved.systems:
@@ -143,7 +143,7 @@ def _move(readings: Readings, moved: _Moved, *, of: str, to: str) -> None:
 
 def move_sources(readings: Readings, *, of: str, to: str) -> None:
     """Give a deployment the live sources and the node tokens of one that is about to be deleted."""
-    _move(readings, _sources_of(readings, of), of=of, to=to)
+    _transfer_sources(readings, _sources_of(readings, of), of=of, to=to)
     reports.move_tokens(readings.database, of=of, to=to)
 
 
@@ -154,12 +154,12 @@ def split(readings: Readings, part: Joined) -> SavedDeployment:
     joined.remove(database, part.system)
     joined.keep_apart(database, part.system, system_of(stored.id))
     if not part.fleet:
-        # The part is a deployment: its `name` is its id, and its `facts` are the `_Moved` of the join.
-        _move(readings, _Moved(*json.loads(part.facts)), of=stored.id, to=part.name)
+        # The part is a deployment: its `name` is its id, and its `facts` are the `_MovedSources` of the join.
+        _transfer_sources(readings, _MovedSources(*json.loads(part.facts)), of=stored.id, to=part.name)
         other = readings.load(part.name)
         readings.write(with_live(readings, other, other.known), how=How.SPLIT)
     # The step that joined the part is undone, unless it created the deployment.
-    return _write_rest(readings, stored, [part.step] if part.step > 1 else [])
+    return _save_remainder(readings, stored, [part.step] if part.step > 1 else [])
 
 
 def split_reports(readings: Readings, deployment: str) -> SavedDeployment:
@@ -168,9 +168,9 @@ def split_reports(readings: Readings, deployment: str) -> SavedDeployment:
     stored, live = readings.load(deployment), live_sources.live_of(readings, deployment)._replace(rows=())
     if not any(live):
         raise not_found("source")
-    known = combining.combined(Knowledge(Reading(deployment_of("", {}), (), ())), live)
-    name = readings.free_name(name_for(known.reading.deployment))
-    new = readings.create(name, sources.deployment(database, deployment).owner, known)
+    knowledge = combining.combined(Knowledge(Reading(deployment_of("", {}), (), ())), live)
+    name = readings.free_name(name_for(knowledge.reading.deployment))
+    new = readings.create(name, sources.deployment(database, deployment).owner, knowledge)
     reports.move(database, reports.of_deployment(database, deployment), of=deployment, to=new.id)
     # A join moves reports but not tokens, so a node's token may still name a deployment that was joined into this one.
     for reporting in (deployment, *(part.name for part in joined.parts_of(database, deployment) if not part.fleet)):
@@ -179,10 +179,10 @@ def split_reports(readings: Readings, deployment: str) -> SavedDeployment:
     readings.write(new, how=How.SPLIT)
     # Each report's step is undone, except one that created the deployment: there is no state before step 1.
     query = "SELECT number FROM readings WHERE tenant = 'local' AND deployment = ? AND how = ? AND number > 1"
-    return _write_rest(readings, stored, [number for (number,) in database.rows(query, deployment, How.REPORTED.value)])
+    return _save_remainder(readings, stored, [number for (number,) in database.rows(query, deployment, How.REPORTED.value)])
 
 
-def _write_rest(readings: Readings, stored: SavedDeployment, steps: Iterable[int]) -> SavedDeployment:
+def _save_remainder(readings: Readings, stored: SavedDeployment, steps: Iterable[int]) -> SavedDeployment:
     """Save the deployment that a split leaves behind: its other live sources, and what people added, with `steps` undone."""
     by_people = combining.own_part(stored.known)
     for number in sorted(steps, reverse=True):

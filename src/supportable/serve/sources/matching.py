@@ -50,13 +50,13 @@ def _shares_nodes_in_its_fleet(database: Database, row: Named) -> bool:
 
 def _list_certain_matches(database: Database, system: Named) -> list[Named]:
     """Return the listed systems that one certainly is, unless somebody said otherwise."""
-    apart = joined.kept_apart_from(database, system.id)
+    kept_apart_ids = joined.kept_apart_from(database, system.id)
     same_by_id = {}
     for _, other in names.certain_pairs([system], _list_sharing_a_node(database, system)):
-        listed = listed_as(database, other)
-        is_ambiguous = bool(listed.fleet) and _shares_nodes_in_its_fleet(database, listed)
-        if listed.owner == system.owner and not is_ambiguous and apart.isdisjoint((other.id, listed.id)):
-            same_by_id[listed.id] = listed
+        listed_system = listed_as(database, other)
+        is_ambiguous = bool(listed_system.fleet) and _shares_nodes_in_its_fleet(database, listed_system)
+        if listed_system.owner == system.owner and not is_ambiguous and kept_apart_ids.isdisjoint((other.id, listed_system.id)):
+            same_by_id[listed_system.id] = listed_system
     return list(same_by_id.values())
 
 
@@ -64,16 +64,16 @@ def partner_of_row(database: Database, row: Named) -> Named | None:
     """Return the system that a row certainly belongs to: the only such deployment, or else a row of another fleet."""
     if _shares_nodes_in_its_fleet(database, row):
         return None
-    certain = _list_certain_matches(database, row)
-    deployments = [system for system in certain if system.deployment]
-    return _choose_match(deployments, certain)
+    certain_matches = _list_certain_matches(database, row)
+    deployments = [system for system in certain_matches if system.deployment]
+    return _choose_match(deployments, certain_matches)
 
 
-def _choose_match(deployments: list[Named], certain: list[Named]) -> Named | None:
+def _choose_match(deployments: list[Named], certain_matches: list[Named]) -> Named | None:
     """Return the only one of `deployments`, and `None` if there are several. Without any, return the first certain match."""
     if len(deployments) > 1:
         return None
-    return next(iter(deployments or certain), None)
+    return next(iter(deployments or certain_matches), None)
 
 
 def system_of_report(database: Database, owner: str, node: str, identity: Identity) -> Named | None:
@@ -85,11 +85,11 @@ def system_of_report(database: Database, owner: str, node: str, identity: Identi
             reporters_by_system[system.id] = list(reports.of_deployment(database, system.deployment))
             if node in reporters_by_system[system.id]:
                 return system
-    certain = _list_certain_matches(database, reporter)
-    deployments = [system for system in certain if system.deployment]
+    certain_matches = _list_certain_matches(database, reporter)
+    deployments = [system for system in certain_matches if system.deployment]
     # A deployment to which other nodes already report is preferred.
     with_reports = [system for system in deployments if reporters_by_system.get(system.id)]
-    return _choose_match(with_reports or deployments, certain)
+    return _choose_match(with_reports or deployments, certain_matches)
 
 
 def offers(database: Database, system: Named, is_visible: Callable[[str], bool]) -> Iterator[Offer]:
@@ -112,9 +112,9 @@ def offers(database: Database, system: Named, is_visible: Callable[[str], bool])
         if not is_visible(other.owner) or not can_be_joined(system, other):
             continue
         same_name = not _casefold_all(own_names).isdisjoint(_casefold_all((other.name, other.identity.cluster)))
-        alike = likeness(identity, other.identity, same_name=same_name)
-        if alike and not joined.of_system(database, other.id):
-            yield Offer(other, alike.why)
+        similarity = likeness(identity, other.identity, same_name=same_name)
+        if similarity and not joined.of_system(database, other.id):
+            yield Offer(other, similarity.why)
 
 
 def _casefold_all(texts: Iterable[str]) -> set[str]:
@@ -123,8 +123,8 @@ def _casefold_all(texts: Iterable[str]) -> set[str]:
 
 def duplicates(database: Database, is_visible: Callable[[str], bool]) -> Iterator[tuple[Named, Offer]]:
     """Yield each pair of listed systems that is offered for joining, once."""
-    seen = set()
+    seen_ids = set()
     for system in names.sharing_a_name(database):
         if is_visible(system.owner):
-            seen.add(system.id)
-            yield from ((system, offer) for offer in offers(database, system, is_visible) if offer.system.id not in seen)
+            seen_ids.add(system.id)
+            yield from ((system, offer) for offer in offers(database, system, is_visible) if offer.system.id not in seen_ids)

@@ -154,15 +154,15 @@ def _find_target(readings: Readings, deployment: str, owner: str, sent: Identity
         # A target is never a fleet's row, a single machine, or a deployment that is joined into another.
         if system.deployment in ("", deployment) or not is_cluster or joined.of_system(readings.database, system.id):
             continue
-        alike, shared_count = likeness(sent, candidate), len(listed_non_reporters & candidate.nodes.keys())
-        if alike is None or has_other_domains(sent, candidate):
+        similarity, shared_count = likeness(sent, candidate), len(listed_non_reporters & candidate.nodes.keys())
+        if similarity is None or has_other_domains(sent, candidate):
             continue
         has_listed_reporter = not listed_non_reporters.isdisjoint(reports.of_deployment(readings.database, system.deployment))
         fits_at_least_as_well = comparison.other_name or shared_count >= len(comparison.kept)
         drops_member = bool(comparison.members - comparison.listed)
         # "web" with web1, web2 and db1 has only gained a node, even if db1 is in another deployment too.
         is_more_than_growth = not comparison.members or drops_member or comparison.other_name
-        if not (is_more_than_growth and fits_at_least_as_well and alike.certain):
+        if not (is_more_than_growth and fits_at_least_as_well and similarity.certain):
             continue
         if has_listed_reporter or _has_left(comparison):
             rank_by_deployment[system.deployment] = (has_listed_reporter, shared_count)

@@ -35,9 +35,9 @@ from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, 
 
 def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
     """Return new evidence without what newer stored reports show. The record of each report says how it was used."""
-    compared = [_Overtaken(record, sent, stored) for record in sent.reading.deployment.collected]
+    comparisons = [_ReportComparison(record, sent, stored) for record in sent.reading.deployment.collected]
     # A report that is `OUTSIDE` is of a machine that is no member of the cluster.
-    overtaken = [report for report in compared if report.newer and report.record.use is not ReportUse.OUTSIDE]
+    overtaken = [report for report in comparisons if report.newer and report.record.use is not ReportUse.OUTSIDE]
     if not overtaken:
         return sent
     remaining = _drop_outdated(without_outdated_programs(sent, stored), stored.reading.deployment, overtaken)
@@ -64,16 +64,16 @@ def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
     return with_collected(remaining, (updated_records.get(record, record) for record in sent.reading.deployment.collected))
 
 
-def without_outdated_programs(known: Knowledge, other: Knowledge) -> Knowledge:
+def without_outdated_programs(knowledge: Knowledge, other: Knowledge) -> Knowledge:
     """Return a state without the programs of its reports for which a newer report of the same machine is among `other`.
 
     A program stays unless that has the whole of the same file, such as the list of packages, or names its product again.
     """
-    programs = known.reading.deployment.programs
+    programs = knowledge.reading.deployment.programs
     if not programs:
-        return known
-    compared = [_Overtaken(record, known, other) for record in known.reading.deployment.collected]
-    replaced = [report for report in compared if report.has_newer_of_machine]
+        return knowledge
+    comparisons = [_ReportComparison(record, knowledge, other) for record in knowledge.reading.deployment.collected]
+    replaced = [report for report in comparisons if report.has_newer_of_machine]
     outdated = set()
     for report in replaced:
         newer = [program for program in other.reading.deployment.programs if _cites([program.source], report.newer)]
@@ -82,7 +82,7 @@ def without_outdated_programs(known: Knowledge, other: Knowledge) -> Knowledge:
             is_shown_anew = identify_subject(program) in restated or program.source.file in report.covered_files
             if report.holds(program.source) and is_shown_anew:
                 outdated.add(program)
-    return with_programs(known, (program for program in programs if program not in outdated))
+    return with_programs(knowledge, (program for program in programs if program not in outdated))
 
 
 def current_part(report: reports.Report, stored: Knowledge) -> Deployment:
@@ -94,7 +94,7 @@ def current_part(report: reports.Report, stored: Knowledge) -> Deployment:
     return set_older_aside(sent, with_collected(stored, plausible)).reading.deployment
 
 
-class _Overtaken:
+class _ReportComparison:
     """A report that was sent, beside the stored reports that are `newer`.
 
     `has_newer_of_machine` says that one of those is of the same machine. `covered_files` are the files of this report for which a
@@ -134,23 +134,23 @@ class _Overtaken:
         return not list_names(other).isdisjoint(list_names(self.record))
 
 
-def _list_items(record: Collected, known: Knowledge) -> list[ReportItem]:
+def _list_items(record: Collected, knowledge: Knowledge) -> list[ReportItem]:
     """Return what each file of a report is about. Its content is not stored, so this goes by the readers (parsers) that read it."""
     items = []
-    for file, readers in known.reading.read:
+    for file, readers in knowledge.reading.read:
         if record.holds(file):
             items += [describe_item(file, "", FileResult((reader,), [], None)) for reader in readers.split(", ")]
     return items
 
 
-def _view_of(record: Collected, known: Knowledge) -> View:
+def _view_of(record: Collected, knowledge: Knowledge) -> View:
     """Return what a stored report shows, so that `View.covers` can tell whether it has all that an older file has."""
     report = Report(record)
-    report.items = _list_items(record, known)
+    report.items = _list_items(record, knowledge)
     return View(report)
 
 
-def _drop_outdated(sent: Knowledge, stored: Deployment, overtaken: Sequence[_Overtaken]) -> Knowledge:
+def _drop_outdated(sent: Knowledge, stored: Deployment, overtaken: Sequence[_ReportComparison]) -> Knowledge:
     """Remove what newer reports outdate: facts of nodes, facts of the cluster, items of lists, and last whole files."""
     sent_deployment = sent.reading.deployment
     stored_nodes = {node_key(node.name): node.facts for node in stored.nodes}
@@ -185,7 +185,7 @@ def _drop_outdated(sent: Knowledge, stored: Deployment, overtaken: Sequence[_Ove
     return without_sources(remaining_facts, lambda source: source.file in replaced_files)
 
 
-def _find_outdated(sent: Mapping[str, Fact], stored: Mapping[str, Fact], overtaken: Sequence[_Overtaken]) -> set[str]:
+def _find_outdated(sent: Mapping[str, Fact], stored: Mapping[str, Fact], overtaken: Sequence[_ReportComparison]) -> set[str]:
     """Return the fields of a cluster or a node that a newer report states, or would have shown."""
     restated_fields_by_report = {}
     for report in overtaken:
@@ -202,7 +202,7 @@ def _find_outdated(sent: Mapping[str, Fact], stored: Mapping[str, Fact], overtak
     return outdated
 
 
-def _find_overtaken_behind(sources: Sequence[Source], overtaken: Sequence[_Overtaken]) -> list[_Overtaken]:
+def _find_overtaken_behind(sources: Sequence[Source], overtaken: Sequence[_ReportComparison]) -> list[_ReportComparison]:
     """Return the overtaken reports in which the sources of a fact or list may be outdated.
 
     Return none if one of the sources is in no overtaken report, because that evidence still supports the fact.

@@ -21,9 +21,9 @@ from supportable.serve.sources.program_changes import compare_programs, identify
 from supportable.serve.storage.knowledge import Knowledge, Overruled, with_programs
 
 
-def set_programs(known: Knowledge, wanted: Sequence[Program]) -> Knowledge:
+def set_programs(knowledge: Knowledge, wanted: Sequence[Program]) -> Knowledge:
     """Return the state with exactly these programs. One that it has already keeps its source."""
-    deployment = known.reading.deployment
+    deployment = knowledge.reading.deployment
     wanted_keys = set(map(identify_program, wanted))
     kept = [program for program in deployment.programs if identify_program(program) in wanted_keys]
     added = [_as_entered(program) for program in list_missing(wanted, among=kept)]
@@ -31,7 +31,7 @@ def set_programs(known: Knowledge, wanted: Sequence[Program]) -> Knowledge:
     successors = {identify_program(before): after for before, after in changes if before}
 
     overruled = []
-    for program, replacement in known.overruled:
+    for program, replacement in knowledge.overruled:
         if replacement:
             replacement = successors.get(identify_program(replacement), replacement)
         overruled.append(Overruled(program, replacement))
@@ -40,29 +40,29 @@ def set_programs(known: Knowledge, wanted: Sequence[Program]) -> Knowledge:
         # One that somebody has stated as the main application must be there again when that statement gives way.
         if is_gone and is_live(program.source) and not is_main(program, deployment):
             overruled.append(Overruled(program, successors[identify_program(program)]))
-    return with_programs(known, [*kept, *added])._replace(overruled=tuple(overruled))
+    return with_programs(knowledge, [*kept, *added])._replace(overruled=tuple(overruled))
 
 
 def _as_entered(program: Program) -> Program:
     return program._replace(source=Source(USER_INPUT), column="") if is_live(program.source) else program
 
 
-def with_chosen_main(live: Deployment, known: Knowledge) -> Deployment:
+def with_chosen_main(live: Deployment, knowledge: Knowledge) -> Deployment:
     """Return what a live source gives, as if it had chosen the same main application as the people did."""
-    chosen = known.chosen_main
-    if chosen is None:
+    chosen_main = knowledge.chosen_main
+    if chosen_main is None:
         return live
-    if is_live(chosen.source):
-        return prefer_as_main(live, read_program(chosen))
+    if is_live(chosen_main.source):
+        return prefer_as_main(live, read_program(chosen_main))
     # The main application is among the facts that people stated. It would hide the source's own.
     return without_main(live)
 
 
-def end_edits(known: Knowledge, given_anew: Iterable[Program]) -> Knowledge:
+def end_edits(knowledge: Knowledge, restated_programs: Iterable[Program]) -> Knowledge:
     """Return the state without the edits that are outdated, now that a live source has given these programs."""
     # A report does not speak for an export.
-    subjects = {(identify_subject(program), is_exported(program.source)) for program in given_anew}
-    outdated = [entry for entry in known.overruled if (identify_subject(entry.program), is_exported(entry.program.source)) in subjects]
+    subjects = {(identify_subject(program), is_exported(program.source)) for program in restated_programs}
+    outdated = [entry for entry in knowledge.overruled if (identify_subject(entry.program), is_exported(entry.program.source)) in subjects]
     replacements = {entry.replacement for entry in outdated}
-    programs = [program for program in known.reading.deployment.programs if program not in replacements]
-    return with_programs(known, programs)._replace(overruled=tuple(entry for entry in known.overruled if entry not in outdated))
+    programs = [program for program in knowledge.reading.deployment.programs if program not in replacements]
+    return with_programs(knowledge, programs)._replace(overruled=tuple(entry for entry in knowledge.overruled if entry not in outdated))

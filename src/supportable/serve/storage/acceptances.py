@@ -57,20 +57,20 @@ _NOT_WORSE = f"(k.status = '{NOT_SUPPORTED}' OR a.status != '{NOT_SUPPORTED}')"
 """Whoever accepted limited support has not accepted its loss, even if the problem reads the same."""
 
 
-def _all_accepted(system: str) -> tuple[str, str, str]:
+def _all_accepted_condition(system: str) -> tuple[str, str, str]:
     """Return the condition that the system `s` with the answer `a` has problems and all are accepted today, followed by its values.
 
     `system` is SQL: `s.id` also counts the system's own acceptances, and `''` only those for all systems.
     """
     covers = f"{_COVERS.format(system=system)} AND k.until >= ?"
-    some = f"SELECT 1 FROM answer_terms p CROSS JOIN acceptances k WHERE {_PROBLEMS} AND {covers} AND {_NOT_WORSE}"
-    others = f"SELECT 1 FROM answer_terms p WHERE {_PROBLEMS} AND NOT EXISTS (SELECT 1 FROM acceptances k WHERE {covers})"
-    return f"(EXISTS ({some}) AND NOT EXISTS ({others}))", clock.today(), clock.today()
+    accepted_problems = f"SELECT 1 FROM answer_terms p CROSS JOIN acceptances k WHERE {_PROBLEMS} AND {covers} AND {_NOT_WORSE}"
+    unaccepted_problems = f"SELECT 1 FROM answer_terms p WHERE {_PROBLEMS} AND NOT EXISTS (SELECT 1 FROM acceptances k WHERE {covers})"
+    return f"(EXISTS ({accepted_problems}) AND NOT EXISTS ({unaccepted_problems}))", clock.today(), clock.today()
 
 
 def _accepted_together() -> tuple[str, ...]:
     """Return the tables and conditions of the `answer_owners s` whose systems are all accepted, followed by the values."""
-    condition, *days = _all_accepted("''")
+    condition, *days = _all_accepted_condition("''")
     candidates = f"""
         SELECT p.answer FROM acceptances k CROSS JOIN answer_terms p
         WHERE k.tenant = 'local' AND k.system = '' AND p.tenant = k.tenant AND p.kind = '{RISK}' AND p.day = '' AND p.term = k.problem"""
@@ -81,7 +81,7 @@ def _accepted_together() -> tuple[str, ...]:
 
 def _accepted_singly() -> tuple[str, ...]:
     """Return the tables and conditions of the accepted `systems s` that have an acceptance of their own, followed by the values."""
-    condition, *days = _all_accepted("s.id")
+    condition, *days = _all_accepted_condition("s.id")
     rows = f"""(SELECT DISTINCT system FROM acceptances WHERE tenant = 'local') own CROSS JOIN systems s CROSS JOIN answers a
         WHERE s.tenant = 'local' AND s.id = own.system AND a.tenant = s.tenant AND a.id = s.answer AND {condition}"""
     return rows, *days
@@ -108,17 +108,17 @@ def any_accepted(database: Database) -> bool:
 def accepted_until(database: Database, ids: Sequence[str]) -> dict[str, str]:
     """Return, for those of some systems whose problems are all accepted, the last day on which that holds."""
     last_days: dict[str, str] = {}
-    condition, *values = _all_accepted("s.id")
+    condition, *values = _all_accepted_condition("s.id")
     if not any_accepted(database):
         return {}
     for start in range(0, len(ids), _IDS_AT_ONCE):
-        part = ids[start : start + _IDS_AT_ONCE]
+        batch = ids[start : start + _IDS_AT_ONCE]
         query = f"""
             SELECT s.id, max(k.until) FROM systems s CROSS JOIN answers a CROSS JOIN answer_terms p CROSS JOIN acceptances k
-            WHERE s.tenant = 'local' AND s.id IN ({", ".join("?" * len(part))}) AND a.tenant = s.tenant AND a.id = s.answer AND {condition}
+            WHERE s.tenant = 'local' AND s.id IN ({", ".join("?" * len(batch))}) AND a.tenant = s.tenant AND a.id = s.answer AND {condition}
             AND {_PROBLEMS} AND {_COVERS.format(system="s.id")} GROUP BY s.id, p.term"""
         # Each problem is accepted until its latest acceptance ends, and the system until the first of these days.
-        for system, until in database.rows(query, *part, *values):
+        for system, until in database.rows(query, *batch, *values):
             last_days[system] = min(until, last_days.get(system, until))
     return last_days
 

@@ -105,7 +105,7 @@ def store_answers(
     summaries: Sequence[Summary],
     systems: Iterable[JudgedSystem],
     notes: Notes,
-    how: StoreOptions = _DEFAULT_OPTIONS,
+    options: StoreOptions = _DEFAULT_OPTIONS,
 ) -> None:
     """Replace the systems of a source, in the caller's transaction. Only rows that differ are written."""
     answer_ids = [_answer_id(source, summary) for summary in summaries]
@@ -115,7 +115,7 @@ def store_answers(
     }
     used_ids = {row.answer for row in new_systems.values()}
     new_answers = {answer: summary for answer, summary in zip(answer_ids, summaries, strict=True) if answer in used_ids}
-    due = _bring_due_forward(how.due, new_answers.values(), basis.day)
+    due = _bring_due_forward(options.due, new_answers.values(), basis.day)
 
     database.begin()
     old_basis = basis_of(database, source)
@@ -142,7 +142,7 @@ def store_answers(
     if source.fleet or joined.of_system(database, system_id(source, "")):
         joined.count_hidden(database)
 
-    run = how.run or new_run()
+    run = options.run or new_run()
     differences = list_differences(old_basis, basis, old=old_systems, new=new_systems, summaries=old_answers | new_answers)
     has_same_facts = False
     if old_basis:
@@ -154,9 +154,9 @@ def store_answers(
             pairs = {(old_systems[system].answer, row.answer) for system, row in new_systems.items() if system in old_systems}
             reworded = {texts for was, now in pairs for texts in list_reworded(old_answers[was], new_answers[now])}
             acceptances.follow_wording(database, sorted(reworded))
-    if how.notify:
+    if options.notify:
         # The events of a daily pass are held until it ends, so that the whole pass makes one message.
-        stage = events.HELD if how.run or has_same_facts else events.READY
+        stage = events.HELD if options.run or has_same_facts else events.READY
         recorded_run = run if old_basis else ""
         settling.announce(database, source, list(list_transitions(database, source, recorded_run, differences, basis.day)), stage)
         events.record(database, list(list_removals(database, source, differences)), stage)
@@ -165,10 +165,10 @@ def store_answers(
 
 def _with_earlier_ids(new: SystemsById, old: SystemsById) -> dict[str, StoredSystem]:
     """Let a row whose name changed only in letter case, from `a07` to `A07`, keep its id, and with it its links, risks and history."""
-    missing = {row.name.casefold(): system for system, row in old.items() if system not in new}
+    missing_id_by_name = {row.name.casefold(): system for system, row in old.items() if system not in new}
     systems = {}
     for system, row in new.items():
-        kept_id = system if system in old else missing.pop(row.name.casefold(), system)
+        kept_id = system if system in old else missing_id_by_name.pop(row.name.casefold(), system)
         systems[kept_id] = row
     return systems
 

@@ -47,9 +47,9 @@ class Run(NamedTuple):
     kinds: dict[str, int]
 
 
-def _where(chosen: Selection) -> Where:
-    where = Where("c.tenant = 'local'").among("c.owner", chosen.owners).among("c.system", chosen.ids)
-    return where.equal(c_fleet=chosen.fleet, c_kind=chosen.change, c_run=chosen.run).without_saved_rows("c.system", chosen)
+def _where(selection: Selection) -> Where:
+    where = Where("c.tenant = 'local'").among("c.owner", selection.owners).among("c.system", selection.ids)
+    return where.equal(c_fleet=selection.fleet, c_kind=selection.change, c_run=selection.run).without_saved_rows("c.system", selection)
 
 
 def _end_of_run(run: str) -> str:
@@ -57,28 +57,28 @@ def _end_of_run(run: str) -> str:
     return f"{run}:"
 
 
-def changes(database: Database, chosen: Selection, *, after: str = "", limit: int) -> list[Change]:
+def changes(database: Database, selection: Selection, *, after: str = "", limit: int) -> list[Change]:
     """Return the changes that follow an id: the newest run first, and within a run the worst change first."""
-    where = _where(chosen)
-    where.add("c.id > ?", max(after, chosen.run))
-    if chosen.run:
-        where.add("c.id < ?", _end_of_run(chosen.run))
+    where = _where(selection)
+    where.add("c.id > ?", max(after, selection.run))
+    if selection.run:
+        where.add("c.id < ?", _end_of_run(selection.run))
     columns = "c.id, c.run, c.at, c.fleet, c.system, c.name, c.owner, c.kind, c.cause, c.why, c.old_status, c.new_status"
-    listed = Where("s.tenant = c.tenant AND s.id = c.system").among("s.owner", chosen.owners)
+    listed = Where("s.tenant = c.tenant AND s.id = c.system").among("s.owner", selection.owners)
     query = f"SELECT {columns}, EXISTS (SELECT 1 FROM systems s WHERE {listed}) FROM changes c WHERE {where} ORDER BY c.id LIMIT ?"
     return [Change._make((*row[:-1], bool(row[-1]))) for row in database.rows(query, *listed.values, *where.values, limit)]
 
 
-def runs(database: Database, chosen: Selection, *, limit: int) -> list[Run]:
+def runs(database: Database, selection: Selection, *, limit: int) -> list[Run]:
     """Return the newest runs."""
     newest: list[Run] = []
     after = ""
     while len(newest) < limit:
-        following = changes(database, chosen, after=after, limit=1)
+        following = changes(database, selection, after=after, limit=1)
         if not following:
             break
         worst = following[0]
-        where = _where(chosen._replace(run=worst.run))
+        where = _where(selection._replace(run=worst.run))
         rows = database.rows(f"SELECT c.kind, count(*) FROM changes c WHERE {where} GROUP BY 1", *where.values)
         counts = {row[0]: row[1] for row in rows}
         newest.append(Run(worst, {kind: counts[kind] for kind in CHANGE_KINDS if kind in counts}))

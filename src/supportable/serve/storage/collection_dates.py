@@ -111,8 +111,8 @@ def with_set_aside(records: Sequence[Collected], stored: Iterable[Sequence[str]]
         source = Source(file)
         set_aside[source] = Collected(machine, source, date=date, kind=CollectedBy[kind], use=ReportUse(use))
     marked = [record._replace(use=set_aside.get(record.source, record).use) for record in records]
-    known = {record.source for record in records}
-    return (*marked, *(record for source, record in set_aside.items() if source not in known))
+    present_sources = {record.source for record in records}
+    return (*marked, *(record for source, record in set_aside.items() if source not in present_sources))
 
 
 def machines_to_store(deployment: Deployment) -> dict[str, dict[str, object]]:

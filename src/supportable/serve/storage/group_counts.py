@@ -17,11 +17,11 @@ from supportable.serve.storage.selection import Selection, counted
 from supportable.serve.storage.summaries import STATUSES
 
 
-def by_status(database: Database, chosen: Selection, *, maximum: int = 0) -> dict[Group, dict[str, int]]:
+def by_status(database: Database, selection: Selection, *, maximum: int = 0) -> dict[Group, dict[str, int]]:
     """Return the systems of each group by status, worst first. A search for a name with many matches stops counting at `maximum`."""
-    tables, where, weight = counted(chosen)
-    group, values = group_of(chosen.cutoffs)
-    limit = f"LIMIT {maximum:d}" if maximum and chosen.common_name else ""
+    tables, where, weight = counted(selection)
+    group, values = group_of(selection.cutoffs)
+    limit = f"LIMIT {maximum:d}" if maximum and selection.common_name else ""
     rows = f"SELECT {group} AS own_group, a.status, {weight} AS systems FROM {tables} WHERE {where} {limit}"
     query = f"SELECT own_group, status, sum(systems) FROM ({rows}) counted GROUP BY 1, 2"
     counts = {(name, status): count for name, status, count in database.rows(query, *values, *where.values)}
@@ -31,10 +31,10 @@ def by_status(database: Database, chosen: Selection, *, maximum: int = 0) -> dic
     return by_group
 
 
-def by_owner(database: Database, chosen: Selection) -> dict[str, dict[Group, int]]:
+def by_owner(database: Database, selection: Selection) -> dict[str, dict[Group, int]]:
     """Return the counts of each owner, starting with those who have the most systems in the most urgent group."""
-    tables, where, weight = counted(chosen, by_owner=True)
-    group, values = group_of(chosen.cutoffs)
+    tables, where, weight = counted(selection, by_owner=True)
+    group, values = group_of(selection.cutoffs)
     query = f"SELECT {group}, s.owner, sum({weight}) FROM {tables} WHERE {where} GROUP BY 1, 2"
     counts: dict[str, dict[Group, int]] = {}
     for name, owner, count in database.rows(query, *values, *where.values):
@@ -43,10 +43,10 @@ def by_owner(database: Database, chosen: Selection) -> dict[str, dict[Group, int
     return {owner: counts[owner] for owner in urgent_first}
 
 
-def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[Group, int]]:
+def by_fleet(database: Database, selection: Selection) -> dict[str, dict[Group, int]]:
     """Return the counts of each fleet by its id."""
-    tables, where, weight = counted(chosen._replace(every_row=True))
-    group, values = group_of(chosen.cutoffs)
+    tables, where, weight = counted(selection._replace(every_row=True))
+    group, values = group_of(selection.cutoffs)
     query = f"SELECT {group}, a.fleet, sum({weight}) FROM {tables} WHERE {where} GROUP BY 1, 2"
     counts: dict[str, dict[Group, int]] = {}
     for name, fleet, count in database.rows(query, *values, *where.values):
@@ -54,10 +54,10 @@ def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[Group, int
     return counts
 
 
-def digest(database: Database, chosen: Selection) -> str:
+def digest(database: Database, selection: Selection) -> str:
     """Return a text that changes when a selection has other systems, or its systems have other facts, owners or groups."""
-    tables, where, weight = counted(chosen, by_owner=True)
-    group, values = group_of(chosen.cutoffs)
+    tables, where, weight = counted(selection, by_owner=True)
+    group, values = group_of(selection.cutoffs)
     query = f"""
         SELECT a.id, s.owner, {group}, r.facts, r.mapping, r.policy, sum({weight}) FROM {tables} CROSS JOIN sources r
         WHERE {where} AND r.tenant = a.tenant AND r.id = a.source GROUP BY 1, 2, 3, 4, 5, 6 ORDER BY 1, 2"""

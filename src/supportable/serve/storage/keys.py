@@ -25,7 +25,7 @@ LINK, BROWSER, TOKEN = "link", "browser", "token"
 LINK_LASTS, BROWSER_LASTS = timedelta(hours=1), timedelta(days=30)
 TOKEN_DAYS, TOKEN_DAYS_MAX = 90, 366
 NODE_TOKEN_LASTS = timedelta(days=TOKEN_DAYS_MAX)
-_SYSTEMS_ACCOUNT = "\nsystem"
+_SYSTEM_OWNED_ACCOUNT = "\nsystem"
 """The account of a token that belongs to its system. No person's account has a line break."""
 
 
@@ -62,7 +62,7 @@ class Key(NamedTuple):
     @property
     def belongs_to_system(self) -> bool:
         """Whether this `send` token was handed over to its deployment. `person` then only says who made it."""
-        return self.account == _SYSTEMS_ACCOUNT
+        return self.account == _SYSTEM_OWNED_ACCOUNT
 
 
 def _digest(secret: str) -> str:
@@ -154,7 +154,7 @@ def tokens_of_deployment(database: Database, deployment: str) -> list[Key]:
 
 def hand_to_system(database: Database, token: Key) -> None:
     """Make a token that reports to a deployment independent of the person who made it."""
-    database.write("UPDATE keys SET account = ? WHERE digest BETWEEN ? AND ?", _SYSTEMS_ACCOUNT, *_digest_range(token.id))
+    database.write("UPDATE keys SET account = ? WHERE digest BETWEEN ? AND ?", _SYSTEM_OWNED_ACCOUNT, *_digest_range(token.id))
 
 
 def renew(database: Database, token: Key) -> None:

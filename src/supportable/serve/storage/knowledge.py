@@ -111,25 +111,25 @@ def without_assumed(deployment: Deployment) -> Deployment:
     return deployment.with_own_facts(facts).with_words(words for words in deployment.words if words.source != INFERRED)
 
 
-def renamed(known: Knowledge, name: str) -> Knowledge:
+def renamed(knowledge: Knowledge, name: str) -> Knowledge:
     """Return the same facts under another deployment name."""
-    return known._replace(reading=known.reading._replace(deployment=known.reading.deployment.with_name(name)))
+    return knowledge._replace(reading=knowledge.reading._replace(deployment=knowledge.reading.deployment.with_name(name)))
 
 
-def with_programs(known: Knowledge, programs: Iterable[Program]) -> Knowledge:
+def with_programs(knowledge: Knowledge, programs: Iterable[Program]) -> Knowledge:
     """Return the same facts with exactly these programs."""
-    return known._replace(reading=known.reading._replace(deployment=known.reading.deployment.with_programs(programs)))
+    return knowledge._replace(reading=knowledge.reading._replace(deployment=knowledge.reading.deployment.with_programs(programs)))
 
 
-def with_collected(known: Knowledge, collected: Iterable[Collected]) -> Knowledge:
+def with_collected(knowledge: Knowledge, collected: Iterable[Collected]) -> Knowledge:
     """Return the same facts with these records of when they were collected."""
-    deployment = mark_namesakes(known.reading.deployment._replace(collected=tuple(collected)))
-    return known._replace(reading=known.reading._replace(deployment=deployment))
+    deployment = mark_namesakes(knowledge.reading.deployment._replace(collected=tuple(collected)))
+    return knowledge._replace(reading=knowledge.reading._replace(deployment=deployment))
 
 
-def knowledge_to_json(known: Knowledge) -> str:
+def knowledge_to_json(knowledge: Knowledge) -> str:
     """Return the JSON to store; refuse a deployment that is too large."""
-    reading = known.reading
+    reading = knowledge.reading
     words = [_store_phrase(phrase) for phrase in reading.deployment.words]
     unrecognised = reading.unrecognised[:FILES_LISTED]
     plain: dict[str, object] = {
@@ -137,11 +137,11 @@ def knowledge_to_json(known: Knowledge) -> str:
         "words": words,
         "read": reading.read,
         "unread": reading.unread[:FILES_LISTED],
-        "more_unread": known.more_unread + len(reading.unread[FILES_LISTED:]),
+        "more_unread": knowledge.more_unread + len(reading.unread[FILES_LISTED:]),
         "silent": reading.silent,
         "unrecognised": [(entry.field, entry.reason, entry.source, entry.item, entry.words, entry.is_newer) for entry in unrecognised],
         "waivers": list(map(_store_waiver, reading.waivers)),
-        "nobody_knows": known.marked_unknown,
+        "nobody_knows": knowledge.marked_unknown,
     }
     optional = {
         "mentioned": _store_observations(reading.asides.mentioned),
@@ -150,9 +150,9 @@ def knowledge_to_json(known: Knowledge) -> str:
         "lost": losses_to_store(reading.deployment),
         "set_aside": set_aside_to_store(reading.deployment),
         "machines": machines_to_store(reading.deployment),
-        "disputes": _disputes_to_store(known),
-        "overruled": [[program and plain_program(program) for program in entry] for entry in known.overruled],
-        "chosen_main": known.chosen_main and plain_program(known.chosen_main),
+        "disputes": _disputes_to_store(knowledge),
+        "overruled": [[program and plain_program(program) for program in entry] for entry in knowledge.overruled],
+        "chosen_main": knowledge.chosen_main and plain_program(knowledge.chosen_main),
     }
     plain.update({key: value for key, value in optional.items() if value})
     text = json.dumps(plain, separators=(",", ":"))
@@ -165,12 +165,12 @@ def has_deployment_file(read: Iterable[tuple[str, str]]) -> bool:
     return any(reader == "deployment-file" for _, reader in read)
 
 
-def _disputes_to_store(known: Knowledge) -> list[object]:
+def _disputes_to_store(knowledge: Knowledge) -> list[object]:
     """Return the field, value and source of both sides of each dispute that is not settled."""
-    deployment = known.reading.deployment
+    deployment = knowledge.reading.deployment
     items = [item for listing in deployment.listings.values() for item in listing.items]
     stored: list[object] = []
-    for dispute in dict.fromkeys(known.disputes):
+    for dispute in dict.fromkeys(knowledge.disputes):
         field = dispute.entered.field
         facts = (deployment.fact(field), *(item.fact(field) for item in items))
         if any(dispute.is_behind(field, fact) for fact in facts):

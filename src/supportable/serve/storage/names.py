@@ -20,7 +20,7 @@ NAME_MAX = 150
 """Names are indexed by this many characters: PostgreSQL limits an index entry to 2,704 bytes."""
 _COMMON_FROM = 20
 """A host name that this many systems of one owner have, such as `node1`, identifies none of them."""
-_ASKED_AT_ONCE = 500
+_NAMES_PER_QUERY = 500
 _COLUMNS = "s.id, s.name, s.owner, a.fleet, coalesce(r.deployment, ''), s.names"
 _WITH_SOURCE = "a.tenant = s.tenant AND a.id = s.answer AND r.tenant = a.tenant AND r.id = a.source"
 
@@ -73,15 +73,15 @@ def with_name(database: Database, name: str) -> list[Named]:
 
 def having(database: Database, kind: str, names: Collection[str], *, owner: str = "") -> list[Named]:
     """Return the systems, of all owners or of one, that have a node or a cluster with one of these names."""
-    wanted = sorted({name.casefold()[:NAME_MAX] for name in names})
+    folded_names = sorted({name.casefold()[:NAME_MAX] for name in names})
     systems_by_id: dict[str, Named] = {}
-    for start in range(0, len(wanted), _ASKED_AT_ONCE):
-        some = wanted[start : start + _ASKED_AT_ONCE]
+    for start in range(0, len(folded_names), _NAMES_PER_QUERY):
+        batch = folded_names[start : start + _NAMES_PER_QUERY]
         query = f"""
             SELECT {_COLUMNS} FROM system_names n CROSS JOIN systems s CROSS JOIN answers a CROSS JOIN sources r
-            WHERE n.tenant = 'local' AND n.kind = ? AND n.name IN ({", ".join("?" * len(some))})
+            WHERE n.tenant = 'local' AND n.kind = ? AND n.name IN ({", ".join("?" * len(batch))})
             AND s.tenant = n.tenant AND s.id = n.system AND ? IN ('', s.owner) AND {_WITH_SOURCE}"""
-        systems_by_id |= {system.id: system for system in _load_systems(database.rows(query, kind, *some, owner))}
+        systems_by_id |= {system.id: system for system in _load_systems(database.rows(query, kind, *batch, owner))}
     return [systems_by_id[system] for system in sorted(systems_by_id)]
 
 

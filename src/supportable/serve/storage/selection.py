@@ -167,9 +167,9 @@ class Where:
             return self
         return self.add(f"{column} IN ({', '.join('?' * len(values))})" if values else "1 = 0", *values)
 
-    def without_saved_rows(self, column: str, chosen: Selection) -> Where:
+    def without_saved_rows(self, column: str, selection: Selection) -> Where:
         """Exclude systems that are joined into a deployment, unless the selection includes them; `column` has the system's id."""
-        if chosen.includes_saved_rows:
+        if selection.includes_saved_rows:
             return self
         return self.add(f"NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = 'local' AND j.system = {column})")
 
@@ -177,48 +177,48 @@ class Where:
         return " AND ".join(self._conditions)
 
 
-def _add_end_conditions(where: Where, chosen: Selection) -> Where:
+def _add_end_conditions(where: Where, selection: Selection) -> Where:
     """Add the conditions on an end of support `t`."""
-    if chosen.days:
-        where.add("t.day BETWEEN ? AND ?", *chosen.days)
-    return where.equal(t_term=chosen.ending)
+    if selection.days:
+        where.add("t.day BETWEEN ? AND ?", *selection.days)
+    return where.equal(t_term=selection.ending)
 
 
-def _answer_conditions(chosen: Selection) -> Where:
+def _answer_conditions(selection: Selection) -> Where:
     """Return the conditions on an answer `a`."""
-    where = Where("a.tenant = 'local'").among("a.status", chosen.statuses).equal(a_fleet=chosen.fleet)
-    if chosen.kept:
+    where = Where("a.tenant = 'local'").among("a.status", selection.statuses).equal(a_fleet=selection.fleet)
+    if selection.kept:
         where.add("a.fleet = ''")
-    if chosen.group:
-        expression, values = group_of(chosen.cutoffs)
-        where.add(f"{expression} = ?", *values, str(chosen.group))
-    if chosen.has_next_end is not None:
-        comparison = "<" if chosen.has_next_end else "="
+    if selection.group:
+        expression, values = group_of(selection.cutoffs)
+        where.add(f"{expression} = ?", *values, str(selection.group))
+    if selection.has_next_end is not None:
+        comparison = "<" if selection.has_next_end else "="
         where.add(f"{NEXT_END} {comparison} '99999999'")
-    if chosen.seen in (OVERDUE, CURRENT):
-        expression, values = overdue(chosen.cutoffs)
-        where.add(f"NOT {expression}" if chosen.seen == CURRENT else expression, *values)
-    elif chosen.seen:
-        expression, values = not_seen_since(chosen.seen)
+    if selection.seen in (OVERDUE, CURRENT):
+        expression, values = overdue(selection.cutoffs)
+        where.add(f"NOT {expression}" if selection.seen == CURRENT else expression, *values)
+    elif selection.seen:
+        expression, values = not_seen_since(selection.seen)
         where.add(expression, *values)
-    for condition in _list_required_terms(chosen):
-        if _reads_systems_first(chosen):
+    for condition in _list_required_terms(selection):
+        if _reads_systems_first(selection):
             where.add(f"EXISTS (SELECT 1 FROM answer_terms t WHERE t.answer = a.id AND {condition})", *condition.values)
         else:
             where.add(f"a.id IN (SELECT t.answer FROM answer_terms t WHERE {condition})", *condition.values)
     return where
 
 
-def _list_required_terms(chosen: Selection) -> list[Where]:
+def _list_required_terms(selection: Selection) -> list[Where]:
     """Return the conditions on each term `t` that an answer must have. Only ends of support have a day."""
-    undated = {RISK: chosen.risk, QUESTION: chosen.question, PRODUCT: chosen.product}
+    undated = {RISK: selection.risk, QUESTION: selection.question, PRODUCT: selection.product}
     terms = [_term_conditions(kind).add("t.day = ''").equal(t_term=text) for kind, text in undated.items() if text]
-    if chosen.problem:
+    if selection.problem:
         # Counts give a problem without the names of nodes, and a system's own answer with them.
         either = Where("t.tenant = 'local' AND t.kind IN (?, ?) AND t.day = ''", PROBLEM, RISK)
-        terms.append(either.equal(t_term=chosen.problem))
-    if chosen.days or chosen.ending:
-        terms.append(_add_end_conditions(_term_conditions(END), chosen))
+        terms.append(either.equal(t_term=selection.problem))
+    if selection.days or selection.ending:
+        terms.append(_add_end_conditions(_term_conditions(END), selection))
     return terms
 
 
@@ -226,16 +226,16 @@ def _term_conditions(kind: str) -> Where:
     return Where("t.tenant = 'local' AND t.kind = ?", kind)
 
 
-def _reads_systems_first(chosen: Selection) -> bool:
+def _reads_systems_first(selection: Selection) -> bool:
     """Whether to look up the systems first and then their answers; otherwise answers are scanned in list order."""
-    has_stored_ids = bool(chosen.change or chosen.run or chosen.plan)
-    has_rare_name = bool(chosen.name) and not chosen.common_name
-    return chosen.ids is not None or has_stored_ids or has_rare_name
+    has_stored_ids = bool(selection.change or selection.run or selection.plan)
+    has_rare_name = bool(selection.name) and not selection.common_name
+    return selection.ids is not None or has_stored_ids or has_rare_name
 
 
-def _own_name_conditions(chosen: Selection) -> Where:
+def _own_name_conditions(selection: Selection) -> Where:
     """Return the conditions under which a system `s` has the name itself."""
-    folded = chosen.name.casefold()
+    folded = selection.name.casefold()
     beginning, star, _ = folded.partition("*")
     where = Where("s.tenant = 'local'")
     if beginning:
@@ -246,83 +246,83 @@ def _own_name_conditions(chosen: Selection) -> Where:
     return where
 
 
-def _node_name_conditions(chosen: Selection) -> Where:
+def _node_name_conditions(selection: Selection) -> Where:
     """Return the conditions under which an entry `n` of the index is a node or a cluster with the name."""
-    name = chosen.name.strip("*")
+    name = selection.name.strip("*")
     # Nodes with the same host name are listed with their domains.
     return Where("n.tenant = 'local' AND n.name IN (?, ?)", item_key("nodes", name), name.casefold())
 
 
-def _ids_with_name(chosen: Selection) -> tuple[str, list[object]]:
+def _ids_with_name(selection: Selection) -> tuple[str, list[object]]:
     """Return a query for the systems that have the name or a node with it, and its values. A system may be listed twice."""
-    system, node = _own_name_conditions(chosen), _node_name_conditions(chosen)
+    system, node = _own_name_conditions(selection), _node_name_conditions(selection)
     query = f"SELECT s.id FROM systems s WHERE {system} UNION ALL SELECT n.system FROM system_names n WHERE {node}"
     return query, system.values + node.values
 
 
-def _add_name_condition(where: Where, chosen: Selection) -> Where:
+def _add_name_condition(where: Where, selection: Selection) -> Where:
     """Add the condition that a system `s` has the name or a node with it."""
-    if not chosen.name:
+    if not selection.name:
         return where
-    if chosen.common_name:
-        system, node = _own_name_conditions(chosen), _node_name_conditions(chosen)
-        if chosen.names_no_node:
+    if selection.common_name:
+        system, node = _own_name_conditions(selection), _node_name_conditions(selection)
+        if selection.names_no_node:
             return where.add(str(system), *system.values)
         return where.add(f"({system} OR s.id IN (SELECT n.system FROM system_names n WHERE {node}))", *system.values, *node.values)
-    query, values = _ids_with_name(chosen)
+    query, values = _ids_with_name(selection)
     return where.add(f"s.tenant = 'local' AND s.id IN ({query})", *values)
 
 
-def with_name_resolved(database: Database, chosen: Selection, few: int = 300) -> Selection:
+def with_name_resolved(database: Database, selection: Selection, few: int = 300) -> Selection:
     """Return an equivalent selection that is quick to page through: a name with at most `few` matches becomes their ids, and any other
     is marked as common.
     """
-    if not chosen.name or chosen.ids is not None:
-        return chosen
-    query, values = _ids_with_name(chosen)
+    if not selection.name or selection.ids is not None:
+        return selection
+    query, values = _ids_with_name(selection)
     ids = tuple(row[0] for row in database.rows(f"{query} LIMIT ?", *values, few + 1))
     if len(ids) <= few:
-        return chosen._replace(name="", ids=ids)
-    node = _node_name_conditions(chosen)
+        return selection._replace(name="", ids=ids)
+    node = _node_name_conditions(selection)
     with_node = database.row(f"SELECT 1 FROM system_names n WHERE {node} LIMIT 1", *node.values)
-    return chosen._replace(common_name=True, names_no_node=with_node is None)
+    return selection._replace(common_name=True, names_no_node=with_node is None)
 
 
-def _select_systems(chosen: Selection) -> tuple[str, Where]:
+def _select_systems(selection: Selection) -> tuple[str, Where]:
     """Return the tables and conditions of the systems `s` with their answers `a`."""
-    where = _answer_conditions(chosen).add("s.tenant = a.tenant AND s.answer = a.id")
-    where.among("s.owner", chosen.owners).among("s.id", chosen.ids)
-    _add_name_condition(where, chosen).without_saved_rows("s.id", chosen)
-    if _reads_systems_first(chosen):
+    where = _answer_conditions(selection).add("s.tenant = a.tenant AND s.answer = a.id")
+    where.among("s.owner", selection.owners).among("s.id", selection.ids)
+    _add_name_condition(where, selection).without_saved_rows("s.id", selection)
+    if _reads_systems_first(selection):
         # Always true. With a column that no index has, SQLite looks up the ids instead of scanning an index of all systems.
         where.add("s.name >= ''")
-    if chosen.change or chosen.run:
-        changes = Where("c.tenant = 'local'").equal(c_kind=chosen.change, c_run=chosen.run)
+    if selection.change or selection.run:
+        changes = Where("c.tenant = 'local'").equal(c_kind=selection.change, c_run=selection.run)
         where.add(f"s.id IN (SELECT c.system FROM changes c WHERE {changes})", *changes.values)
-    if chosen.accepted:
+    if selection.accepted:
         condition, *values = is_accepted()
-        where.add(condition if chosen.accepted == "yes" else f"NOT {condition}", *values)
-    if chosen.plan:
+        where.add(condition if selection.accepted == "yes" else f"NOT {condition}", *values)
+    if selection.plan:
         members = "SELECT m.system FROM system_set_members m WHERE m.tenant = 'local' AND m.system_set = ?"
-        where.add(f"s.id IN ({members})", chosen.plan)
-    tables = "systems s CROSS JOIN answers a" if _reads_systems_first(chosen) else "answers a CROSS JOIN systems s"
+        where.add(f"s.id IN ({members})", selection.plan)
+    tables = "systems s CROSS JOIN answers a" if _reads_systems_first(selection) else "answers a CROSS JOIN systems s"
     return tables, where
 
 
-def counted(chosen: Selection, *, by_owner: bool = False) -> tuple[str, Where, str]:
+def counted(selection: Selection, *, by_owner: bool = False) -> tuple[str, Where, str]:
     """Return the smallest tables that can count a selection, their conditions, and the number of systems that each row represents."""
-    if chosen.accepted:
-        _, where = _select_systems(chosen)
+    if selection.accepted:
+        _, where = _select_systems(selection)
         # With the answers first, SQLite reads an index of all systems once for each answer.
         return "systems s CROSS JOIN answers a", where, "1"
-    if chosen.name or _reads_systems_first(chosen):
-        return *_select_systems(chosen), "1"
-    if chosen.owners is None and not by_owner:
-        tables, where, table_with_counts = "answers a", _answer_conditions(chosen), "a"
+    if selection.name or _reads_systems_first(selection):
+        return *_select_systems(selection), "1"
+    if selection.owners is None and not by_owner:
+        tables, where, table_with_counts = "answers a", _answer_conditions(selection), "a"
     else:
-        where = _answer_conditions(chosen).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", chosen.owners)
+        where = _answer_conditions(selection).add("s.tenant = a.tenant AND s.answer = a.id").among("s.owner", selection.owners)
         tables, table_with_counts = "answers a CROSS JOIN answer_owners s", "s"
-    if chosen.includes_saved_rows:
+    if selection.includes_saved_rows:
         return tables, where, f"{table_with_counts}.systems"
     # The column `kept` counts the systems that are joined into a deployment.
     where.add(f"{table_with_counts}.systems > {table_with_counts}.kept")
@@ -341,45 +341,45 @@ def _make_tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
     return sorted(tallies, key=lambda tally: (tally.day, -tally.total, tally.text))
 
 
-def statuses(database: Database, chosen: Selection, *, maximum: int = 0) -> dict[str, int]:
+def statuses(database: Database, selection: Selection, *, maximum: int = 0) -> dict[str, int]:
     """Count the systems by status, worst first. Systems with a common name are counted individually, up to `maximum`."""
-    tables, where, weight = counted(chosen)
-    limit = f" LIMIT {maximum:d}" if maximum and chosen.common_name else ""
+    tables, where, weight = counted(selection)
+    limit = f" LIMIT {maximum:d}" if maximum and selection.common_name else ""
     rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}{limit}"
     tallies = _make_tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
     return tallies[0].statuses if tallies else {}
 
 
-def by_term(database: Database, chosen: Selection, kind: str) -> list[Tally]:
+def by_term(database: Database, selection: Selection, kind: str) -> list[Tally]:
     """Count the systems by problem, question or product, most frequent first; or by selected end of support, earliest first."""
-    tables, where, weight = counted(chosen)
+    tables, where, weight = counted(selection)
     where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", kind)
     if kind == END:
-        _add_end_conditions(where, chosen)
+        _add_end_conditions(where, selection)
     query = f"SELECT t.day, t.term, a.status, sum({weight}) FROM {tables} CROSS JOIN answer_terms t WHERE {where} GROUP BY 1, 2, 3"
     return _make_tallies(database.rows(query, *where.values))
 
 
-def by_owner(database: Database, chosen: Selection) -> list[Tally]:
+def by_owner(database: Database, selection: Selection) -> list[Tally]:
     """Count the systems by owner, largest first."""
-    tables, where, weight = counted(chosen, by_owner=True)
+    tables, where, weight = counted(selection, by_owner=True)
     query = f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3"
     return _make_tallies(database.rows(query, *where.values))
 
 
-def by_fleet(database: Database, chosen: Selection) -> dict[str, dict[str, int]]:
+def by_fleet(database: Database, selection: Selection) -> dict[str, dict[str, int]]:
     """Return the status counts of each fleet by its id; saved deployments are under the empty id."""
-    tables, where, weight = counted(chosen._replace(every_row=True))
+    tables, where, weight = counted(selection._replace(every_row=True))
     rows = database.rows(f"SELECT '', a.fleet, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
     return {tally.text: tally.statuses for tally in _make_tallies(rows)}
 
 
-def choices(database: Database, chosen: Selection, kind: str, maximum: int) -> list[str]:
+def choices(database: Database, selection: Selection, kind: str, maximum: int) -> list[str]:
     """Return, sorted, up to `maximum` owners (kind `owner`), end-of-support dates, problems or products that the systems have.
 
     The query skips from one value to the next in an index, so its cost depends only on the number of values.
     """
-    tables, where, _ = counted(chosen, by_owner=kind == "owner")
+    tables, where, _ = counted(selection, by_owner=kind == "owner")
     if kind == "owner":
         table_of_owners = "answer_owners" if "answer_owners" in tables else "systems"
         column, tables = "s.owner", f"{table_of_owners} s CROSS JOIN answers a"
@@ -399,26 +399,26 @@ def choices(database: Database, chosen: Selection, kind: str, maximum: int) -> l
     return [row[0] for row in database.rows(query, *where.values, *where.values, maximum)]
 
 
-def _select_with_sources(chosen: Selection) -> tuple[str, Where]:
+def _select_with_sources(selection: Selection) -> tuple[str, Where]:
     """Return the tables and conditions of the systems `s` with their answers `a` and sources `r`."""
-    tables, where = _select_systems(chosen)
-    if (chosen.is_long or chosen.accepted) and not _reads_systems_first(chosen):
-        tables = ORDERS[chosen.sort].tables
+    tables, where = _select_systems(selection)
+    if (selection.is_long or selection.accepted) and not _reads_systems_first(selection):
+        tables = ORDERS[selection.sort].tables
     where.add("s.tenant = 'local' AND r.tenant = 'local' AND r.id = a.source")
     if "sources r" not in tables:
         tables = f"{tables} CROSS JOIN sources r"
     return tables, where
 
 
-def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0) -> Iterator[System]:
+def systems(database: Database, selection: Selection, *, after: Sequence[str] = (), limit: int = 0, skip: int = 0) -> Iterator[System]:
     """Yield systems in the selection's order: all of them, or `limit` of those `after` the `place` of a system."""
-    if chosen.sort in WITHIN_GROUPS:
+    if selection.sort in WITHIN_GROUPS:
         end = skip + limit if limit else None
-        yield from islice(_list_by_group(database, chosen, after, end or 0), skip, end)
+        yield from islice(_list_by_group(database, selection, after, end or 0), skip, end)
         return
-    order = ORDERS[chosen.sort]
-    tables, where = _select_with_sources(chosen)
-    if _reads_systems_first(chosen):
+    order = ORDERS[selection.sort]
+    tables, where = _select_with_sources(selection)
+    if _reads_systems_first(selection):
         order = order.without_index
     if after:
         where.add(order.after, after[0], *after)
@@ -426,7 +426,7 @@ def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (),
         # Find the ids first, so that little has to be sorted.
         rows = database.rows(f"SELECT s.id FROM {tables} WHERE {where} {order.clause} LIMIT ? OFFSET ?", *where.values, limit, skip)
         tables, where = _select_with_sources(Selection(ids=tuple(row[0] for row in rows), every_row=True))
-        order = ORDERS[chosen.sort].without_index
+        order = ORDERS[selection.sort].without_index
     query = f"""
         SELECT s.id, s.name, s.owner, a.fleet, coalesce(f.name, ''), coalesce(r.deployment, ''), r.day, r.policy,
             a.summary, s.facts, r.seen_at, r.seen_by, s.names, {", ".join(order.columns)}
@@ -439,12 +439,12 @@ def systems(database: Database, chosen: Selection, *, after: Sequence[str] = (),
         yield System._make((*about, parse_summary(text), facts, seen_at, seen_by, names, tuple(row[place_at:])))
 
 
-def _list_by_group(database: Database, chosen: Selection, after: Sequence[str], limit: int) -> Iterator[System]:
+def _list_by_group(database: Database, selection: Selection, after: Sequence[str], limit: int) -> Iterator[System]:
     """Yield the systems group by group, with one query for each part of the list. `limit` applies to each query.
 
     A `place` here, and so `after`, begins with the number of its part.
     """
-    sort = WITHIN_GROUPS[chosen.sort]
+    sort = WITHIN_GROUPS[selection.sort]
     first_rank, *position = after or ("0",)
     # A system that needs action and has no end ahead has mostly passed them all, so its date is the earliest.
     parts = [(Group.ACT_NOW, False), (Group.ACT_NOW, True), (Group.ENDS_SOON, None), (Group.UNKNOWN, None), (Group.FINE, None)]
@@ -452,8 +452,8 @@ def _list_by_group(database: Database, chosen: Selection, after: Sequence[str], 
         parts.reverse()
     for number, (group, has_next_end) in enumerate(parts):
         rank = str(number)
-        if rank < first_rank or chosen.group not in ("", group):
+        if rank < first_rank or selection.group not in ("", group):
             continue
-        of_group = chosen._replace(group=group, has_next_end=has_next_end, sort=sort)
+        of_group = selection._replace(group=group, has_next_end=has_next_end, sort=sort)
         for system in systems(database, of_group, after=position if rank == first_rank else (), limit=limit):
             yield system._replace(place=(rank, *system.place))

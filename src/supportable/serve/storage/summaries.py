@@ -299,13 +299,13 @@ def find_due_of_routes(answers: Iterable[Answer], day: str) -> str:
 
 def with_end_of_answer(endings: Iterable[Ending], answer: Answer) -> tuple[Ending, ...]:
     """Return the end-of-support dates, and the date until which the answer is valid if that is another one; the earliest first."""
-    of_system = {Ending(end.day, end.text): end for end in list_system_ends(answer)}
-    distinct = {*endings, *of_system}
+    system_ends = {Ending(end.day, end.text): end for end in list_system_ends(answer)}
+    distinct = {*endings, *system_ends}
     if answer.until and answer.ends and answer.status != NOT_SUPPORTED:
         days = {ending.day for ending in distinct}
         if answer.until not in days:
             distinct.add(Ending(answer.until, answer.ends))
-    for ending, end in of_system.items():
+    for ending, end in system_ends.items():
         # Each stored end brings reminders and the group "Ends soon". An end that a routine update avoids has a shorter notice
         # (`soon_days`), so it is stored only once it is that near.
         if end.soon_days < SOON_DAYS and not is_soon(end.day, answer.as_of, end.soon_days):
@@ -365,9 +365,9 @@ def list_reworded(before: Summary, after: Summary) -> Iterator[tuple[str, str]]:
     def meaning_of(problem: Finding) -> tuple[object, ...]:
         return problem.clause, problem.status, problem.last_day, bool(problem.unless), problem.cause
 
-    later = {meaning_of(problem): problem.risk for problem in after.problems}
+    risk_by_meaning = {meaning_of(problem): problem.risk for problem in after.problems}
     for problem in before.problems:
-        if problem.clause and (risk := later.get(meaning_of(problem), problem.risk)) != problem.risk:
+        if problem.clause and (risk := risk_by_meaning.get(meaning_of(problem), problem.risk)) != problem.risk:
             yield problem.risk, risk
 
 
@@ -448,8 +448,8 @@ def _list_releases(summary: Summary) -> list[str]:
 
 def list_new_problems(before: Summary, after: Summary) -> list[Finding]:
     """Return the problems that are new, more severe, or on more nodes. The reason of `change_of` names at most the first."""
-    found = find_new_or_worse(_with_rules_of(before, after).as_answer().findings, after.as_answer().findings)
-    return [problem for problem in after.problems if problem.as_problem() in found]
+    new_or_worse = find_new_or_worse(_with_rules_of(before, after).as_answer().findings, after.as_answer().findings)
+    return [problem for problem in after.problems if problem.as_problem() in new_or_worse]
 
 
 def list_lost_fields(before: Summary, after: Summary) -> list[str]:

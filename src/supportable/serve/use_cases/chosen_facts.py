@@ -79,36 +79,36 @@ def _join_facts(chosen: Sequence[Chosen]) -> dict[str, Value]:
 
 def join_chosen(chosen: Sequence[Chosen], sent: Sent | None) -> Knowledge:
     """Return the facts of the lists, the files and the text; refuse files or a text that contradict a choice."""
-    known = sent.known if sent else Knowledge(Reading(deployment_of(tasks.UNNAMED, {}), read=(), unread=()))
-    _refuse_contradiction(chosen, without_assumed(known.reading.deployment), "the files show")
+    knowledge = sent.known if sent else Knowledge(Reading(deployment_of(tasks.UNNAMED, {}), read=(), unread=()))
+    _refuse_contradiction(chosen, without_assumed(knowledge.reading.deployment), "the files show")
     facts = _join_facts(chosen)
-    known = _add_text(known, facts, sent.words if sent else "")
-    _refuse_contradiction(chosen, known.reading.deployment, "the text says")
+    knowledge = _add_text(knowledge, facts, sent.words if sent else "")
+    _refuse_contradiction(chosen, knowledge.reading.deployment, "the text says")
     # The text may have added nodes.
-    known = _add_missing(known, facts)
-    if NODES not in facts or SERVICE in known.reading.deployment.facts:
-        return known
+    knowledge = _add_missing(knowledge, facts)
+    if NODES not in facts or SERVICE in knowledge.reading.deployment.facts:
+        return knowledge
     # A number of nodes was chosen, and nothing names the cluster software.
     if facts[NODES] == 1:
-        return apply_answers(known, {SERVICE: "none"})
-    return known._replace(reading=known.reading._replace(deployment=_infer_software(known.reading.deployment)))
+        return apply_answers(knowledge, {SERVICE: "none"})
+    return knowledge._replace(reading=knowledge.reading._replace(deployment=_infer_software(knowledge.reading.deployment)))
 
 
-def _add_text(known: Knowledge, facts: Mapping[str, Value], text: str) -> Knowledge:
+def _add_text(knowledge: Knowledge, facts: Mapping[str, Value], text: str) -> Knowledge:
     """Add the choices first and then the text, because the choices give its words their context."""
-    with_choices = _add_missing(known, facts)
+    with_choices = _add_missing(knowledge, facts)
     whole = with_sent_words(with_choices, text)
     disputes_count = any(words.disputed == NODES for words in whole.reading.deployment.words)
     if disputes_count and has_uncounted_nodes(with_choices.reading.deployment):
         # Two nodes only stood in for those that nobody had counted, and the text says that there is one.
-        return with_sent_words(_add_missing(known, {**facts, NODES: 1}), text)
+        return with_sent_words(_add_missing(knowledge, {**facts, NODES: 1}), text)
     return whole
 
 
-def _add_missing(known: Knowledge, facts: Mapping[str, Value]) -> Knowledge:
+def _add_missing(knowledge: Knowledge, facts: Mapping[str, Value]) -> Knowledge:
     """Add the chosen facts that are not known yet. What files or a text show keeps its source, and may be more exact."""
-    shown = without_assumed(known.reading.deployment)
-    return apply_answers(known, {field: value for field, value in facts.items() if not _is_shown(shown, field)})
+    shown = without_assumed(knowledge.reading.deployment)
+    return apply_answers(knowledge, {field: value for field, value in facts.items() if not _is_shown(shown, field)})
 
 
 def _is_shown(deployment: Deployment, field: str) -> bool:

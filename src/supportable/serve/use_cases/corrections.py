@@ -23,13 +23,13 @@ from supportable.serve.use_cases.merging import apply_answers
 EVERY_ITEM = "*"
 
 
-def corrected(known: Knowledge, field: str, answers: Answers, *, item: str) -> Knowledge:
+def corrected(knowledge: Knowledge, field: str, answers: Answers, *, item: str) -> Knowledge:
     """Return the state after `field` was set to `answers`. If all answers are null, the fact is cleared.
 
     `item` selects a node or another item of the field's list. Without it, a node fact is set on the nodes that have no value, or on all
     nodes if every node has one.
     """
-    old = known.reading.deployment
+    old = knowledge.reading.deployment
     listing = FIELDS[field].listing if field in FIELDS else None
     names = [entry.name for entry in old.listing(listing).items] if listing else []
     if item not in ("", EVERY_ITEM, *names):
@@ -41,18 +41,18 @@ def corrected(known: Knowledge, field: str, answers: Answers, *, item: str) -> K
     is_for_unspecified_nodes = listing == "nodes" and not (item and names)
     if not stated:
         new = derived_again(_without_fact(old, field, chosen))
-        known = known._replace(marked_unknown=tuple(dict.fromkeys((*known.marked_unknown, *answers))))
+        knowledge = knowledge._replace(marked_unknown=tuple(dict.fromkeys((*knowledge.marked_unknown, *answers))))
     elif listing is None or is_for_unspecified_nodes:
-        known = apply_answers(known, stated)
-        new = known.reading.deployment
+        knowledge = apply_answers(knowledge, stated)
+        new = knowledge.reading.deployment
     elif not chosen:
         raise UsageError(f"`{listing}` has no items", hint="add one in the deployment file first")
     else:
         new = with_newer(old, _with_item_facts(listing, chosen, stated, old))
-        known = known._replace(marked_unknown=tuple(name for name in known.marked_unknown if name not in stated))
+        knowledge = knowledge._replace(marked_unknown=tuple(name for name in knowledge.marked_unknown if name not in stated))
     # A typed phrase that gave the old value no longer applies.
     words = tuple(phrase for phrase in words_left(old, stated) if answers.keys().isdisjoint(dict(phrase.fields)))
-    return known._replace(reading=known.reading._replace(deployment=new._replace(words=words)))
+    return knowledge._replace(reading=knowledge.reading._replace(deployment=new._replace(words=words)))
 
 
 def _without_fact(old: Deployment, field: str, items: list[str]) -> Deployment:

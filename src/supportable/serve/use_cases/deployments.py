@@ -112,56 +112,58 @@ def history(call: Call, deployment: str) -> Sequence[Row]:
     return call.database.rows(f"{columns} FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC", deployment)
 
 
-def advice_for(call: Call, known: Knowledge, *, as_of: str = "") -> Advice:
+def advice_for(call: Call, knowledge: Knowledge, *, as_of: str = "") -> Advice:
     """Return the answer for a set of facts."""
-    return readings_of(call).advice_for(known, as_of=as_of)
+    return readings_of(call).advice_for(knowledge, as_of=as_of)
 
 
-def todays_advice(call: Call, known: Knowledge, source: sources.Source) -> Advice:
+def todays_advice(call: Call, knowledge: Knowledge, source: sources.Source) -> Advice:
     """Return the answer for the page of a system. As in lists, it is not Fine while its fleet or deployment is overdue."""
-    advice = advice_for(call, known)
+    advice = advice_for(call, knowledge)
     return advice._replace(answer=advice.answer.with_overdue(describe_overdue(call.database, call.console.settings, source)))
 
 
-def reading_without_words(call: Call, known: Knowledge) -> Reading:
+def reading_without_words(call: Call, knowledge: Knowledge) -> Reading:
     """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
-    reading = known.reading
-    left = [f"“{word.words}”" for word in reading.deployment.words if word.is_unread]
+    reading = knowledge.reading
+    unread_words = [f"“{word.words}”" for word in reading.deployment.words if word.is_unread]
     without_words = Knowledge(reading._replace(deployment=reading.deployment.with_words(())))
-    if left and advice_for(call, without_words).answer.status != advice_for(call, known).answer.status:
+    if unread_words and advice_for(call, without_words).answer.status != advice_for(call, knowledge).answer.status:
         hint = "accept it unchecked under Answer; or under Settings, enter it as a fact or delete its line"
-        raise Refusal(409, f"the answer depends on {', '.join(left)}, which plans, timelines and cases would ignore", hint)
+        raise Refusal(409, f"the answer depends on {', '.join(unread_words)}, which plans, timelines and cases would ignore", hint)
     return reading
 
 
 def create(call: Call) -> SavedDeployment:
     """Save the facts of a request as a new deployment."""
     if chosen := read_chosen(call.given, clock.today()):
-        whole = join_chosen(chosen, intake.sent_knowledge(call, is_addition=True))
-        return save_new(call, whole, name=call["name"], how="uploaded" if whole.reading.read else "asked", owner=call["owner"])
-    how, known, words = intake.sent_knowledge(call) or ("", None, "")
-    if known is not None:
-        known = merging.apply_answers(intake.with_sent_words(known, words), answers_of(call))
-    if known is None or not (intake.has_facts(known.reading.deployment) or known.reading.asides.mentioned):
+        combined_facts = join_chosen(chosen, intake.sent_knowledge(call, is_addition=True))
+        return save_new(
+            call, combined_facts, name=call["name"], how="uploaded" if combined_facts.reading.read else "asked", owner=call["owner"]
+        )
+    how, knowledge, words = intake.sent_knowledge(call) or ("", None, "")
+    if knowledge is not None:
+        knowledge = merging.apply_answers(intake.with_sent_words(knowledge, words), answers_of(call))
+    if knowledge is None or not (intake.has_facts(knowledge.reading.deployment) or knowledge.reading.asides.mentioned):
         raise Refusal(422, "no facts were found for this deployment", "send files or text, or specify its product and operating system")
-    return save_new(call, known, name=call["name"], how=how, owner=call.given.get("owner", ""))
+    return save_new(call, knowledge, name=call["name"], how=how, owner=call.given.get("owner", ""))
 
 
-def save_new(call: Call, known: Knowledge, *, name: str, how: str, owner: str = "") -> SavedDeployment:
+def save_new(call: Call, knowledge: Knowledge, *, name: str, how: str, owner: str = "") -> SavedDeployment:
     """Save facts as a new deployment."""
-    return save(call, add_new(call, known, name=name, owner=owner), how=how)
+    return save(call, add_new(call, knowledge, name=name, owner=owner), how=how)
 
 
-def add_new(call: Call, known: Knowledge, *, name: str, owner: str) -> SavedDeployment:
+def add_new(call: Call, knowledge: Knowledge, *, name: str, owner: str) -> SavedDeployment:
     """Add a deployment without a reading. Without a name, it gets one from its facts."""
     owner, readings = _check_owner(call, owner), readings_of(call)
     call.database.begin()
-    name = name or known.reading.deployment.name[:NAME_MAX]
+    name = name or knowledge.reading.deployment.name[:NAME_MAX]
     if name == tasks.UNNAMED:
-        description = "" if known.reading.read else call.given.get("words")
-        proposed = str(description or name_for(known.reading.deployment))
+        description = "" if knowledge.reading.read else call.given.get("words")
+        proposed = str(description or name_for(knowledge.reading.deployment))
         name = readings.free_name(make_name_unique(call, proposed, owner)[: NAME_MAX - 5])
-    return readings.create(make_name_unique(call, name, owner), owner, known)
+    return readings.create(make_name_unique(call, name, owner), owner, knowledge)
 
 
 def _check_owner(call: Call, owner: str) -> str:
@@ -200,38 +202,38 @@ def update(call: Call) -> SavedDeployment:
     # With a `field`, what was typed is a correction. Otherwise it answers the next question.
     answers = {**answers_of(call), **({} if field else typed)}
     if sent is not None:
-        how, known = sent.how, _apply_sent(call, stored, sent)
+        how, knowledge = sent.how, _apply_sent(call, stored, sent)
     elif answers or field:
-        how, known = "answered", intake.with_sent_words(stored.known, "")
+        how, knowledge = "answered", intake.with_sent_words(stored.known, "")
     elif programs is not None:
-        how, known = "corrected", stored.known
+        how, knowledge = "corrected", stored.known
     elif name:
-        how, known = "renamed", intake.with_sent_words(stored.known, "")
+        how, knowledge = "renamed", intake.with_sent_words(stored.known, "")
     else:
         raise Refusal(422, "nothing new was sent", "send files, text or an answer")
-    known = merging.apply_answers(known, answers)
+    knowledge = merging.apply_answers(knowledge, answers)
     if field:
         if how == "answered" and is_known(field, stored.known.reading.deployment):
             how = "corrected"
-        known = corrected(known, field, typed, item=call["item"])
+        knowledge = corrected(knowledge, field, typed, item=call["item"])
     if programs is not None:
-        known = set_programs(known, read_programs(programs))
-    return save_changed(call, stored, stored._replace(name=name or stored.name, known=known), how=how)
+        knowledge = set_programs(knowledge, read_programs(programs))
+    return save_changed(call, stored, stored._replace(name=name or stored.name, known=knowledge), how=how)
 
 
 def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.Sent) -> Knowledge:
     """Return the stored facts with the files and words of a request. With `replace`, those replace them and the nodes' reports."""
     if call["replace"]:
         reports.discard_facts(call.database, stored.id)
-        known = sent.known
+        knowledge = sent.known
     else:
         times = date_entries(readings_of(call), stored.id)
-        known = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
-    known = intake.with_sent_words(known, sent.words)
+        knowledge = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
+    knowledge = intake.with_sent_words(knowledge, sent.words)
     has_files = sent.known.reading.read or sent.known.reading.unread
     if sent.words and not has_files:
-        intake.check_understood(stored.known, known)
-    return known
+        intake.check_understood(stored.known, knowledge)
+    return knowledge
 
 
 def _with_output_read(call: Call, stored: SavedDeployment) -> Call:
@@ -266,8 +268,8 @@ def save_changed(call: Call, old: SavedDeployment, new: SavedDeployment, *, how:
     if how == "edited" and live_sources.has_live(readings_of(call), old.id):
         new = new._replace(known=combining.with_deleted_cleared(old.known, new.known))
     new = with_live(call, new)
-    known = renamed(new.known, new.name)
-    same = is_same(old.known, known) if how in ("uploaded", "sent") else not changes_between(old.known, known)
+    knowledge = renamed(new.known, new.name)
+    same = is_same(old.known, knowledge) if how in ("uploaded", "sent") else not changes_between(old.known, knowledge)
     return old if same else save(call, new, how=how)
 
 
@@ -296,14 +298,14 @@ def set_owner(call: Call, deployment: str, owner: str) -> None:
     database.begin()
     stored, owner = load(call, deployment), _check_owner(call, owner)
     call.audit(audit.CHANGE, f"Deployment “{stored.name}”: owner {owner_of(call, stored.id) or 'none'} changed to {owner or 'none'}")
-    moving = [stored.id, *(part.name for part in joined.parts_of(database, stored.id) if not part.fleet)]
-    for name in moving:
+    deployment_ids = [stored.id, *(part.name for part in joined.parts_of(database, stored.id) if not part.fleet)]
+    for name in deployment_ids:
         if owner_of(call, name) != owner:
             tokens.hand_over(database, call.console.settings, name)
         sources.set_owner(database, name, owner)
         database.write("UPDATE case_systems SET owner = ? WHERE tenant = 'local' AND deployment = ?", owner, name)
     live_sources.follow_rows(readings, stored.id)
-    for name in moving:
+    for name in deployment_ids:
         readings.store_answer(database, name, readings.advice_for(readings.load(name).known))
     # The new owner may have rows that match it.
     call.console.renewal.wake()
@@ -358,10 +360,10 @@ def _current_status(call: Call, deployment: str, rows: Sequence[Row]) -> Deploym
     )
 
 
-def _status_change_date(call: Call, known: Knowledge, *, after: str, to: str) -> str | None:
+def _status_change_date(call: Call, knowledge: Knowledge, *, after: str, to: str) -> str | None:
     """Return the date on which the status changed because an end-of-support date passed."""
     day = after
-    while (answer := advice_for(call, known, as_of=day).answer).status != to:
+    while (answer := advice_for(call, knowledge, as_of=day).answer).status != to:
         if answer.until is None or not day <= answer.until < clock.today():
             return None
         day = clock.add_days(answer.until, 1)

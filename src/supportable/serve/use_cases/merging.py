@@ -156,11 +156,11 @@ def _is_reported(node: Item) -> bool:
     return any(source.file.startswith(f"{folder}/") for source in node.fact(SYSTEM).sources)
 
 
-def apply_answers(known: Knowledge, answers: Answers) -> Knowledge:
+def apply_answers(knowledge: Knowledge, answers: Answers) -> Knowledge:
     """Apply answers. One about nodes is set on those without a value, or on all if each has one."""
     if not answers:
-        return known
-    old = known.reading.deployment
+        return knowledge
+    old = knowledge.reading.deployment
     answered = with_answers(_keep_only_names(old), answers, about=old)
     deployment = drop_second_node(with_newer(old, _spare_known_nodes(answered, old)))
 
@@ -169,9 +169,9 @@ def apply_answers(known: Knowledge, answers: Answers) -> Knowledge:
     deployment = deployment._replace(words=(*earlier_words, *unrecognised))
 
     # An answer of `None` means that nobody knows, and any other answer takes that back.
-    asked = dict.fromkeys([*known.marked_unknown, *answers])
+    asked = dict.fromkeys([*knowledge.marked_unknown, *answers])
     unknown = tuple(field for field in asked if answers.get(field) is None)
-    return known._replace(reading=known.reading._replace(deployment=deployment), marked_unknown=unknown)
+    return knowledge._replace(reading=knowledge.reading._replace(deployment=deployment), marked_unknown=unknown)
 
 
 def _keep_only_names(deployment: Deployment) -> Deployment:
@@ -183,32 +183,32 @@ def _spare_known_nodes(answered: Deployment, old: Deployment) -> Deployment:
     """Remove an answer from the nodes that have a value for its field, unless all have one."""
     if not old.nodes:
         return answered
-    known_of = {node.name: set(node.values) for node in old.nodes}
-    known_of_all = set.intersection(*known_of.values())
+    fields_by_node = {node.name: set(node.values) for node in old.nodes}
+    common_fields = set.intersection(*fields_by_node.values())
     nodes = []
     for node in answered.nodes:
-        spared = known_of.get(node.name, set()) - known_of_all
+        spared = fields_by_node.get(node.name, set()) - common_fields
         nodes.append(node.without(spared))
     return answered.with_nodes(nodes)
 
 
-def prepare_edit(known: Knowledge, file: str) -> str:
+def prepare_edit(knowledge: Knowledge, file: str) -> str:
     """Return a deployment file for editing, with the unrecognised words that it lacks as comments."""
     comments = ""
-    for words in known.reading.deployment.words:
+    for words in knowledge.reading.deployment.words:
         if words.is_unread and not is_saved_as_unknown(words):
             comments += f"{_UNRECOGNISED_PREFIX}{words.words}\n"
     return comments + file.replace(COMMANDS_HINT.format(file="cluster.yaml"), _HINT_IN_A_FORM)
 
 
-def apply_edit(old: Knowledge, written: Knowledge, *, text: str) -> Knowledge:
+def apply_edit(old: Knowledge, edited: Knowledge, *, text: str) -> Knowledge:
     """Replace the facts with those of an edited deployment file. An unchanged fact keeps its source.
 
     Anything that the file does not show is preserved: waivers, lists other than nodes, disputed
     facts, whether a list is partial, and the programs that are only installed or mentioned.
     """
     before = old.reading.deployment
-    after = written.reading.deployment
+    after = edited.reading.deployment
 
     listings = dict(before.listings)
     edited_listings = {**after.listings, NODES: _edit_nodes(before.node_list, after.node_list)}

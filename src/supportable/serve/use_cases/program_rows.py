@@ -43,7 +43,7 @@ def list_program_rows(deployment: Deployment, answer: Answer) -> list[ProgramRow
     """Return each program once: those that run first, and otherwise by name."""
     # If the nodes' operating systems give a release several rows, one that has ended comes last, and so counts.
     with_program = sorted((row for row in answer.stack if row.program), key=lambda row: bool(row.ended))
-    judged = {_identify_release(row.program, answer.as_of): row for row in with_program if row.program}
+    row_by_release = {_identify_release(row.program, answer.as_of): row for row in with_program if row.program}
     rows: dict[object, ProgramRow] = {}
     for number, program in enumerate(deployment.programs, 1):
         if is_main(program, deployment):
@@ -51,12 +51,12 @@ def list_program_rows(deployment: Deployment, answer: Answer) -> list[ProgramRow
         if first := rows.get(identify_program(program)):
             rows[identify_program(program)] = first._replace(sources=(*first.sources, program.source))
         else:
-            row = judged.get(_identify_release(program, answer.as_of)) or _find_main_row(program, deployment, answer)
+            row = row_by_release.get(_identify_release(program, answer.as_of)) or _find_main_row(program, deployment, answer)
             words = describe_row_briefly(row, answer) if row else None
             rows[identify_program(program)] = ProgramRow(program, number, (program.source,), row, words, can_be_main(program, deployment))
-    listed = {_identify_release(program, answer.as_of) for program in deployment.programs}
-    for release, row in judged.items():
-        if row.program and release not in listed:
+    listed_releases = {_identify_release(program, answer.as_of) for program in deployment.programs}
+    for release, row in row_by_release.items():
+        if row.program and release not in listed_releases:
             rows[release] = ProgramRow(row.program, 0, (row.program.source,), row, describe_row_briefly(row, answer))
     return sorted(rows.values(), key=lambda entry: (list(Presence).index(entry.program.presence), identify_program(entry.program)))
 

@@ -40,7 +40,7 @@ def list_fields(deployment: Deployment, program: Program | None = None) -> list[
     if program:
         fields = [_NAME._replace(required=True, default=program.full_name), _PRESENCE._replace(default=program.presence.value)]
     if node or len(deployment.nodes) > 1:
-        names = filter(None, (*(each.name for each in deployment.nodes), node))
+        names = filter(None, (*(member.name for member in deployment.nodes), node))
         fields.append(_NODE._replace(choices={"": "all nodes", **{name: name for name in names}}, default=node))
     return fields
 
@@ -68,12 +68,12 @@ def edit(call: Call) -> SavedDeployment:
             # With one instance left, the release of the application is no longer open.
             known = _make_main(call, stored._replace(known=known), remaining[0])
     else:
-        typed = _read_form(call, deployment, chosen)
-        known = set_programs(stored.known, [*others, *typed])
+        typed_programs = _read_form(call, deployment, chosen)
+        known = set_programs(stored.known, [*others, *typed_programs])
         lacks_application = PRODUCT not in deployment.facts and PRODUCT not in known.marked_unknown
-        if is_addition and lacks_application and can_be_main(typed[0], deployment):
+        if is_addition and lacks_application and can_be_main(typed_programs[0], deployment):
             # The only application of a system is its main one, as in a file.
-            known = _make_main(call, stored._replace(known=known), typed[0])
+            known = _make_main(call, stored._replace(known=known), typed_programs[0])
     return deployments.save_changed(call, stored, stored._replace(known=known), how="corrected")
 
 
@@ -84,11 +84,11 @@ def _read_form(call: Call, deployment: Deployment, changed: Program | None) -> l
     nodes = [node.name for node in deployment.nodes]
     if call["node"] not in ("", *nodes, changed.node if changed else ""):
         raise unknown_word(call["node"], nodes, "node of this deployment")
-    typed = Program("", Source(USER_INPUT), Presence(call["presence"]), node=call["node"])
+    template = Program("", Source(USER_INPUT), Presence(call["presence"]), node=call["node"])
     if changed and call["program"] == changed.full_name:
         # A stored name may have a comma in it, and that of a package needs its version apart.
-        return [typed._replace(name=changed.name, version=changed.version)]
-    programs = [typed._replace(name=name) for name in split_list(call["program"])]
+        return [template._replace(name=changed.name, version=changed.version)]
+    programs = [template._replace(name=name) for name in split_list(call["program"])]
     for program in programs:
         if is_main(program, deployment):
             raise Refusal(422, f"`{program.name}` is already the main application", "name a program that is there beside it")

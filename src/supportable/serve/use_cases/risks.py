@@ -79,17 +79,17 @@ def accept(call: Call, *, problem: str, system: str, owner: str) -> Risk:
     call.database.begin()
     if acceptances.count(call.database) >= ACCEPTANCES_MAX:
         raise Refusal(409, f"the console stores up to {ACCEPTANCES_MAX:,} accepted risks", "accept a problem for all of an owner's systems")
-    one = find_system(call, system) if system else None
-    if one is not None:
-        system, owner = one.id, one.owner
+    target_system = find_system(call, system) if system else None
+    if target_system is not None:
+        system, owner = target_system.id, target_system.owner
     elif call.who.owners is not None:
         owner = visibility.owner_to_assign(call.who, owner)
-    if (finding := find_problem(call, problem, system=one, owner=owner)) is None:
+    if (finding := find_problem(call, problem, system=target_system, owner=owner)) is None:
         hint = "copy the text of a current problem; the counts of systems list them"
         raise with_problems(422, [ErrorDetail("no selected system has this problem", Place("/problem"), hint)])
     decision = {field.name: call[field.name] for field in DECISION}
     added = Acceptance(token_hex(8), finding.risk, finding.status, system, owner, call.who.person, at=clock.now(), **decision)
-    acceptances.add(call.database, added, deployment=one.deployment if one else "")
+    acceptances.add(call.database, added, deployment=target_system.deployment if target_system else "")
     risk = _build_risk(call, added)
     why = added.ticket or added.reason
     call.audit(audit.CHANGE, f"Accepted a risk for {_describe_scope(risk)} until {added.until} ({why}): {added.problem}")

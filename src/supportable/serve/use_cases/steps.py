@@ -111,14 +111,14 @@ def matches(call: Call, stored: SavedDeployment) -> list[Match]:
         ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
     rows = call.database.rows(query, *(f'%"{name}%' for name in names), stored.id, _CANDIDATES)
     visible = deployments.names(call) if rows else {}
-    found = []
+    similar = []
     for row in rows:
         if row["id"] in visible:
             other = deployments.load(call, row["id"])
             similarity = likeness(identity, identity_of(other.known.reading.deployment))
             if similarity:
-                found.append(Match(other.id, other.name, similarity.why))
-    return found[:3]
+                similar.append(Match(other.id, other.name, similarity.why))
+    return similar[:3]
 
 
 def merge(call: Call) -> SavedDeployment:

@@ -50,7 +50,7 @@ _ADDING_NOTHING = (How.IMPORTED, How.OVERDUE, How.REPORTED, How.SPLIT, How.LEFT,
 """People add no facts in these steps. A fact that one of them brings back is credited to the earlier step that added it."""
 _RowKey = tuple[str, tuple[str, ...]]
 """The field and the items of a row in the table of facts."""
-_Place = tuple[str, str, str]
+_FactKey = tuple[str, str, str]
 """Where a fact is: (list, key of the item, field). A fact of the whole cluster is ("", "", field), and a list itself (list, "", "")."""
 
 
@@ -139,7 +139,7 @@ def sources_of_programs(call: Call, stored: SavedDeployment, rows: Sequence[Prog
     return sources_by_program
 
 
-def _list_citations(stored: SavedDeployment, row: FactRow, facts: Mapping[_Place, Fact]) -> list[tuple[_Place, Source]]:
+def _list_citations(stored: SavedDeployment, row: FactRow, facts: Mapping[_FactKey, Fact]) -> list[tuple[_FactKey, Source]]:
     """Return what the list or the facts in a row of the table cite, each with its place."""
     listing = stored.known.reading.deployment.listing(row.field)
     citations = [((row.field, "", ""), source) for source in listing.sources]
@@ -151,7 +151,7 @@ def _list_citations(stored: SavedDeployment, row: FactRow, facts: Mapping[_Place
     return citations + [(place, source) for place in places for source in facts[place].sources]
 
 
-def _list_places(stored: SavedDeployment, row: FactRow) -> list[_Place]:
+def _list_places(stored: SavedDeployment, row: FactRow) -> list[_FactKey]:
     listing = FIELDS[row.field].listing if row.field in FIELDS else None
     if listing is None:
         return [("", "", row.field)]
@@ -159,30 +159,30 @@ def _list_places(stored: SavedDeployment, row: FactRow) -> list[_Place]:
     return [(listing, item_key(listing, item), row.field) for item in items]
 
 
-def _list_facts(deployment: Deployment) -> Mapping[_Place, object]:
+def _list_facts(deployment: Deployment) -> Mapping[_FactKey, object]:
     lists = {(name, "", ""): listing.sources for name, listing in deployment.listings.items()}
     return {**dict(combining.every_fact(deployment)), **lists}
 
 
-def _list_entered_programs(deployment: Deployment) -> Mapping[_Place, object]:
+def _list_entered_programs(deployment: Deployment) -> Mapping[_FactKey, object]:
     return {identify_program(program): program.source for program in deployment.programs if not is_live(program.source)}
 
 
 def _find_who_added(
-    call: Call, stored: SavedDeployment, list_parts: Callable[[Deployment], Mapping[_Place, object]]
-) -> dict[_Place, SystemSource]:
+    call: Call, stored: SavedDeployment, list_parts: Callable[[Deployment], Mapping[_FactKey, object]]
+) -> dict[_FactKey, SystemSource]:
     """Return, for each part of a deployment such as a fact, the latest step in which somebody added it."""
 
     @cache
-    def facts_after(number: int) -> Mapping[_Place, object]:
+    def parts_after(number: int) -> Mapping[_FactKey, object]:
         return list_parts(deployments.load(call, stored.id, number=number).known.reading.deployment)
 
-    sources: dict[_Place, SystemSource] = {}
+    sources: dict[_FactKey, SystemSource] = {}
     steps = [step for step in deployments.history(call, stored.id) if step["how"] not in _ADDING_NOTHING]
-    current = facts_after(stored.number)
+    current = parts_after(stored.number)
     for step in steps[:_STEPS_SEARCHED]:
-        before = facts_after(step["number"] - 1) if step["number"] > 1 else {}
-        after = facts_after(step["number"])
+        before = parts_after(step["number"] - 1) if step["number"] > 1 else {}
+        after = parts_after(step["number"])
         source = SystemSource(PEOPLE, "", step["person"], step["at"], detail=step["how"])
         added = {place: source for place, fact in current.items() if fact == after.get(place) and fact != before.get(place)}
         sources = added | sources  # The newest step comes first, and wins.

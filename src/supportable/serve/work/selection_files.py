@@ -36,12 +36,12 @@ from supportable.serve.work.fleet_tasks import report_progress
 from supportable.serve.work.selection_plan import Member, load_members, plan_members
 
 
-def write_selection(address: Path | str, chosen: Selection, question: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
+def write_selection(address: Path | str, selection: Selection, question: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
     """Return the content of the file. `notes` stand at the top of a statement."""
-    members = load_members(address, chosen)
+    members = load_members(address, selection)
     with open_database(address) as database:
-        risks, is_partial = AcceptedRisks(database, question.as_of), groups_of(database, chosen).is_partial
-    systems = _list_systems(members, chosen, question, risks)
+        risks, is_partial = AcceptedRisks(database, question.as_of), groups_of(database, selection).is_partial
+    systems = _list_systems(members, selection, question, risks)
     if kind == "statement":
         return render_statement(systems, question.as_of, [*notes, PARTLY_CHECKED] if is_partial else notes).encode()
     path = Path("systems.xlsx")
@@ -59,7 +59,7 @@ def write_selection(address: Path | str, chosen: Selection, question: PolicyQuer
     return path.read_bytes()
 
 
-def _list_systems(members: Sequence[Member], chosen: Selection, question: PolicyQuery, risks: AcceptedRisks) -> list[ListedSystem]:
+def _list_systems(members: Sequence[Member], selection: Selection, question: PolicyQuery, risks: AcceptedRisks) -> list[ListedSystem]:
     answers = _judge_rows([member for member in members if not member.known], question)
     for member in members:
         if member.known:
@@ -69,7 +69,7 @@ def _list_systems(members: Sequence[Member], chosen: Selection, question: Policy
     shared: dict[tuple[int, str], Answer] = {}
     systems = []
     for system, _ in members:
-        answer, overdue = answers[system.id], chosen.cutoffs.describe_overdue(system.seen_by, system.seen_at)
+        answer, overdue = answers[system.id], selection.cutoffs.describe_overdue(system.seen_by, system.seen_at)
         answer = shared.setdefault((id(answer), overdue), answer.with_overdue(overdue))
         accepted = risks.describe(system.id, system.owner, [finding_of(problem, answer.findings) for problem in answer.findings])
         owner = "" if system.owner == NO_OWNER else system.owner

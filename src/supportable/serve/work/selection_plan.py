@@ -98,9 +98,9 @@ def plan_members(members: Sequence[Member], question: PolicyQuery) -> Plans:
     return Plans(configurations, groups, planning.until)
 
 
-def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery) -> dict[str, str]:
+def plan_selection(address: Path | str, system_filter: Selection, question: PolicyQuery) -> dict[str, str]:
     """Return the plan as JSON for its page. Each line has the value of the filter `plan` that finds its systems."""
-    plans = plan_members(load_members(address, chosen), question)
+    plans = plan_members(load_members(address, system_filter), question)
     work = list_work(plans.configurations)
     due = {_line_of(job): job.by or "" for job in work}
     members_by_line: dict[Line, list[Member]] = {}
@@ -109,7 +109,7 @@ def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery
             members_by_line.setdefault(line, []).extend(group)
     id_lists = ([member.system.id for member in of_line] for of_line in members_by_line.values())
     with open_database(address) as database:
-        standing = groups_of(database, chosen)
+        standing = groups_of(database, system_filter)
         database.buffer_large_write()
         store_sets(database, {set_id(ids): ids for ids in id_lists})
         database.commit()
@@ -117,11 +117,11 @@ def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery
     return {"json": json.dumps(page)}
 
 
-def load_members(address: Path | str, chosen: Selection) -> list[Member]:
+def load_members(address: Path | str, system_filter: Selection) -> list[Member]:
     """Return the selected systems with their facts."""
     with open_database(address) as database:
         members = []
-        for system in list(selection.systems(database, chosen)):
+        for system in list(selection.systems(database, system_filter)):
             known = sources.deployment(database, system.deployment).known if system.deployment else ""
             members.append(Member(system, known))
         return members

@@ -39,13 +39,13 @@ Report = Mapping[str, str]
 """The text of one report in each format."""
 
 
-def read_uploads(files: Sequence[tuple[str, Path | bytes]], question: PolicyQuery) -> str:
+def read_uploads(files: Sequence[tuple[str, Path | bytes]], query: PolicyQuery) -> str:
     """Return the facts in uploaded files, in their stored form."""
-    given = [(name, file.read_bytes() if isinstance(file, Path) else file) for name, file in files]
-    reading = read_files(given, name=UNNAMED, bytes_max=UNPACKED_MAX)
+    contents = [(name, file.read_bytes() if isinstance(file, Path) else file) for name, file in files]
+    reading = read_files(contents, name=UNNAMED, bytes_max=UNPACKED_MAX)
     if not has_facts(reading.deployment):
         refuse_several_systems(reading)
-    return knowledge_to_json(Knowledge(interpreted(keep_worst_instance(reading, question))))
+    return knowledge_to_json(Knowledge(interpreted(keep_worst_instance(reading, query))))
 
 
 def refuse_several_systems(reading: Reading) -> None:
@@ -71,7 +71,7 @@ def read_mail(name: str, mail: Path | bytes) -> MailFacts:
 
 def plan(
     reading: Reading,
-    question: PolicyQuery,
+    query: PolicyQuery,
     *,
     until: str,
     path: bool,
@@ -85,7 +85,7 @@ def plan(
 
     request = make.Request(until=until, path=path, in_place=in_place, ignore_unread=ignore_unread, want=want or {})
     try:
-        planned = requested.plan(reading, request, question) if requested else make.plan(reading, request, question)
+        planned = requested.plan(reading, request, query) if requested else make.plan(reading, request, query)
     except ContradictionError as error:
         raise SupportableError(f"{error.headline}\n{error.message}", None, error.hint) from None
     report = {form: make.render(planned, form) for form in ("html", "json")}
@@ -95,25 +95,25 @@ def plan(
     return report
 
 
-def plan_selection(address: Path | str, chosen: Selection, question: PolicyQuery) -> Report:
+def plan_selection(address: Path | str, selection: Selection, query: PolicyQuery) -> Report:
     """Return the plan for a selection of the systems in a database."""
     from supportable.serve.work import selection_plan
 
-    return selection_plan.plan_selection(address, chosen, question)
+    return selection_plan.plan_selection(address, selection, query)
 
 
-def write_selection(address: Path | str, chosen: Selection, question: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
+def write_selection(address: Path | str, selection: Selection, query: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
     """Return a file about a selection of the systems in a database."""
     from supportable.serve.work import selection_files
 
-    return selection_files.write_selection(address, chosen, question, kind=kind, notes=notes)
+    return selection_files.write_selection(address, selection, query, kind=kind, notes=notes)
 
 
-def timeline(reading: Reading, question: PolicyQuery) -> Report:
+def timeline(reading: Reading, query: PolicyQuery) -> Report:
     """Return the timeline of a deployment."""
     from supportable.timeline import make
 
-    history = make.timeline_of(reading, question)
+    history = make.timeline_of(reading, query)
     return {form: make.render(history, form) for form in ("html", "json")}
 
 
@@ -125,8 +125,8 @@ def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> R
     from supportable.case.output import html
     from supportable.case.rehearsal import rehearsal_setup
 
-    with closing(casework.store_at(store)) as opened:
-        loaded = load_case(opened, case, cache).about(component)
+    with closing(casework.store_at(store)) as case_store:
+        loaded = load_case(case_store, case, cache).about(component)
     return {"html": html.Report(0, date_input.local_time).rehearsal(rehearsal_setup.rehearse_case(loaded))}
 
 
@@ -134,23 +134,23 @@ def import_case(store: str, upload: Path) -> str:
     """Import an exported case, and return its id."""
     from supportable.case import casework
 
-    with closing(casework.store_at(store)) as opened:
+    with closing(casework.store_at(store)) as case_store:
         # Messages name the file as it was sent.
-        return casework.import_case(opened, upload.replace(upload.name)).case
+        return casework.import_case(case_store, upload.replace(upload.name)).case
 
 
-def verdicts(reading: Reading, question: PolicyQuery, *, full: bool, overdue: str) -> Report:
+def verdicts(reading: Reading, query: PolicyQuery, *, full: bool, overdue: str) -> Report:
     """Return the report of `check`; with `full`, its page has the outcome of every rule."""
-    judgement = check_reading(reading, question)
+    judgement = check_reading(reading, query)
     # If nothing at all is known, the answer asks which system is meant.
     answer = judgement.answer or answer_of(judgement)
     judgement = judgement._replace(answer=answer.with_overdue(overdue))
     return {form: render(judgement, form, full=full) for form in ("html", "json")}
 
 
-def waiver_letter(reading: Reading, question: PolicyQuery, *, clause: str) -> str:
+def waiver_letter(reading: Reading, query: PolicyQuery, *, clause: str) -> str:
     """Return the letter that asks a vendor for a written exception to the rule with the id `clause`."""
     from supportable.policy.engine.clauses import Level
     from supportable.waivers import why_not
 
-    return why_not.request(clause, reading, Level.FULL, question).text
+    return why_not.request(clause, reading, Level.FULL, query).text
