@@ -65,6 +65,6 @@ def secret(parent: Table, key: str, problems: Problems, *, shortest: int = 1) ->
         return ""
     has_control_or_undecodable = re.search(r"[\0-\x1f\ufffd]", content)
     if len(content) < shortest or has_control_or_undecodable:
-        wanted = f"one line of at least {shortest} characters" if shortest > 1 else "one line of text"
-        problems.add(f"the file of `{key}` must hold {wanted}", place, "put only the secret into it")
+        expectation = f"one line of at least {shortest} characters" if shortest > 1 else "one line of text"
+        problems.add(f"the file of `{key}` must hold {expectation}", place, "put only the secret into it")
     return content

@@ -106,10 +106,10 @@ class Agreement:
         quiet_s = time.monotonic() - self._heard_at
         may_judge = agreed.policy == self._policy and agreed.day <= clock.add_days(today, 1)
         if may_judge:
-            wanted = Agreed(self._policy, max(today, agreed.day))
-            must_write = wanted != agreed or quiet_s >= HEARTBEAT_S
+            proposal = Agreed(self._policy, max(today, agreed.day))
+            must_write = proposal != agreed or quiet_s >= HEARTBEAT_S
         else:
-            wanted = Agreed(self._policy, today)
+            proposal = Agreed(self._policy, today)
             must_write = quiet_s >= TAKE_OVER_S
         if not must_write:
             return agreed, may_judge
@@ -118,8 +118,8 @@ class Agreement:
             # Another server wrote first, so decide again.
             database.roll_back()
             return self.current(database, today)
-        self._write(database, wanted)
-        return wanted, True
+        self._write(database, proposal)
+        return proposal, True
 
     def _write(self, database: Database, agreed: Agreed) -> None:
         self._heartbeat, self._heard_at = token_hex(8), time.monotonic()

@@ -124,9 +124,9 @@ def record(database: Database, person: Person) -> Person:
 
 def _free_name(database: Database, wanted: str) -> str:
     """Return a name that nobody has yet: `Eva`, or else `Eva (2)`, and so on."""
-    taken = {person.name.casefold() for person in everybody(database)}
+    taken_names = {person.name.casefold() for person in everybody(database)}
     name, number = wanted, 1
-    while name.casefold() in taken:
+    while name.casefold() in taken_names:
         number += 1
         name = f"{wanted} ({number})"
     return name

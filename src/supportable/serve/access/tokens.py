@@ -76,12 +76,12 @@ def create(database: Database, who: Who, *, may: str, name: str, days: int, depl
     database.begin()
     scope = _scope_for_sending(database, who.acting("send"), deployment, owner) if deployment else Scope(owner)
     secret = keys.make_token(database, who._replace(may=may), name=name, days=days, scope=scope)
-    about = ""
+    scope_text = ""
     if deployment:
-        about = f" for {deployment}"
+        scope_text = f" for {deployment}"
     elif owner:
-        about = f" for the owner {owner}"
-    return secret, f"Created the token “{name}” ({may}{about}, {days} days)"
+        scope_text = f" for the owner {owner}"
+    return secret, f"Created the token “{name}” ({may}{scope_text}, {days} days)"
 
 
 def _scope_for_sending(database: Database, who: Who, deployment: str, owner: str) -> Scope:

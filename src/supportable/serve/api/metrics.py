@@ -32,11 +32,11 @@ if TYPE_CHECKING:
     from prometheus_client import Metric
 
 
-def _gauge(name: str, about: str, labels: tuple[str, ...], samples: Iterable[tuple[Any, ...]]) -> Metric:
+def _gauge(name: str, description: str, labels: tuple[str, ...], samples: Iterable[tuple[Any, ...]]) -> Metric:
     """Return a gauge. Each sample is a value for each of `labels`, followed by the number."""
     from prometheus_client.core import GaugeMetricFamily
 
-    family = GaugeMetricFamily(f"supportable_{name}", about, labels=labels)
+    family = GaugeMetricFamily(f"supportable_{name}", description, labels=labels)
     for *values, number in samples:
         family.add_metric(values, number)
     return family
@@ -95,8 +95,8 @@ def _evidence_age_gauge(call: Call, reports: Sequence[Row], where: Where) -> Met
         label = listed_owner(owner)
         oldest_by_owner[label] = min(at, oldest_by_owner.get(label, at))
     samples = ((owner, _seconds_since(at)) for owner, at in sorted(oldest_by_owner.items()))
-    about = "Time since the last evidence arrived, for the deployment of an owner that has waited longest."
-    return _gauge("evidence_age_seconds", about, ("owner",), samples)
+    description = "Time since the last evidence arrived, for the deployment of an owner that has waited longest."
+    return _gauge("evidence_age_seconds", description, ("owner",), samples)
 
 
 def _count_accepted(call: Call) -> Counter[tuple[str, str]]:

@@ -117,9 +117,9 @@ def get_system(call: Call) -> Response:
     """Get a system with its facts and its full answer."""
     system = systems.load(call)
     known = systems.knowledge_of(call, system)
-    more = {"answer": deployments.advice_for(call, known).plain(), "facts": export_facts(known.reading.deployment)}
+    details = {"answer": deployments.advice_for(call, known).plain(), "facts": export_facts(known.reading.deployment)}
     accepted = accepted_until(call.database, [system.id])
-    return reply({**_system_json(system, accepted), **more, "kept_as": systems.saved_as(call, system) or None})
+    return reply({**_system_json(system, accepted), **details, "kept_as": systems.saved_as(call, system) or None})
 
 
 def plan_system(call: Call) -> Response:

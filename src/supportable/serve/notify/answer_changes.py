@@ -141,10 +141,10 @@ def _describe_change(
 
     remark = _remark_for_same_status(kind, len(new_problems)) if before.status == after.status else f"was: {before.label}"
     reason = why if before.problems or after.problems else after.headline
-    named = [problem for problem in after.problems if why.startswith(problem.text)]
-    fixes = [f"Fix: {problem.fix}" for problem in named if problem.fix]
+    named_problems = [problem for problem in after.problems if why.startswith(problem.text)]
+    fixes = [f"Fix: {problem.fix}" for problem in named_problems if problem.fix]
     further = _not_named_in(why, new_problems)
-    further_lines = _problem_lines(further, after=len(named)) if named else _new_problem_lines(further)
+    further_lines = _problem_lines(further, after=len(named_problems)) if named_problems else _new_problem_lines(further)
     return f"{after.label} ({remark})", [reason, *fixes, *further_lines, *disputes]
 
 
@@ -192,13 +192,13 @@ def _new_problem_lines(problems: Sequence[Finding]) -> list[str]:
 
 def _problem_lines(problems: Sequence[Finding], *, prefix: str = "", after: int = 0) -> list[str]:
     """Return the first problems with their fixes, and the number of the others. They come `after` so many that were named already."""
-    shown = problems[: max(_PROBLEMS_SHOWN - after, 0)]
+    shown_problems = problems[: max(_PROBLEMS_SHOWN - after, 0)]
     lines = []
-    for problem in shown:
+    for problem in shown_problems:
         lines.append(f"{prefix}{problem.words}")
         if problem.fix:
             lines.append(f"Fix: {problem.fix}")
-    if more := len(problems) - len(shown):
+    if more := len(problems) - len(shown_problems):
         lines.append(f"And {counted(more, 'more problem')}.")
     return lines
 

@@ -56,13 +56,13 @@ def _paragraphs(payload: Payload, items_max: int) -> Iterator[Paragraph]:
 
 
 def _item_paragraphs(section: dict[str, Any], items_max: int, *, dated: bool) -> Iterator[Paragraph]:
-    shown = section["items"][:items_max]
-    for item in shown:
+    shown_items = section["items"][:items_max]
+    for item in shown_items:
         explanation = item["explanation"][:_DETAILS_MAX]
         if omitted := len(item["explanation"]) - len(explanation):
             explanation.append(f"And {omitted:,} more.")
         yield Paragraph(f"{item['name']}: {item['summary']}", item["url"], details_of({**item, "explanation": explanation}, dated=dated))
-    if shown and (more := section["count"] - len(shown)):
+    if shown_items and (more := section["count"] - len(shown_items)):
         yield Paragraph(f"And {more:,} more", section["url"])
 
 

@@ -165,8 +165,8 @@ def _section_lines(section: dict[str, Any], *, dated: bool) -> Iterator[str]:
         yield from (f"  {line}" for line in details_of(item, dated=dated))
         yield from (f"  {item['url']}", "")
     if section["count"] > 1:
-        more = section["count"] - len(section["items"])
-        yield from (f"And {more:,} more. Full list:" if more else "List:", section["url"], "")
+        omitted_count = section["count"] - len(section["items"])
+        yield from (f"And {omitted_count:,} more. Full list:" if omitted_count else "List:", section["url"], "")
 
 
 def text_of(payload: Payload) -> str:

@@ -73,7 +73,7 @@ def _list_differences(whole: Deployment, reported: _Reported, fields: Collection
 def list_disagreements(whole: Deployment, reported: _Reported) -> Iterator[Disagreement]:
     """Yield a disagreement for each disputed fact and list of a deployment. The `whole` combines the reports with any other sources."""
     for field, reason in _disputed_facts(whole.facts):
-        facts = {node: own.fact(field) for node, own in reported.items()}
+        facts = {node: node_facts.fact(field) for node, node_facts in reported.items()}
         yield _on_fact(field, fact_label(field), facts, reason)
     for name, listing in whole.listings.items():
         if listing.disputed:
@@ -93,8 +93,8 @@ def _disputed_facts(facts: Mapping[str, Fact]) -> list[tuple[str, str]]:
 def _facts_of_item(reported: _Reported, field: str, *, listing: str, item: str) -> dict[str, Fact]:
     """Return what each node says about one item of a list, such as another node."""
     facts = {}
-    for node, own in reported.items():
-        for candidate in own.listing(listing).items:
+    for node, node_facts in reported.items():
+        for candidate in node_facts.listing(listing).items:
             if item_key(listing, candidate.name) == item_key(listing, item):
                 facts[node] = candidate.fact(field)
     return facts
@@ -124,9 +124,9 @@ def _on_values(field: str, subject: str, values: Mapping[str, str]) -> Disagreem
 def _on_list(listing: str, reported: _Reported, reason: str) -> Disagreement:
     """Word each node's list by its length and the items that another lacks, because a list may be long."""
     items_by_node = {}
-    for node, own in reported.items():
-        if own.listing(listing).complete:
-            items_by_node[node] = frozenset(item_key(listing, item.name) for item in own.listing(listing).items)
+    for node, node_facts in reported.items():
+        if node_facts.listing(listing).complete:
+            items_by_node[node] = frozenset(item_key(listing, item.name) for item in node_facts.listing(listing).items)
     if len(set(items_by_node.values())) < 2:
         return _by_files(listing, label(listing), reason)
     in_all = frozenset.intersection(*items_by_node.values())

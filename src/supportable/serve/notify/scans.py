@@ -50,10 +50,10 @@ def announce_once(database: Database, kind: str, current: Mapping[tuple[str, ...
     `current` has an event for all that is wrong now, by a key that stays the same while it lasts: for a silent node, its deployment, its
     name and the time of its last report.
     """
-    keyed = {sha256(ascii(key).encode()).hexdigest()[:32]: event for key, event in current.items()}
-    seen = events.marks(database, kind)
-    events.record(database, (event for key, event in keyed.items() if key not in seen))
-    events.set_marks(database, kind, dict.fromkeys(keyed, ""))
+    event_by_digest = {sha256(ascii(key).encode()).hexdigest()[:32]: event for key, event in current.items()}
+    announced_keys = events.marks(database, kind)
+    events.record(database, (event for key, event in event_by_digest.items() if key not in announced_keys))
+    events.set_marks(database, kind, dict.fromkeys(event_by_digest, ""))
 
 
 def date_in_words(moment: str) -> str:

@@ -291,8 +291,8 @@ class Renewal:
 
     def _stale_fleets(self, database: Database, agreed: Agreed) -> dict[StoredFleet, Basis]:
         """Return the fleets whose stored answers are out of date, each with the basis that its answers should have."""
-        wanted = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.fleets(database, self._folder.database)}
-        return {fleet: basis for fleet, basis in wanted.items() if sources.basis_of(database, fleet.source) != basis}
+        wanted_bases = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.fleets(database, self._folder.database)}
+        return {fleet: basis for fleet, basis in wanted_bases.items() if sources.basis_of(database, fleet.source) != basis}
 
     def _leave_to_others(self, database: Database, agreed: Agreed, stale: dict[StoredFleet, Basis], deployments: Sequence[Source]) -> None:
         """Note for the pages what another server has to do, or could not do."""
@@ -360,7 +360,7 @@ class Renewal:
         self._waiting_fleets = [fleet.source for fleet in without_job[room:]]
         self._changed.notify_all()
 
-    def _review_jobs(self, wanted: dict[Source, Basis], finished: set[Source]) -> None:
+    def _review_jobs(self, wanted_bases: dict[Source, Basis], finished: set[Source]) -> None:
         """Drop the jobs that succeeded, are out of date or are to be tried again. A failed job stays, so that it is not started again."""
         self._failed = {source: problems for source, problems in self._failed.items() if not source.fleet}
         for source, job in list(self._jobs.items()):
@@ -370,7 +370,7 @@ class Renewal:
             # A full disk or a busy database may pass, so the fleet is tried again. A wrong mapping will not.
             is_temporary_failure = refusal is not None and refusal.status == 503
             # The job is done, or its result is no longer wanted: for example, a newer export has arrived, or the fleet was deleted.
-            if wanted.get(source) != job.basis or has_succeeded:
+            if wanted_bases.get(source) != job.basis or has_succeeded:
                 job.progress.cancelled = True
                 del self._jobs[source]
                 if source not in finished:

@@ -221,10 +221,10 @@ def reverted(now: Knowledge, *, before: Knowledge, after: Knowledge) -> Knowledg
     return with_collected(undone, (*remaining_records, *before.reading.deployment.collected))
 
 
-def _split_into_parts(knowledge: Knowledge) -> _StateParts:
-    reading, deployment = knowledge.reading, knowledge.reading.deployment
+def _split_into_parts(evidence: Knowledge) -> _StateParts:
+    reading, deployment = evidence.reading, evidence.reading.deployment
     state: _StateParts = {("name",): deployment.name, **{("fact", field): fact for field, fact in deployment.facts.items()}}
-    state[("chosen main",)] = knowledge.chosen_main
+    state[("chosen main",)] = evidence.chosen_main
     for name, listing in deployment.listings.items():
         state["listing", name] = listing._replace(items=())
         for item in listing.items:
@@ -237,8 +237,8 @@ def _split_into_parts(knowledge: Knowledge) -> _StateParts:
         "unchecked": deployment.unchecked,
         "unsettled": list_unsettled(deployment),
         "unattributed": deployment.unattributed,
-        "nobody_knows": knowledge.marked_unknown,
-        "overruled": knowledge.overruled,
+        "nobody_knows": evidence.marked_unknown,
+        "overruled": evidence.overruled,
         "read": reading.read,
         "unread": reading.unread,
         "waivers": reading.waivers,

@@ -50,18 +50,18 @@ class Live(NamedTuple):
     overdue_reports: Sequence[Knowledge] = ()
 
 
-def own_part(knowledge: Knowledge) -> Knowledge:
+def own_part(evidence: Knowledge) -> Knowledge:
     """Return only what people uploaded or stated, without the facts of live sources."""
-    return without_sources(knowledge, is_live)
+    return without_sources(evidence, is_live)
 
 
-def combined(knowledge: Knowledge, live: Live) -> Knowledge:
-    """Return what people added to `knowledge`, on top of the live sources."""
-    by_people = own_part(knowledge)
+def combined(evidence: Knowledge, live: Live) -> Knowledge:
+    """Return what people added to `evidence`, on top of the live sources."""
+    by_people = own_part(evidence)
     if not any(live):
         own_facts = by_people.reading.deployment
         return with_deployment(by_people, derived_again(own_facts)._replace(words=own_facts.words, collected=own_facts.collected))
-    live_facts = _without_cleared(with_edits(_merge_live_sources(live), knowledge), knowledge)
+    live_facts = _without_cleared(with_edits(_merge_live_sources(live), evidence), evidence)
     if live_facts.reading.deployment.facts or len(live_facts.reading.deployment.nodes) > 1:
         # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
         by_people = with_deployment(by_people, without_assumed(by_people.reading.deployment))
@@ -70,10 +70,10 @@ def combined(knowledge: Knowledge, live: Live) -> Knowledge:
     return on_top(by_people, live_facts)
 
 
-def with_edits(live_facts: Knowledge, knowledge: Knowledge) -> Knowledge:
+def with_edits(live_facts: Knowledge, evidence: Knowledge) -> Knowledge:
     """Return the facts of live sources with the main application that people chose, and without the programs that they overruled."""
-    deployment = with_chosen_main(live_facts.reading.deployment, knowledge)
-    hidden = {identify_program(entry.program) for entry in knowledge.overruled}
+    deployment = with_chosen_main(live_facts.reading.deployment, evidence)
+    hidden = {identify_program(entry.program) for entry in evidence.overruled}
     remaining = [program for program in deployment.programs if identify_program(program) not in hidden]
     return with_deployment(live_facts, deployment.with_programs(remaining))
 
@@ -88,13 +88,13 @@ def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
     return with_deployment(_with_files_of(upper, lower), deployment)
 
 
-def giving_way(knowledge: Knowledge, newer: Deployment) -> Knowledge:
-    """Return `knowledge` without the facts that `newer` states, and without those that depend on a value that it changes.
+def giving_way(evidence: Knowledge, newer: Deployment) -> Knowledge:
+    """Return `evidence` without the facts that `newer` states, and without those that depend on a value that it changes.
 
     For example, another release of the application also removes the old release's service pack. A list that `newer` gives too is no
     longer complete, but keeps its items.
     """
-    old, newer = separate_versions(matched(knowledge.reading.deployment, newer, fewer=True), newer)
+    old, newer = separate_versions(matched(evidence.reading.deployment, newer, fewer=True), newer)
     newer_facts = _facts_by_item(newer)
 
     def without_outdated(facts: _Facts, listing: str, item: str) -> _Facts:
@@ -107,8 +107,8 @@ def giving_way(knowledge: Knowledge, newer: Deployment) -> Knowledge:
     phrases = tuple(phrase for phrase in words_left(old, restated_fields) if restated_fields.isdisjoint(dict(phrase.fields)))
     unattributed = tuple(observation for observation in old.unattributed if observation.field not in restated_fields)
     remaining = remaining._replace(listings=listings, words=phrases, unattributed=unattributed)
-    still_marked_unknown = tuple(field for field in knowledge.marked_unknown if field not in restated_fields)
-    return with_deployment(knowledge, remaining)._replace(marked_unknown=still_marked_unknown)
+    still_marked_unknown = tuple(field for field in evidence.marked_unknown if field not in restated_fields)
+    return with_deployment(evidence, remaining)._replace(marked_unknown=still_marked_unknown)
 
 
 def changed_part(old: Deployment, new: Deployment) -> Deployment:
@@ -127,18 +127,18 @@ def changed_part(old: Deployment, new: Deployment) -> Deployment:
     return part._replace(listings=listings)
 
 
-def making_room(knowledge: Knowledge, other: Deployment) -> Knowledge:
-    """Prepare `knowledge` to lie on top of a new source `other`, so that it hides a fact of that source only by having another value.
+def making_room(evidence: Knowledge, other: Deployment) -> Knowledge:
+    """Prepare `evidence` to lie on top of a new source `other`, so that it hides a fact of that source only by having another value.
 
     A list that lacks an item of `other` is no longer complete, and a field that `other` states is no longer marked as unknown.
     """
-    deployment = matched(knowledge.reading.deployment, other, fewer=True)
+    deployment = matched(evidence.reading.deployment, other, fewer=True)
     listings = {
         name: Listing(listing.items) if _item_keys(name, other.listing(name)) - _item_keys(name, listing) else listing
         for name, listing in deployment.listings.items()
     }
-    unknown = tuple(field for field in knowledge.marked_unknown if field not in stated_fields(other))
-    return with_deployment(knowledge, deployment._replace(listings=listings))._replace(marked_unknown=unknown)
+    unknown = tuple(field for field in evidence.marked_unknown if field not in stated_fields(other))
+    return with_deployment(evidence, deployment._replace(listings=listings))._replace(marked_unknown=unknown)
 
 
 def with_deleted_cleared(old: Knowledge, edited: Knowledge) -> Knowledge:
@@ -152,25 +152,25 @@ def with_deleted_cleared(old: Knowledge, edited: Knowledge) -> Knowledge:
     return edited._replace(marked_unknown=tuple(dict.fromkeys((*edited.marked_unknown, *deleted_fields))))
 
 
-def without_nodes(knowledge: Knowledge, nodes: Collection[str]) -> Knowledge:
+def without_nodes(evidence: Knowledge, nodes: Collection[str]) -> Knowledge:
     """Return facts without some nodes, given by their host names, and without the programs on those."""
-    deployment = knowledge.reading.deployment
+    deployment = evidence.reading.deployment
     deployment = deployment.with_programs(program for program in deployment.programs if item_key("nodes", program.node) not in nodes)
     remaining = [node for node in deployment.nodes if item_key("nodes", node.name) not in nodes]
-    return with_deployment(knowledge, deployment.with_nodes(remaining)) if nodes else knowledge
+    return with_deployment(evidence, deployment.with_nodes(remaining)) if nodes else evidence
 
 
-def only_nodes_of(knowledge: Knowledge, other: Deployment) -> Knowledge:
+def only_nodes_of(evidence: Knowledge, other: Deployment) -> Knowledge:
     """Return facts without the nodes that another source lacks."""
-    return without_nodes(knowledge, _item_keys("nodes", knowledge.reading.deployment.node_list) - _item_keys("nodes", other.node_list))
+    return without_nodes(evidence, _item_keys("nodes", evidence.reading.deployment.node_list) - _item_keys("nodes", other.node_list))
 
 
-def without_sources(knowledge: Knowledge, is_gone: Callable[[Source], bool]) -> Knowledge:
-    """Return `knowledge` without the sources that `is_gone` selects. A fact that also cites another source stays."""
-    reading = _drop_files(knowledge.reading, is_gone)
+def without_sources(evidence: Knowledge, is_gone: Callable[[Source], bool]) -> Knowledge:
+    """Return `evidence` without the sources that `is_gone` selects. A fact that also cites another source stays."""
+    reading = _drop_files(evidence.reading, is_gone)
     deployment = _drop_facts(reading.deployment, is_gone)
     deployment = _drop_records(deployment, is_gone)
-    return knowledge._replace(reading=reading._replace(deployment=deployment))
+    return evidence._replace(reading=reading._replace(deployment=deployment))
 
 
 def _drop_facts(old: Deployment, is_gone: Callable[[Source], bool]) -> Deployment:
@@ -256,21 +256,21 @@ def _align_row_nodes(row: Knowledge, nodes: tuple[Item, ...]) -> Knowledge:
     return with_deployment(row, deployment)
 
 
-def _without_cleared(live_facts: Knowledge, knowledge: Knowledge) -> Knowledge:
+def _without_cleared(live_facts: Knowledge, evidence: Knowledge) -> Knowledge:
     """Return live facts without those that somebody has set to "not known"."""
-    present = _facts_by_item(knowledge.reading.deployment)
+    present = _facts_by_item(evidence.reading.deployment)
 
     def without_marked_unknown(facts: _Facts, listing: str, item: str) -> _Facts:
-        # A mark names only a field. It applies to the items that lack that field in `knowledge`, so another node keeps its value.
-        cleared = set(knowledge.marked_unknown).difference(present.get((listing, item), {}))
+        # A mark names only a field. It applies to the items that lack that field in `evidence`, so another node keeps its value.
+        cleared = set(evidence.marked_unknown).difference(present.get((listing, item), {}))
         return {field: fact for field, fact in facts.items() if field not in cleared}
 
     return with_deployment(live_facts, with_chosen_facts(live_facts.reading.deployment, without_marked_unknown))
 
 
-def _with_files_of(knowledge: Knowledge, other: Knowledge) -> Knowledge:
+def _with_files_of(evidence: Knowledge, other: Knowledge) -> Knowledge:
     """Add the files, waivers and asides of another source."""
-    first, second = knowledge.reading, other.reading
+    first, second = evidence.reading, other.reading
     waived_clauses = {waiver.clause for waiver in first.waivers}
     reading = Reading(
         deployment=first.deployment,
@@ -285,17 +285,17 @@ def _with_files_of(knowledge: Knowledge, other: Knowledge) -> Knowledge:
             keys=first.asides.keys.join(second.asides.keys),
         ),
     )
-    return knowledge._replace(
+    return evidence._replace(
         reading=reading,
-        more_unread=max(knowledge.more_unread, other.more_unread),
-        disputes=knowledge.disputes + other.disputes,
-        overruled=knowledge.overruled + other.overruled,
+        more_unread=max(evidence.more_unread, other.more_unread),
+        disputes=evidence.disputes + other.disputes,
+        overruled=evidence.overruled + other.overruled,
     )
 
 
-def with_deployment(knowledge: Knowledge, deployment: Deployment) -> Knowledge:
+def with_deployment(evidence: Knowledge, deployment: Deployment) -> Knowledge:
     """Return the same files and waivers with other facts."""
-    return knowledge._replace(reading=knowledge.reading._replace(deployment=deployment))
+    return evidence._replace(reading=evidence.reading._replace(deployment=deployment))
 
 
 def _item_keys(name: str, listing: Listing) -> set[str]:

@@ -38,13 +38,13 @@ class DisputeRow(NamedTuple):
     date: str
 
 
-def list_disputes(knowledge: Knowledge) -> list[DisputeRow]:
+def list_disputes(evidence: Knowledge) -> list[DisputeRow]:
     """Return a row for each fact that is still disputed."""
-    deployment = knowledge.reading.deployment
-    files = {file for file, _ in (*knowledge.reading.read, *knowledge.reading.unread)}
+    deployment = evidence.reading.deployment
+    files = {file for file, _ in (*evidence.reading.read, *evidence.reading.unread)}
     rows = []
     for (_, item, field), fact in every_fact(deployment):
-        if dispute := _find_dispute(knowledge, field, fact):
+        if dispute := _find_dispute(evidence, field, fact):
             entered, reported = dispute
             dates = [record.date for record in deployment.collected if record.holds(reported.source.file)]
             file = entered.source.file if entered.source.file in files else ""
@@ -53,24 +53,24 @@ def list_disputes(knowledge: Knowledge) -> list[DisputeRow]:
     return rows
 
 
-def settle_disputes(knowledge: Knowledge, side: Side) -> Knowledge:
+def settle_disputes(evidence: Knowledge, side: Side) -> Knowledge:
     """Return the facts with the values of one side, as the user's own statements."""
 
     def choose(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
         settled_facts = dict(facts)
         for field, fact in facts.items():
-            if dispute := _find_dispute(knowledge, field, fact):
+            if dispute := _find_dispute(evidence, field, fact):
                 claim = dispute.entered if side is Side.ENTERED else dispute.reported
                 settled_facts[field] = fact_for(claim.value, Source(USER_INPUT))
         return settled_facts
 
-    before = knowledge.reading.deployment
+    before = evidence.reading.deployment
     settled = derived_again(with_chosen_facts(before, choose))
-    return with_deployment(knowledge, settled._replace(words=before.words))
+    return with_deployment(evidence, settled._replace(words=before.words))
 
 
-def _find_dispute(knowledge: Knowledge, field: str, fact: Fact) -> Dispute | None:
-    return next((dispute for dispute in knowledge.disputes if dispute.is_behind(field, fact)), None)
+def _find_dispute(evidence: Knowledge, field: str, fact: Fact) -> Dispute | None:
+    return next((dispute for dispute in evidence.disputes if dispute.is_behind(field, fact)), None)
 
 
 def _describe_value(claim: Observation) -> str:

@@ -92,19 +92,19 @@ def weigh(sent: Deployment, stored: Deployment, times: EntryTimes) -> Weighed:
     return Weighed(_apply_winners(winners, sent), _apply_winners(winners, stored), tuple(disputes))
 
 
-def give_way_to_report(knowledge: Knowledge, reported: Deployment, times: EntryTimes) -> Knowledge:
+def give_way_to_report(evidence: Knowledge, reported: Deployment, times: EntryTimes) -> Knowledge:
     """Return what people added, without what a node's report replaces."""
-    reported = with_chosen_main(reported, knowledge)
-    knowledge = end_edits(knowledge, reported.programs)
-    weighed = weigh(reported, matched(knowledge.reading.deployment, reported, fewer=True), times)
+    reported = with_chosen_main(reported, evidence)
+    evidence = end_edits(evidence, reported.programs)
+    weighed = weigh(reported, matched(evidence.reading.deployment, reported, fewer=True), times)
     # Where an entered fact won, `weigh` has copied it to the report's side. It must not replace itself.
     entered_winners = list_entered(weighed.sent) - list_entered(reported)
 
     def without_entered_winners(facts: Mapping[str, Fact], *_: str) -> Mapping[str, Fact]:
         return {field: fact for field, fact in facts.items() if (field, fact) not in entered_winners}
 
-    knowledge = knowledge._replace(disputes=knowledge.disputes + weighed.disputes)
-    return giving_way(with_deployment(knowledge, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
+    evidence = evidence._replace(disputes=evidence.disputes + weighed.disputes)
+    return giving_way(with_deployment(evidence, weighed.stored), with_chosen_facts(weighed.sent, without_entered_winners))
 
 
 def _choose_winner(field: str, entered: Fact, time: Entered, *, reported: Fact, within: Deployment) -> Fact | Dispute | None:

@@ -73,8 +73,8 @@ def join_row(readings: Readings, deployment: str, row: Named) -> SavedDeployment
     part = _make_part(readings, row, deployment, stored.number + 1)
     joined.add(readings.database, part)
     joined.forget_apart(readings.database, row.id, [system_of(deployment)])
-    knowledge = combining.making_room(live_sources.without_copied_rows(stored.known), joined_knowledge(part).reading.deployment)
-    return readings.write(with_live(readings, stored, knowledge), how=How.JOINED)
+    evidence = combining.making_room(live_sources.without_copied_rows(stored.known), joined_knowledge(part).reading.deployment)
+    return readings.write(with_live(readings, stored, evidence), how=How.JOINED)
 
 
 def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDeployment:
@@ -113,12 +113,12 @@ def join_deployment(readings: Readings, deployment: str, other: str) -> SavedDep
     return readings.write(with_live(readings, stored, by_people), how=How.JOINED)
 
 
-def _give_way_to_reports(readings: Readings, knowledge: Knowledge, deployment: str, times: EntryTimes) -> Knowledge:
-    """Return `knowledge` without what the current reports of a deployment's nodes replace."""
+def _give_way_to_reports(readings: Readings, evidence: Knowledge, deployment: str, times: EntryTimes) -> Knowledge:
+    """Return `evidence` without what the current reports of a deployment's nodes replace."""
     for report in reports.of_deployment(readings.database, deployment).values():
         if report.known and not report.overdue:
-            knowledge = give_way_to_report(knowledge, current_part(report, knowledge), times)
-    return knowledge
+            evidence = give_way_to_report(evidence, current_part(report, evidence), times)
+    return evidence
 
 
 def _find_last_addition(readings: Readings, deployment: str) -> str:
@@ -168,9 +168,9 @@ def split_reports(readings: Readings, deployment: str) -> SavedDeployment:
     stored, live = readings.load(deployment), live_sources.live_of(readings, deployment)._replace(rows=())
     if not any(live):
         raise not_found("source")
-    knowledge = combining.combined(Knowledge(Reading(deployment_of("", {}), (), ())), live)
-    name = readings.free_name(name_for(knowledge.reading.deployment))
-    new = readings.create(name, sources.deployment(database, deployment).owner, knowledge)
+    evidence = combining.combined(Knowledge(Reading(deployment_of("", {}), (), ())), live)
+    name = readings.free_name(name_for(evidence.reading.deployment))
+    new = readings.create(name, sources.deployment(database, deployment).owner, evidence)
     reports.move(database, reports.of_deployment(database, deployment), of=deployment, to=new.id)
     # A join moves reports but not tokens, so a node's token may still name a deployment that was joined into this one.
     for reporting in (deployment, *(part.name for part in joined.parts_of(database, deployment) if not part.fleet)):

@@ -65,14 +65,14 @@ def live_of(readings: Readings, deployment: str) -> Live:
     return Live(rows=row_facts, reports=current, overdue_reports=overdue)
 
 
-def with_live(readings: Readings, stored: SavedDeployment, knowledge: Knowledge) -> SavedDeployment:
-    """Return a deployment with what people added to `knowledge`, on top of its live sources as they are now."""
-    return stored._replace(known=combining.combined(knowledge, live_of(readings, stored.id)))
+def with_live(readings: Readings, stored: SavedDeployment, evidence: Knowledge) -> SavedDeployment:
+    """Return a deployment with what people added to `evidence`, on top of its live sources as they are now."""
+    return stored._replace(known=combining.combined(evidence, live_of(readings, stored.id)))
 
 
-def refresh(readings: Readings, stored: SavedDeployment, knowledge: Knowledge, *, how: How, by: str = "") -> SavedDeployment:
+def refresh(readings: Readings, stored: SavedDeployment, evidence: Knowledge, *, how: How, by: str = "") -> SavedDeployment:
     """Write a reading after a live source has changed, unless every fact still has the same value from the same sources."""
-    new = with_live(readings, stored, knowledge)
+    new = with_live(readings, stored, evidence)
     # A deployment counts as lost until a later step follows, so a source that returns is recorded even with the same facts.
     had_lost_its_sources = bool(joined.lost_at(readings.database, stored.id))
     if had_lost_its_sources or _is_worth_a_reading(stored.known, new.known):
@@ -95,9 +95,9 @@ def _list_doubts(deployment: Deployment) -> set[tuple[object, ...]]:
     return {(record.fields, record.reason, origin_of(record.source)) for record in list_unsettled(deployment)}
 
 
-def _list_origins(knowledge: Knowledge) -> set[tuple[object, Origin]]:
+def _list_origins(evidence: Knowledge) -> set[tuple[object, Origin]]:
     """Return each typed phrase, program, list and fact, paired with each row or report that it comes from."""
-    deployment = knowledge.reading.deployment
+    deployment = evidence.reading.deployment
     origins: set[tuple[object, Origin]] = {((words.words, words.warning), origin_of(words.source)) for words in deployment.words}
     origins |= {((program.full_name, program.presence, program.node), origin_of(program.source)) for program in deployment.programs}
     origins |= {(name, origin_of(source)) for name, listing in deployment.listings.items() for source in listing.sources}
@@ -130,7 +130,7 @@ def follow_rows(readings: Readings, deployment: str) -> None:
         return
     stored = readings.load(deployment)
     owner = listed_owner(sources.deployment(database, deployment).owner)
-    knowledge = stored.known
+    evidence = stored.known
     changed, detached = [], []
     reassigned = False
     for part in rows:
@@ -148,15 +148,15 @@ def follow_rows(readings: Readings, deployment: str) -> None:
         elif (latest.system, latest.facts, latest.owner, latest.missing) != (part.system, part.facts, part.owner, part.missing):
             # The row has changed, was renamed, has left the export, or is back in it.
             joined.add(database, latest)
-            knowledge = _drop_replaced_facts(knowledge, part, latest)
+            evidence = _drop_replaced_facts(evidence, part, latest)
             changed.append(part)
     if not (changed or detached):
         return
     if any(live_of(readings, deployment)):
         fleets = [fleet_name(readings, part.fleet) for part in changed]
-        refresh(readings, stored, knowledge, how=How.IMPORTED if changed else How.SPLIT, by=", ".join(dict.fromkeys(fleets)))
+        refresh(readings, stored, evidence, how=How.IMPORTED if changed else How.SPLIT, by=", ".join(dict.fromkeys(fleets)))
     else:
-        _keep_or_delete_sourceless(readings, stored._replace(known=knowledge), detached, reassigned=reassigned)
+        _keep_or_delete_sourceless(readings, stored._replace(known=evidence), detached, reassigned=reassigned)
 
 
 def _keep_or_delete_sourceless(readings: Readings, stored: SavedDeployment, detached: list[Joined], *, reassigned: bool) -> None:
@@ -164,8 +164,8 @@ def _keep_or_delete_sourceless(readings: Readings, stored: SavedDeployment, deta
 
     If a row was `reassigned` to another owner, only the names of the nodes are copied.
     """
-    knowledge = combining.own_part(stored.known)
-    if not (readings.person or _is_used_by_people(readings, stored.id) or has_facts(knowledge.reading.deployment)):
+    evidence = combining.own_part(stored.known)
+    if not (readings.person or _is_used_by_people(readings, stored.id) or has_facts(evidence.reading.deployment)):
         if not reassigned:
             readings.announce_deletion(stored.id, "no fleet has a row for it any more")
         readings.delete(stored.id)
@@ -176,15 +176,15 @@ def _keep_or_delete_sourceless(readings: Readings, stored: SavedDeployment, deta
             # The row goes on changing elsewhere. Its names stay, so that it is found again when the owners agree.
             nodes = Listing(tuple(item_of(node.name, {}) for node in copy.reading.deployment.nodes))
             copy = Knowledge(Reading(deployment_of("", {}, {NODES: nodes}), (), ()))
-        knowledge = combining.on_top(knowledge, combining.with_edits(copy, knowledge))
-    readings.write(with_live(readings, stored, knowledge), how=How.LOST)
+        evidence = combining.on_top(evidence, combining.with_edits(copy, evidence))
+    readings.write(with_live(readings, stored, evidence), how=How.LOST)
 
 
-def without_copied_rows(knowledge: Knowledge) -> Knowledge:
+def without_copied_rows(evidence: Knowledge) -> Knowledge:
     """Return facts without the copies that `_keep_or_delete_sourceless` made of lost rows. They would hide a new row."""
-    exports = [file for file, reader in knowledge.reading.read if reader == "export"]
+    exports = [file for file, reader in evidence.reading.read if reader == "export"]
     copies = {file for file in exports if not is_live(Source(file))}
-    return combining.without_sources(knowledge, lambda source: source.file in copies) if copies else knowledge
+    return combining.without_sources(evidence, lambda source: source.file in copies) if copies else evidence
 
 
 def _nodes_of(row: Joined) -> set[str]:
@@ -224,7 +224,7 @@ def remove_report(readings: Readings, stored: SavedDeployment, node: str) -> Non
         readings._replace(person="").write(with_live(readings, stored, stored.known), how=How.LOST)
 
 
-def _drop_replaced_facts(knowledge: Knowledge, before: Joined, after: Joined) -> Knowledge:
+def _drop_replaced_facts(evidence: Knowledge, before: Joined, after: Joined) -> Knowledge:
     """Return facts without what people added about things that an export has now changed.
 
     If the row's release changes from `before` to `after`, a release that somebody had entered goes, and so does a node that the row lost.
@@ -233,13 +233,13 @@ def _drop_replaced_facts(knowledge: Knowledge, before: Joined, after: Joined) ->
         # Earlier versions copied the row into the deployment as if a person had entered it. That copy would hide the live row, so it is
         # removed. Its facts cite the row's key, in an export of any file name.
         copied = row_source("", before.name)
-        without_copy = combining.without_sources(knowledge, lambda source: source._replace(file="") == copied)
+        without_copy = combining.without_sources(evidence, lambda source: source._replace(file="") == copied)
         read = tuple((file, reader) for file, reader in without_copy.reading.read if reader != "export")
         return without_copy._replace(reading=without_copy.reading._replace(read=read))
-    old, new = (with_chosen_main(joined_knowledge(row).reading.deployment, knowledge) for row in (before, after))
-    knowledge = end_edits(knowledge, list_missing(new.programs, among=old.programs))
-    knowledge = combining.giving_way(knowledge, combining.changed_part(old, new))
-    return combining.without_nodes(knowledge, set(node_names(old)).difference(node_names(new)))
+    old, new = (with_chosen_main(joined_knowledge(row).reading.deployment, evidence) for row in (before, after))
+    evidence = end_edits(evidence, list_missing(new.programs, among=old.programs))
+    evidence = combining.giving_way(evidence, combining.changed_part(old, new))
+    return combining.without_nodes(evidence, set(node_names(old)).difference(node_names(new)))
 
 
 def _is_used_by_people(readings: Readings, deployment: str) -> bool:

@@ -64,15 +64,15 @@ def set_older_aside(sent: Knowledge, stored: Knowledge) -> Knowledge:
     return with_collected(remaining, (updated_records.get(record, record) for record in sent.reading.deployment.collected))
 
 
-def without_outdated_programs(knowledge: Knowledge, other: Knowledge) -> Knowledge:
+def without_outdated_programs(evidence: Knowledge, other: Knowledge) -> Knowledge:
     """Return a state without the programs of its reports for which a newer report of the same machine is among `other`.
 
     A program stays unless that has the whole of the same file, such as the list of packages, or names its product again.
     """
-    programs = knowledge.reading.deployment.programs
+    programs = evidence.reading.deployment.programs
     if not programs:
-        return knowledge
-    comparisons = [_ReportComparison(record, knowledge, other) for record in knowledge.reading.deployment.collected]
+        return evidence
+    comparisons = [_ReportComparison(record, evidence, other) for record in evidence.reading.deployment.collected]
     replaced = [report for report in comparisons if report.has_newer_of_machine]
     outdated = set()
     for report in replaced:
@@ -82,7 +82,7 @@ def without_outdated_programs(knowledge: Knowledge, other: Knowledge) -> Knowled
             is_shown_anew = identify_subject(program) in restated or program.source.file in report.covered_files
             if report.holds(program.source) and is_shown_anew:
                 outdated.add(program)
-    return with_programs(knowledge, (program for program in programs if program not in outdated))
+    return with_programs(evidence, (program for program in programs if program not in outdated))
 
 
 def current_part(report: reports.Report, stored: Knowledge) -> Deployment:
@@ -134,19 +134,19 @@ class _ReportComparison:
         return not list_names(other).isdisjoint(list_names(self.record))
 
 
-def _list_items(record: Collected, knowledge: Knowledge) -> list[ReportItem]:
+def _list_items(record: Collected, evidence: Knowledge) -> list[ReportItem]:
     """Return what each file of a report is about. Its content is not stored, so this goes by the readers (parsers) that read it."""
     items = []
-    for file, readers in knowledge.reading.read:
+    for file, readers in evidence.reading.read:
         if record.holds(file):
             items += [describe_item(file, "", FileResult((reader,), [], None)) for reader in readers.split(", ")]
     return items
 
 
-def _view_of(record: Collected, knowledge: Knowledge) -> View:
+def _view_of(record: Collected, evidence: Knowledge) -> View:
     """Return what a stored report shows, so that `View.covers` can tell whether it has all that an older file has."""
     report = Report(record)
-    report.items = _list_items(record, knowledge)
+    report.items = _list_items(record, evidence)
     return View(report)
 
 

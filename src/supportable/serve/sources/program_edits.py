@@ -21,9 +21,9 @@ from supportable.serve.sources.program_changes import compare_programs, identify
 from supportable.serve.storage.knowledge import Knowledge, Overruled, with_programs
 
 
-def set_programs(knowledge: Knowledge, wanted: Sequence[Program]) -> Knowledge:
+def set_programs(evidence: Knowledge, wanted: Sequence[Program]) -> Knowledge:
     """Return the state with exactly these programs. One that it has already keeps its source."""
-    deployment = knowledge.reading.deployment
+    deployment = evidence.reading.deployment
     wanted_keys = set(map(identify_program, wanted))
     kept = [program for program in deployment.programs if identify_program(program) in wanted_keys]
     added = [_as_entered(program) for program in list_missing(wanted, among=kept)]
@@ -31,7 +31,7 @@ def set_programs(knowledge: Knowledge, wanted: Sequence[Program]) -> Knowledge:
     successors = {identify_program(before): after for before, after in changes if before}
 
     overruled = []
-    for program, replacement in knowledge.overruled:
+    for program, replacement in evidence.overruled:
         if replacement:
             replacement = successors.get(identify_program(replacement), replacement)
         overruled.append(Overruled(program, replacement))
@@ -40,16 +40,16 @@ def set_programs(knowledge: Knowledge, wanted: Sequence[Program]) -> Knowledge:
         # One that somebody has stated as the main application must be there again when that statement gives way.
         if is_gone and is_live(program.source) and not is_main(program, deployment):
             overruled.append(Overruled(program, successors[identify_program(program)]))
-    return with_programs(knowledge, [*kept, *added])._replace(overruled=tuple(overruled))
+    return with_programs(evidence, [*kept, *added])._replace(overruled=tuple(overruled))
 
 
 def _as_entered(program: Program) -> Program:
     return program._replace(source=Source(USER_INPUT), column="") if is_live(program.source) else program
 
 
-def with_chosen_main(live: Deployment, knowledge: Knowledge) -> Deployment:
+def with_chosen_main(live: Deployment, evidence: Knowledge) -> Deployment:
     """Return what a live source gives, as if it had chosen the same main application as the people did."""
-    chosen_main = knowledge.chosen_main
+    chosen_main = evidence.chosen_main
     if chosen_main is None:
         return live
     if is_live(chosen_main.source):
@@ -58,11 +58,11 @@ def with_chosen_main(live: Deployment, knowledge: Knowledge) -> Deployment:
     return without_main(live)
 
 
-def end_edits(knowledge: Knowledge, restated_programs: Iterable[Program]) -> Knowledge:
+def end_edits(evidence: Knowledge, restated_programs: Iterable[Program]) -> Knowledge:
     """Return the state without the edits that are outdated, now that a live source has given these programs."""
     # A report does not speak for an export.
     subjects = {(identify_subject(program), is_exported(program.source)) for program in restated_programs}
-    outdated = [entry for entry in knowledge.overruled if (identify_subject(entry.program), is_exported(entry.program.source)) in subjects]
+    outdated = [entry for entry in evidence.overruled if (identify_subject(entry.program), is_exported(entry.program.source)) in subjects]
     replacements = {entry.replacement for entry in outdated}
-    programs = [program for program in knowledge.reading.deployment.programs if program not in replacements]
-    return with_programs(knowledge, programs)._replace(overruled=tuple(entry for entry in knowledge.overruled if entry not in outdated))
+    programs = [program for program in evidence.reading.deployment.programs if program not in replacements]
+    return with_programs(evidence, programs)._replace(overruled=tuple(entry for entry in evidence.overruled if entry not in outdated))

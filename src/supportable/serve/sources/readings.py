@@ -83,18 +83,18 @@ class Readings(NamedTuple):
         row = self.database.row(query, deployment, number)
         if row is None:
             raise not_found("deployment" if number is None else "reading")
-        knowledge = knowledge_from_json(row["known"])
+        evidence = knowledge_from_json(row["known"])
         if number is None:
-            knowledge = self._with_report_dates(deployment, knowledge)
-        return SavedDeployment(row["deployment"], row["name"], row["number"], row["digest"], knowledge)
+            evidence = self._with_report_dates(deployment, evidence)
+        return SavedDeployment(row["deployment"], row["name"], row["number"], row["digest"], evidence)
 
-    def _with_report_dates(self, deployment: str, knowledge: Knowledge) -> Knowledge:
+    def _with_report_dates(self, deployment: str, evidence: Knowledge) -> Knowledge:
         """Return the current facts of a deployment with the dates of the uploads that they cite, and of its nodes' last reports."""
-        facts = knowledge.reading.deployment
+        facts = evidence.reading.deployment
         reported = dates_of_reports(self.database, deployment)
         records = (*stored_dates(dates_to_store(facts)), *reported, *stored_losses(losses_to_store(facts)))
         records = with_set_aside(records, set_aside_to_store(facts))
-        return with_collected(knowledge, with_machines(records, machines_to_store(facts)))
+        return with_collected(evidence, with_machines(records, machines_to_store(facts)))
 
     def standing_for(self, deployment: str) -> str:
         """Return the deployment that one is joined into, or else itself."""
@@ -117,28 +117,28 @@ class Readings(NamedTuple):
             candidate = f"{name[: NAME_MAX - 5]} {next(numbers)}"
         return candidate
 
-    def create(self, name: str, owner: str, knowledge: Knowledge, *, origin: str = "") -> SavedDeployment:
+    def create(self, name: str, owner: str, evidence: Knowledge, *, origin: str = "") -> SavedDeployment:
         """Add a deployment, whose first reading the caller writes. `origin` is the id of the row that it is made from."""
         self.database.begin()
         if self.total() >= DEPLOYMENTS_MAX:
             hint = "delete some, or upload the inventory as a fleet"
             raise Refusal(409, f"the console stores up to {DEPLOYMENTS_MAX:,} deployments", hint)
-        new = SavedDeployment(self.database.free_id("deployments", name=name), name, 0, "", knowledge)
+        new = SavedDeployment(self.database.free_id("deployments", name=name), name, 0, "", evidence)
         self._check_name(new)
         insert = """INSERT INTO deployments (tenant, id, name, number, owner, origin, ordinal)
             SELECT 'local', ?, ?, 0, ?, ?, coalesce(max(ordinal), 0) + 1 FROM deployments"""
         self.database.write(insert, new.id, name, owner, origin)
         return new
 
-    def advice_for(self, knowledge: Knowledge, *, as_of: str = "") -> Advice:
+    def advice_for(self, evidence: Knowledge, *, as_of: str = "") -> Advice:
         """Return the answer for a set of facts."""
-        return self.advisor.check(knowledge.reading, answers=dict.fromkeys(knowledge.marked_unknown), as_of=as_of or None)
+        return self.advisor.check(evidence.reading, answers=dict.fromkeys(evidence.marked_unknown), as_of=as_of or None)
 
     def write(self, stored: SavedDeployment, *, how: str, by: str = "") -> SavedDeployment:
         """Write the reading after the last one, in the name of the person or of the node or fleet `by`."""
-        knowledge, number = renamed(stored.known, stored.name), stored.number + 1
-        text = knowledge_to_json(knowledge)
-        advice, digest = self.advice_for(knowledge), sha256(text.encode()).hexdigest()
+        evidence, number = renamed(stored.known, stored.name), stored.number + 1
+        text = knowledge_to_json(evidence)
+        advice, digest = self.advice_for(evidence), sha256(text.encode()).hexdigest()
         self.database.begin()
         self._check_name(stored)
         # This updates no row if somebody else has written a reading since `stored` was loaded.
@@ -148,7 +148,7 @@ class Readings(NamedTuple):
         step = (number, clock.now(), by or self.person, str(how), stored.name, shown_status(advice.answer), advice.answer.headline)
         self.database.write("INSERT INTO readings VALUES ('local', ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", stored.id, *step, digest, text)
         self.store_answer(self.database, stored.id, advice)
-        return stored._replace(number=number, digest=digest, known=self._with_report_dates(stored.id, knowledge))
+        return stored._replace(number=number, digest=digest, known=self._with_report_dates(stored.id, evidence))
 
     def announce_deletion(self, deployment: str, cause: str) -> None:
         """Tell the owner of a deployment with a problem that it is about to be deleted."""

@@ -239,11 +239,11 @@ def _store_systems(database: Database, source: Source, old: SystemsById, new: Sy
         if system not in old or (old[system].owner, old[system].names) != (row.owner, row.names):
             to_index.append(Named(system, row.name, row.owner, source.fleet, source.deployment, identity_from_json(row.names)))
     to_match = []
-    for named in to_index:
+    for named_system in to_index:
         # A system that an earlier schema stored has no names yet. It is not joined with its duplicates unasked, because people have
         # worked with each of them.
-        if named.id not in old or old[named.id].names:
-            to_match.append(named)
+        if named_system.id not in old or old[named_system.id].names:
+            to_match.append(named_system)
     joined.queue_matches(database, to_match)
     replaced = [system.id for system in to_index if system.id in old]
     index_names(database, {system.id: system.identity for system in to_index}, replaced=replaced)

@@ -167,19 +167,19 @@ def restore_backup(backup: Path, folder: Folder, *, with_tokens: bool = False) -
         with open_url(folder.url) as target:
             require_empty(target, with_cases=True)
         with _unpack(backup, None) as unpacked:
-            found = _prepare(unpacked, with_tokens=with_tokens)
+            contents = _prepare(unpacked, with_tokens=with_tokens)
             load_snapshot(unpacked.path, folder.url)
-        return found
+        return contents
     with locked_folder(folder):
         existing = [name for name in (DATABASE, CASES) if (folder.path / name).exists()]
         if existing:
             hint = "move the data away, or specify a new folder with `--data`; nothing was changed"
             raise UsageError(f"`{folder.path}` already has {' and '.join(existing)}", None, hint)
         with _unpack(backup, folder.path) as unpacked:
-            found = _prepare(unpacked, with_tokens=with_tokens)
+            contents = _prepare(unpacked, with_tokens=with_tokens)
             for name in (CASES, DATABASE):
                 (unpacked.path / name).replace(folder.path / name)
-    return found
+    return contents
 
 
 def move_to_postgresql(folder: Folder, url: str) -> Contents:

@@ -133,9 +133,9 @@ class Database:
         self.begin()
         stem = id_from_name(name) or table[:-1]
         query = f"SELECT id FROM {table} WHERE tenant = 'local' AND id >= ? AND id < ?"  # noqa: S608 - one of two names
-        taken = {row[0] for row in self.rows(query, stem, f"{stem}~")}
+        taken_ids = {row[0] for row in self.rows(query, stem, f"{stem}~")}
         candidate, number = stem, 1
-        while candidate in taken:
+        while candidate in taken_ids:
             number += 1
             candidate = f"{stem}-{number}"
         return candidate

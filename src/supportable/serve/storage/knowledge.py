@@ -111,25 +111,25 @@ def without_assumed(deployment: Deployment) -> Deployment:
     return deployment.with_own_facts(facts).with_words(words for words in deployment.words if words.source != INFERRED)
 
 
-def renamed(knowledge: Knowledge, name: str) -> Knowledge:
+def renamed(evidence: Knowledge, name: str) -> Knowledge:
     """Return the same facts under another deployment name."""
-    return knowledge._replace(reading=knowledge.reading._replace(deployment=knowledge.reading.deployment.with_name(name)))
+    return evidence._replace(reading=evidence.reading._replace(deployment=evidence.reading.deployment.with_name(name)))
 
 
-def with_programs(knowledge: Knowledge, programs: Iterable[Program]) -> Knowledge:
+def with_programs(evidence: Knowledge, programs: Iterable[Program]) -> Knowledge:
     """Return the same facts with exactly these programs."""
-    return knowledge._replace(reading=knowledge.reading._replace(deployment=knowledge.reading.deployment.with_programs(programs)))
+    return evidence._replace(reading=evidence.reading._replace(deployment=evidence.reading.deployment.with_programs(programs)))
 
 
-def with_collected(knowledge: Knowledge, collected: Iterable[Collected]) -> Knowledge:
+def with_collected(evidence: Knowledge, collected: Iterable[Collected]) -> Knowledge:
     """Return the same facts with these records of when they were collected."""
-    deployment = mark_namesakes(knowledge.reading.deployment._replace(collected=tuple(collected)))
-    return knowledge._replace(reading=knowledge.reading._replace(deployment=deployment))
+    deployment = mark_namesakes(evidence.reading.deployment._replace(collected=tuple(collected)))
+    return evidence._replace(reading=evidence.reading._replace(deployment=deployment))
 
 
-def knowledge_to_json(knowledge: Knowledge) -> str:
+def knowledge_to_json(evidence: Knowledge) -> str:
     """Return the JSON to store; refuse a deployment that is too large."""
-    reading = knowledge.reading
+    reading = evidence.reading
     words = [_store_phrase(phrase) for phrase in reading.deployment.words]
     unrecognised = reading.unrecognised[:FILES_LISTED]
     plain: dict[str, object] = {
@@ -137,11 +137,11 @@ def knowledge_to_json(knowledge: Knowledge) -> str:
         "words": words,
         "read": reading.read,
         "unread": reading.unread[:FILES_LISTED],
-        "more_unread": knowledge.more_unread + len(reading.unread[FILES_LISTED:]),
+        "more_unread": evidence.more_unread + len(reading.unread[FILES_LISTED:]),
         "silent": reading.silent,
         "unrecognised": [(entry.field, entry.reason, entry.source, entry.item, entry.words, entry.is_newer) for entry in unrecognised],
         "waivers": list(map(_store_waiver, reading.waivers)),
-        "nobody_knows": knowledge.marked_unknown,
+        "nobody_knows": evidence.marked_unknown,
     }
     optional = {
         "mentioned": _store_observations(reading.asides.mentioned),
@@ -150,9 +150,9 @@ def knowledge_to_json(knowledge: Knowledge) -> str:
         "lost": losses_to_store(reading.deployment),
         "set_aside": set_aside_to_store(reading.deployment),
         "machines": machines_to_store(reading.deployment),
-        "disputes": _disputes_to_store(knowledge),
-        "overruled": [[program and plain_program(program) for program in entry] for entry in knowledge.overruled],
-        "chosen_main": knowledge.chosen_main and plain_program(knowledge.chosen_main),
+        "disputes": _disputes_to_store(evidence),
+        "overruled": [[program and plain_program(program) for program in entry] for entry in evidence.overruled],
+        "chosen_main": evidence.chosen_main and plain_program(evidence.chosen_main),
     }
     plain.update({key: value for key, value in optional.items() if value})
     text = json.dumps(plain, separators=(",", ":"))
@@ -165,12 +165,12 @@ def has_deployment_file(read: Iterable[tuple[str, str]]) -> bool:
     return any(reader == "deployment-file" for _, reader in read)
 
 
-def _disputes_to_store(knowledge: Knowledge) -> list[object]:
+def _disputes_to_store(evidence: Knowledge) -> list[object]:
     """Return the field, value and source of both sides of each dispute that is not settled."""
-    deployment = knowledge.reading.deployment
+    deployment = evidence.reading.deployment
     items = [item for listing in deployment.listings.values() for item in listing.items]
     stored: list[object] = []
-    for dispute in dict.fromkeys(knowledge.disputes):
+    for dispute in dict.fromkeys(evidence.disputes):
         field = dispute.entered.field
         facts = (deployment.fact(field), *(item.fact(field) for item in items))
         if any(dispute.is_behind(field, fact) for fact in facts):

@@ -179,7 +179,7 @@ def _replace_references(table: str, row: _Row, replacements: _Replacements) -> t
         if value and _is_deployment_id(table, column, row):
             new[column] = replace(f"deployments/{value}").removeprefix("deployments/")
         elif isinstance(value, str):
-            new[column] = _REFERENCE.sub(lambda found: replace(found[0]), value)
+            new[column] = _REFERENCE.sub(lambda names_in_text: replace(names_in_text[0]), value)
     return new, names
 
 
@@ -234,8 +234,8 @@ def _replace_in_text(text: str, names: _Names) -> str:
     >>> _replace_in_text("db and db-2", {"db": "hidden-1"})
     'hidden-1 and db-2'
     """
-    found = sorted((name for name in names if name in text), key=len, reverse=True)
-    if not found:
+    names_in_text = sorted((name for name in names if name in text), key=len, reverse=True)
+    if not names_in_text:
         return text
-    whole_names = rf"(?<![\w-])({'|'.join(map(re.escape, found))})(?![\w-])"
+    whole_names = rf"(?<![\w-])({'|'.join(map(re.escape, names_in_text))})(?![\w-])"
     return re.sub(whole_names, lambda name: names[name[0]], text)

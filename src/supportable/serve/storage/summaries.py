@@ -232,9 +232,17 @@ def listed_status(answer: Answer) -> str:
 
 def finding_of(problem: Problem, among: Iterable[Problem] = ()) -> Finding:
     """Return the parts of a problem that a summary has. `among` are all problems of its answer."""
-    more = (problem.clause, problem.last_day, problem.basis.value, problem.without_nodes, problem.fields, problem.cause, problem.node_count)
+    details = (
+        problem.clause,
+        problem.last_day,
+        problem.basis.value,
+        problem.without_nodes,
+        problem.fields,
+        problem.cause,
+        problem.node_count,
+    )
     final = max(filter(problem.is_earlier_phase_of, among), key=lambda later: later.last_day, default=None)
-    return Finding(problem.status, problem.text, problem.fix, problem.unless, *more, finding_of(final).risk if final else "")
+    return Finding(problem.status, problem.text, problem.fix, problem.unless, *details, finding_of(final).risk if final else "")
 
 
 def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> Summary:

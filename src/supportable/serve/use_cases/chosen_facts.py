@@ -65,50 +65,50 @@ def _refuse_impossible(chosen: Sequence[Chosen]) -> None:
         if fits(impossible, facts):
             # The message names only the choices without which the rest would be possible.
             culprits = []
-            for one in chosen:
-                others = [other for other in chosen if other is not one]
+            for selection in chosen:
+                others = [other for other in chosen if other is not selection]
                 if not fits(impossible, _join_facts(others)):
-                    culprits.append(one)
-            names = joined([f"`{one.choice.text}`" for one in culprits])
+                    culprits.append(selection)
+            names = joined([f"`{selection.choice.text}`" for selection in culprits])
             raise _make_refusal(culprits[-1].listed, f"no system has both {names}", "change one of the two")
 
 
 def _join_facts(chosen: Sequence[Chosen]) -> dict[str, Value]:
-    return {field: value for one in chosen for field, value in one.choice.facts.items()}
+    return {field: value for selection in chosen for field, value in selection.choice.facts.items()}
 
 
 def join_chosen(chosen: Sequence[Chosen], sent: Sent | None) -> Knowledge:
     """Return the facts of the lists, the files and the text; refuse files or a text that contradict a choice."""
-    knowledge = sent.known if sent else Knowledge(Reading(deployment_of(tasks.UNNAMED, {}), read=(), unread=()))
-    _refuse_contradiction(chosen, without_assumed(knowledge.reading.deployment), "the files show")
+    evidence = sent.known if sent else Knowledge(Reading(deployment_of(tasks.UNNAMED, {}), read=(), unread=()))
+    _refuse_contradiction(chosen, without_assumed(evidence.reading.deployment), "the files show")
     facts = _join_facts(chosen)
-    knowledge = _add_text(knowledge, facts, sent.words if sent else "")
-    _refuse_contradiction(chosen, knowledge.reading.deployment, "the text says")
+    evidence = _add_text(evidence, facts, sent.words if sent else "")
+    _refuse_contradiction(chosen, evidence.reading.deployment, "the text says")
     # The text may have added nodes.
-    knowledge = _add_missing(knowledge, facts)
-    if NODES not in facts or SERVICE in knowledge.reading.deployment.facts:
-        return knowledge
+    evidence = _add_missing(evidence, facts)
+    if NODES not in facts or SERVICE in evidence.reading.deployment.facts:
+        return evidence
     # A number of nodes was chosen, and nothing names the cluster software.
     if facts[NODES] == 1:
-        return apply_answers(knowledge, {SERVICE: "none"})
-    return knowledge._replace(reading=knowledge.reading._replace(deployment=_infer_software(knowledge.reading.deployment)))
+        return apply_answers(evidence, {SERVICE: "none"})
+    return evidence._replace(reading=evidence.reading._replace(deployment=_infer_software(evidence.reading.deployment)))
 
 
-def _add_text(knowledge: Knowledge, facts: Mapping[str, Value], text: str) -> Knowledge:
+def _add_text(evidence: Knowledge, facts: Mapping[str, Value], text: str) -> Knowledge:
     """Add the choices first and then the text, because the choices give its words their context."""
-    with_choices = _add_missing(knowledge, facts)
+    with_choices = _add_missing(evidence, facts)
     whole = with_sent_words(with_choices, text)
     disputes_count = any(words.disputed == NODES for words in whole.reading.deployment.words)
     if disputes_count and has_uncounted_nodes(with_choices.reading.deployment):
         # Two nodes only stood in for those that nobody had counted, and the text says that there is one.
-        return with_sent_words(_add_missing(knowledge, {**facts, NODES: 1}), text)
+        return with_sent_words(_add_missing(evidence, {**facts, NODES: 1}), text)
     return whole
 
 
-def _add_missing(knowledge: Knowledge, facts: Mapping[str, Value]) -> Knowledge:
+def _add_missing(evidence: Knowledge, facts: Mapping[str, Value]) -> Knowledge:
     """Add the chosen facts that are not known yet. What files or a text show keeps its source, and may be more exact."""
-    shown = without_assumed(knowledge.reading.deployment)
-    return apply_answers(knowledge, {field: value for field, value in facts.items() if not _is_shown(shown, field)})
+    shown = without_assumed(evidence.reading.deployment)
+    return apply_answers(evidence, {field: value for field, value in facts.items() if not _is_shown(shown, field)})
 
 
 def _is_shown(deployment: Deployment, field: str) -> bool:
@@ -138,15 +138,15 @@ def _describe_other(choice: Choice, deployment: Deployment) -> str:
     if isinstance(count, int):
         is_other = len(nodes.items) > count or (nodes.complete and len(nodes.items) < count)
         return counted(len(nodes.items), "node") if is_other else ""
-    wanted = choice.as_values()
+    choice_values = choice.as_values()
     for view in deployment.node_views():
-        values = {field: view[field] for field in wanted if field in view}
-        if not all(_agrees_with_choice(wanted[field], value) for field, value in values.items()):
+        values = {field: view[field] for field in choice_values if field in view}
+        if not all(_agrees_with_choice(choice_values[field], value) for field, value in values.items()):
             return describe_values(values)
         for impossible in impossible_combinations():
             fields = [atom.field for atom in atoms_of(impossible)]
-            if fits(impossible, {**view, **wanted}) and not wanted.keys().isdisjoint(fields):
-                other_fields = [field for field in fields if field in view and field not in wanted]
+            if fits(impossible, {**view, **choice_values}) and not choice_values.keys().isdisjoint(fields):
+                other_fields = [field for field in fields if field in view and field not in choice_values]
                 return describe_values({field: view[field] for field in other_fields})
     return ""
 

@@ -23,36 +23,36 @@ from supportable.serve.use_cases.merging import apply_answers
 EVERY_ITEM = "*"
 
 
-def corrected(knowledge: Knowledge, field: str, answers: Answers, *, item: str) -> Knowledge:
+def corrected(evidence: Knowledge, field: str, answers: Answers, *, item: str) -> Knowledge:
     """Return the state after `field` was set to `answers`. If all answers are null, the fact is cleared.
 
     `item` selects a node or another item of the field's list. Without it, a node fact is set on the nodes that have no value, or on all
     nodes if every node has one.
     """
-    old = knowledge.reading.deployment
+    old = evidence.reading.deployment
     listing = FIELDS[field].listing if field in FIELDS else None
     names = [entry.name for entry in old.listing(listing).items] if listing else []
     if item not in ("", EVERY_ITEM, *names):
         if listing:
             raise unknown_word(item, names, f"item of `{listing}`")
         raise UsageError(f"`{field}` does not apply to a node or another list item")
-    stated = {name: value for name, value in answers.items() if value is not None}
+    stated_values = {name: value for name, value in answers.items() if value is not None}
     chosen = [item] if item in names else names
     is_for_unspecified_nodes = listing == "nodes" and not (item and names)
-    if not stated:
+    if not stated_values:
         new = derived_again(_without_fact(old, field, chosen))
-        knowledge = knowledge._replace(marked_unknown=tuple(dict.fromkeys((*knowledge.marked_unknown, *answers))))
+        evidence = evidence._replace(marked_unknown=tuple(dict.fromkeys((*evidence.marked_unknown, *answers))))
     elif listing is None or is_for_unspecified_nodes:
-        knowledge = apply_answers(knowledge, stated)
-        new = knowledge.reading.deployment
+        evidence = apply_answers(evidence, stated_values)
+        new = evidence.reading.deployment
     elif not chosen:
         raise UsageError(f"`{listing}` has no items", hint="add one in the deployment file first")
     else:
-        new = with_newer(old, _with_item_facts(listing, chosen, stated, old))
-        knowledge = knowledge._replace(marked_unknown=tuple(name for name in knowledge.marked_unknown if name not in stated))
+        new = with_newer(old, _with_item_facts(listing, chosen, stated_values, old))
+        evidence = evidence._replace(marked_unknown=tuple(name for name in evidence.marked_unknown if name not in stated_values))
     # A typed phrase that gave the old value no longer applies.
-    words = tuple(phrase for phrase in words_left(old, stated) if answers.keys().isdisjoint(dict(phrase.fields)))
-    return knowledge._replace(reading=knowledge.reading._replace(deployment=new._replace(words=words)))
+    words = tuple(phrase for phrase in words_left(old, stated_values) if answers.keys().isdisjoint(dict(phrase.fields)))
+    return evidence._replace(reading=evidence.reading._replace(deployment=new._replace(words=words)))
 
 
 def _without_fact(old: Deployment, field: str, items: list[str]) -> Deployment:
@@ -62,13 +62,13 @@ def _without_fact(old: Deployment, field: str, items: list[str]) -> Deployment:
     return old.without([field], on=items).without(details, on=None if is_of_all_nodes else items)
 
 
-def _with_item_facts(listing: str, items: list[str], stated: Answers, old: Deployment) -> Deployment:
+def _with_item_facts(listing: str, items: list[str], stated_values: Answers, old: Deployment) -> Deployment:
     """Return a deployment in which only these items of the `old` one have the stated facts."""
     if listing == "nodes":
         only_names = deployment_of("", {}, {listing: Listing(tuple(Item(name, {}, {}) for name in items))})
-        return with_answers(only_names, stated, about=old)
+        return with_answers(only_names, stated_values, about=old)
     facts: dict[str, Fact] = {}
-    for name, value in stated.items():
+    for name, value in stated_values.items():
         try:
             parsed = identifier_value(str(value).lower() if isinstance(value, bool) else str(value), name)
         except ValueError as error:

@@ -112,23 +112,23 @@ def history(call: Call, deployment: str) -> Sequence[Row]:
     return call.database.rows(f"{columns} FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC", deployment)
 
 
-def advice_for(call: Call, knowledge: Knowledge, *, as_of: str = "") -> Advice:
+def advice_for(call: Call, evidence: Knowledge, *, as_of: str = "") -> Advice:
     """Return the answer for a set of facts."""
-    return readings_of(call).advice_for(knowledge, as_of=as_of)
+    return readings_of(call).advice_for(evidence, as_of=as_of)
 
 
-def todays_advice(call: Call, knowledge: Knowledge, source: sources.Source) -> Advice:
+def todays_advice(call: Call, evidence: Knowledge, source: sources.Source) -> Advice:
     """Return the answer for the page of a system. As in lists, it is not Fine while its fleet or deployment is overdue."""
-    advice = advice_for(call, knowledge)
+    advice = advice_for(call, evidence)
     return advice._replace(answer=advice.answer.with_overdue(describe_overdue(call.database, call.console.settings, source)))
 
 
-def reading_without_words(call: Call, knowledge: Knowledge) -> Reading:
+def reading_without_words(call: Call, evidence: Knowledge) -> Reading:
     """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
-    reading = knowledge.reading
+    reading = evidence.reading
     unread_words = [f"“{word.words}”" for word in reading.deployment.words if word.is_unread]
     without_words = Knowledge(reading._replace(deployment=reading.deployment.with_words(())))
-    if unread_words and advice_for(call, without_words).answer.status != advice_for(call, knowledge).answer.status:
+    if unread_words and advice_for(call, without_words).answer.status != advice_for(call, evidence).answer.status:
         hint = "accept it unchecked under Answer; or under Settings, enter it as a fact or delete its line"
         raise Refusal(409, f"the answer depends on {', '.join(unread_words)}, which plans, timelines and cases would ignore", hint)
     return reading
@@ -141,29 +141,29 @@ def create(call: Call) -> SavedDeployment:
         return save_new(
             call, combined_facts, name=call["name"], how="uploaded" if combined_facts.reading.read else "asked", owner=call["owner"]
         )
-    how, knowledge, words = intake.sent_knowledge(call) or ("", None, "")
-    if knowledge is not None:
-        knowledge = merging.apply_answers(intake.with_sent_words(knowledge, words), answers_of(call))
-    if knowledge is None or not (intake.has_facts(knowledge.reading.deployment) or knowledge.reading.asides.mentioned):
+    how, evidence, words = intake.sent_knowledge(call) or ("", None, "")
+    if evidence is not None:
+        evidence = merging.apply_answers(intake.with_sent_words(evidence, words), answers_of(call))
+    if evidence is None or not (intake.has_facts(evidence.reading.deployment) or evidence.reading.asides.mentioned):
         raise Refusal(422, "no facts were found for this deployment", "send files or text, or specify its product and operating system")
-    return save_new(call, knowledge, name=call["name"], how=how, owner=call.given.get("owner", ""))
+    return save_new(call, evidence, name=call["name"], how=how, owner=call.given.get("owner", ""))
 
 
-def save_new(call: Call, knowledge: Knowledge, *, name: str, how: str, owner: str = "") -> SavedDeployment:
+def save_new(call: Call, evidence: Knowledge, *, name: str, how: str, owner: str = "") -> SavedDeployment:
     """Save facts as a new deployment."""
-    return save(call, add_new(call, knowledge, name=name, owner=owner), how=how)
+    return save(call, add_new(call, evidence, name=name, owner=owner), how=how)
 
 
-def add_new(call: Call, knowledge: Knowledge, *, name: str, owner: str) -> SavedDeployment:
+def add_new(call: Call, evidence: Knowledge, *, name: str, owner: str) -> SavedDeployment:
     """Add a deployment without a reading. Without a name, it gets one from its facts."""
     owner, readings = _check_owner(call, owner), readings_of(call)
     call.database.begin()
-    name = name or knowledge.reading.deployment.name[:NAME_MAX]
+    name = name or evidence.reading.deployment.name[:NAME_MAX]
     if name == tasks.UNNAMED:
-        description = "" if knowledge.reading.read else call.given.get("words")
-        proposed = str(description or name_for(knowledge.reading.deployment))
+        description = "" if evidence.reading.read else call.given.get("words")
+        proposed = str(description or name_for(evidence.reading.deployment))
         name = readings.free_name(make_name_unique(call, proposed, owner)[: NAME_MAX - 5])
-    return readings.create(make_name_unique(call, name, owner), owner, knowledge)
+    return readings.create(make_name_unique(call, name, owner), owner, evidence)
 
 
 def _check_owner(call: Call, owner: str) -> str:
@@ -202,38 +202,38 @@ def update(call: Call) -> SavedDeployment:
     # With a `field`, what was typed is a correction. Otherwise it answers the next question.
     answers = {**answers_of(call), **({} if field else typed)}
     if sent is not None:
-        how, knowledge = sent.how, _apply_sent(call, stored, sent)
+        how, evidence = sent.how, _apply_sent(call, stored, sent)
     elif answers or field:
-        how, knowledge = "answered", intake.with_sent_words(stored.known, "")
+        how, evidence = "answered", intake.with_sent_words(stored.known, "")
     elif programs is not None:
-        how, knowledge = "corrected", stored.known
+        how, evidence = "corrected", stored.known
     elif name:
-        how, knowledge = "renamed", intake.with_sent_words(stored.known, "")
+        how, evidence = "renamed", intake.with_sent_words(stored.known, "")
     else:
         raise Refusal(422, "nothing new was sent", "send files, text or an answer")
-    knowledge = merging.apply_answers(knowledge, answers)
+    evidence = merging.apply_answers(evidence, answers)
     if field:
         if how == "answered" and is_known(field, stored.known.reading.deployment):
             how = "corrected"
-        knowledge = corrected(knowledge, field, typed, item=call["item"])
+        evidence = corrected(evidence, field, typed, item=call["item"])
     if programs is not None:
-        knowledge = set_programs(knowledge, read_programs(programs))
-    return save_changed(call, stored, stored._replace(name=name or stored.name, known=knowledge), how=how)
+        evidence = set_programs(evidence, read_programs(programs))
+    return save_changed(call, stored, stored._replace(name=name or stored.name, known=evidence), how=how)
 
 
 def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.Sent) -> Knowledge:
     """Return the stored facts with the files and words of a request. With `replace`, those replace them and the nodes' reports."""
     if call["replace"]:
         reports.discard_facts(call.database, stored.id)
-        knowledge = sent.known
+        evidence = sent.known
     else:
         times = date_entries(readings_of(call), stored.id)
-        knowledge = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
-    knowledge = intake.with_sent_words(knowledge, sent.words)
+        evidence = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
+    evidence = intake.with_sent_words(evidence, sent.words)
     has_files = sent.known.reading.read or sent.known.reading.unread
     if sent.words and not has_files:
-        intake.check_understood(stored.known, knowledge)
-    return knowledge
+        intake.check_understood(stored.known, evidence)
+    return evidence
 
 
 def _with_output_read(call: Call, stored: SavedDeployment) -> Call:
@@ -242,10 +242,10 @@ def _with_output_read(call: Call, stored: SavedDeployment) -> Call:
     Usually that has the output's facts as answers. If the output shows more than answers can hold, such as nodes that differ, it is
     evidence.
     """
-    shown = intake.read_sent_output(call, advice_for(call, stored.known))
-    if shown.has_more:
+    output_facts = intake.read_sent_output(call, advice_for(call, stored.known))
+    if output_facts.has_more:
         return replace(call, given={"pasted": call["output"], "machine": "", "fewer_nodes": False, "replace": False})
-    return replace(call, given={"answers": shown.answers})
+    return replace(call, given={"answers": output_facts.answers})
 
 
 def settle(call: Call) -> SavedDeployment:
@@ -268,8 +268,8 @@ def save_changed(call: Call, old: SavedDeployment, new: SavedDeployment, *, how:
     if how == "edited" and live_sources.has_live(readings_of(call), old.id):
         new = new._replace(known=combining.with_deleted_cleared(old.known, new.known))
     new = with_live(call, new)
-    knowledge = renamed(new.known, new.name)
-    same = is_same(old.known, knowledge) if how in ("uploaded", "sent") else not changes_between(old.known, knowledge)
+    evidence = renamed(new.known, new.name)
+    same = is_same(old.known, evidence) if how in ("uploaded", "sent") else not changes_between(old.known, evidence)
     return old if same else save(call, new, how=how)
 
 
@@ -360,10 +360,10 @@ def _current_status(call: Call, deployment: str, rows: Sequence[Row]) -> Deploym
     )
 
 
-def _status_change_date(call: Call, knowledge: Knowledge, *, after: str, to: str) -> str | None:
+def _status_change_date(call: Call, evidence: Knowledge, *, after: str, to: str) -> str | None:
     """Return the date on which the status changed because an end-of-support date passed."""
     day = after
-    while (answer := advice_for(call, knowledge, as_of=day).answer).status != to:
+    while (answer := advice_for(call, evidence, as_of=day).answer).status != to:
         if answer.until is None or not day <= answer.until < clock.today():
             return None
         day = clock.add_days(answer.until, 1)

@@ -113,8 +113,8 @@ def prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, An
 
 def _find_sheet_name(mapping: str) -> str | None:
     tree, _ = read_marked(mapping, "")
-    named = tree.get("sheet") if isinstance(tree, Table) else None
-    return named.text if isinstance(named, Scalar) else None
+    sheet = tree.get("sheet") if isinstance(tree, Table) else None
+    return sheet.text if isinstance(sheet, Scalar) else None
 
 
 def create(call: Call) -> Fleet:

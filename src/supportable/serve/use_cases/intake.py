@@ -129,9 +129,9 @@ def _split_pasted_text(call: Call) -> BoxText:
     return call.console.readers.start(partial(split_text, text), reuse=True).result()
 
 
-def with_sent_words(knowledge: Knowledge, words: str) -> Knowledge:
+def with_sent_words(evidence: Knowledge, words: str) -> Knowledge:
     """Add the facts that words state. What they ask is not stored."""
-    return knowledge._replace(reading=with_words(knowledge.reading, words, today=clock.today()).reading)
+    return evidence._replace(reading=with_words(evidence.reading, words, today=clock.today()).reading)
 
 
 def check_understood(before: Knowledge, after: Knowledge) -> None:
@@ -144,9 +144,9 @@ def check_understood(before: Knowledge, after: Knowledge) -> None:
         raise with_problems(422, [ErrorDetail("no facts were found, so nothing was saved", None, _FILES_HINT), *why])
 
 
-def asked_beside(call: Call, knowledge: Knowledge) -> WithWords:
+def asked_beside(call: Call, evidence: Knowledge) -> WithWords:
     """Return what the pasted text of a request asks about a system."""
-    return with_words(knowledge.reading, _split_pasted_text(call).words, today=clock.today())
+    return with_words(evidence.reading, _split_pasted_text(call).words, today=clock.today())
 
 
 @contextmanager
@@ -166,10 +166,10 @@ def within_facts() -> Iterator[None]:
 def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> Knowledge:
     """Read files in a worker. If none contains facts, reject them with a reason for each."""
     task = partial(tasks.read_uploads, files, call.console.question())
-    knowledge = knowledge_from_json(call.console.readers.start(task, reuse=True).result())
-    reading = knowledge.reading
+    evidence = knowledge_from_json(call.console.readers.start(task, reuse=True).result())
+    reading = evidence.reading
     if has_facts(reading.deployment) or reading.waivers or reading.asides.mentioned:
-        return knowledge
+        return evidence
     hint = _FILES_HINT if all(words.fields for words in reading.deployment.words) else _FIELD_HINT
     raise with_problems(422, [ErrorDetail("no facts were found, so nothing was saved", None, hint), *why_no_facts(reading)])
 

@@ -156,11 +156,11 @@ def _is_reported(node: Item) -> bool:
     return any(source.file.startswith(f"{folder}/") for source in node.fact(SYSTEM).sources)
 
 
-def apply_answers(knowledge: Knowledge, answers: Answers) -> Knowledge:
+def apply_answers(evidence: Knowledge, answers: Answers) -> Knowledge:
     """Apply answers. One about nodes is set on those without a value, or on all if each has one."""
     if not answers:
-        return knowledge
-    old = knowledge.reading.deployment
+        return evidence
+    old = evidence.reading.deployment
     answered = with_answers(_keep_only_names(old), answers, about=old)
     deployment = drop_second_node(with_newer(old, _spare_known_nodes(answered, old)))
 
@@ -169,9 +169,9 @@ def apply_answers(knowledge: Knowledge, answers: Answers) -> Knowledge:
     deployment = deployment._replace(words=(*earlier_words, *unrecognised))
 
     # An answer of `None` means that nobody knows, and any other answer takes that back.
-    asked = dict.fromkeys([*knowledge.marked_unknown, *answers])
-    unknown = tuple(field for field in asked if answers.get(field) is None)
-    return knowledge._replace(reading=knowledge.reading._replace(deployment=deployment), marked_unknown=unknown)
+    asked_fields = dict.fromkeys([*evidence.marked_unknown, *answers])
+    unknown = tuple(field for field in asked_fields if answers.get(field) is None)
+    return evidence._replace(reading=evidence.reading._replace(deployment=deployment), marked_unknown=unknown)
 
 
 def _keep_only_names(deployment: Deployment) -> Deployment:
@@ -192,10 +192,10 @@ def _spare_known_nodes(answered: Deployment, old: Deployment) -> Deployment:
     return answered.with_nodes(nodes)
 
 
-def prepare_edit(knowledge: Knowledge, file: str) -> str:
+def prepare_edit(evidence: Knowledge, file: str) -> str:
     """Return a deployment file for editing, with the unrecognised words that it lacks as comments."""
     comments = ""
-    for words in knowledge.reading.deployment.words:
+    for words in evidence.reading.deployment.words:
         if words.is_unread and not is_saved_as_unknown(words):
             comments += f"{_UNRECOGNISED_PREFIX}{words.words}\n"
     return comments + file.replace(COMMANDS_HINT.format(file="cluster.yaml"), _HINT_IN_A_FORM)

@@ -171,18 +171,18 @@ def _without_unknown(answers: Answers) -> dict[str, Value]:
 
 def answers_to_undo(answers: Answers) -> Iterator[tuple[str, Answers]]:
     """Yield each answer as text, with the answers that remain without it. Facts set by one choice count as one answer."""
-    left = list(answers)
+    remaining_fields = list(answers)
     trap_fields = {find_subject(trap.fault) for trap in traps() if trap.fault}
-    while left:
-        first = left[0]
+    while remaining_fields:
+        first = remaining_fields[0]
         together = {first}
         for entry in choices_of(first):
             together.update(name for option in entry.options for name in option.facts)
         if first in trap_fields:
             # The boxes of the question on traps are sent together, so they follow each other.
-            together.update(takewhile(trap_fields.__contains__, left))
-        undone = [name for name in left if name in together]
-        left = [name for name in left if name not in together]
+            together.update(takewhile(trap_fields.__contains__, remaining_fields))
+        undone = [name for name in remaining_fields if name in together]
+        remaining_fields = [name for name in remaining_fields if name not in together]
         remaining = {name: value for name, value in answers.items() if name not in undone}
         yield _describe_answers(answers, undone), remaining
 

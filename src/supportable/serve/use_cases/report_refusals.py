@@ -99,12 +99,12 @@ def of_deployment(call: Call, deployment: str) -> list[Refused]:
     """Return the refused reports of a deployment's nodes. The caller checks that the sender may see it."""
     readings = deployments.readings_of(call)
     refusals = refused_reports.current(call.database)
-    own = [refused for refused in refusals if readings.standing_for(refused.token.scope.deployment) == deployment]
-    if all(refused.node for refused in own):
-        return own
+    own_refusals = [refused for refused in refusals if readings.standing_for(refused.token.scope.deployment) == deployment]
+    if all(refused.node for refused in own_refusals):
+        return own_refusals
     # A node's next report deletes its refusal. That of an unknown node is past once all nodes have reported.
     heard = [report.heard_at for report in reports.of_deployment(call.database, deployment).values()]
-    return [refused for refused in own if refused.node or refused.at >= min(heard, default="")]
+    return [refused for refused in own_refusals if refused.node or refused.at >= min(heard, default="")]
 
 
 def _event(call: Call, refused: Refused, hint: str | None) -> events.Event:

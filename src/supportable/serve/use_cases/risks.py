@@ -103,8 +103,8 @@ def find_problem(call: Call, text: str, *, system: System | None, owner: str = "
         return None
     # The filter `risk` takes a text without the names of nodes, and `problem` one with them.
     for key in ("risk", "problem"):
-        having = systems.selected(call, {key: text, "owner": owner})
-        candidates = [system] if system else list(selection.systems(call.database, having, limit=1))
+        with_problem = systems.selected(call, {key: text, "owner": owner})
+        candidates = [system] if system else list(selection.systems(call.database, with_problem, limit=1))
         for candidate in candidates:
             by_risk = {problem.risk: problem for problem in candidate.summary.problems}
             for problem in candidate.summary.problems:
@@ -153,8 +153,8 @@ def _systems_of(call: Call, acceptance: Acceptance) -> Selection:
 def _build_risk(call: Call, acceptance: Acceptance) -> Risk:
     count = sum(selection.statuses(call.database, _systems_of(call, acceptance)).values())
     query = "SELECT name FROM systems WHERE tenant = 'local' AND id = ? AND owner = ?"
-    named = call.database.row(query, acceptance.system, acceptance.owner) if acceptance.system else None
-    return Risk(acceptance, count, named[0] if named else "")
+    name_row = call.database.row(query, acceptance.system, acceptance.owner) if acceptance.system else None
+    return Risk(acceptance, count, name_row[0] if name_row else "")
 
 
 def _describe_scope(risk: Risk) -> str:

@@ -45,8 +45,8 @@ def _event(call: Call, end: Tally, chosen: Selection) -> Entry:
     """Return an end of support with its first systems, the link to all of them, and reminders."""
     query = {**systems.filter_of(call), "ends": end.day, "ending": end.text}
     link = own_origin(call.request, call.console.settings) + address("systems", **query)
-    named = selection.systems(call.database, affected_by(chosen, end), limit=NAMED)
-    lines = [printable(f"{system.name}: {system.summary.label}") for system in named]
+    named_systems = selection.systems(call.database, affected_by(chosen, end), limit=NAMED)
+    lines = [printable(f"{system.name}: {system.summary.label}") for system in named_systems]
     if end.total > NAMED:
         lines.append(f"and {number(end.total - NAMED)} more")
     return Entry(

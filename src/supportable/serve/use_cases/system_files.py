@@ -51,9 +51,9 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
 
 def write_in_background(call: Call, chosen: Selection, *, kind: str, notes: Sequence[str]) -> tuple[bytes | None, str]:
     """Return a file of `work/selection_files.py`, `None` while it is being written, and the progress in words."""
-    about = (kind, *plans.identify(call, chosen), tuple(notes), tuple(acceptances.listed(call.database)))
+    cache_key = (kind, *plans.identify(call, chosen), tuple(notes), tuple(acceptances.listed(call.database)))
     task = partial(tasks.write_selection, call.console.folder.database, chosen, call.console.question(), kind=kind, notes=notes)
-    return call.console.report(about, task), call.console.begin_report(about, task)[1].text
+    return call.console.report(cache_key, task), call.console.begin_report(cache_key, task)[1].text
 
 
 def _cells(system: System, cutoffs: Cutoffs, risks: AcceptedRisks) -> tuple[str, ...]:

@@ -25,7 +25,7 @@ FORM = (
 )
 
 
-def with_waiver(call: Call, knowledge: Knowledge) -> Knowledge:
+def with_waiver(call: Call, evidence: Knowledge) -> Knowledge:
     """Add the waiver of a request to a deployment's facts, replacing any waiver for the same rule."""
     policies, name = call.console.policies, call["clause"]
     clause = policies.clause(name) if name in policies.pack_of else None
@@ -48,5 +48,5 @@ def with_waiver(call: Call, knowledge: Knowledge) -> Knowledge:
         leaves="",
         source=Source(USER_INPUT),
     )
-    others = (other for other in knowledge.reading.waivers if other.clause != name)
-    return knowledge._replace(reading=knowledge.reading._replace(waivers=(*others, waiver)))
+    others = (other for other in evidence.reading.waivers if other.clause != name)
+    return evidence._replace(reading=evidence.reading._replace(waivers=(*others, waiver)))

@@ -36,13 +36,13 @@ def _revoke_page(call: Call) -> Response:
     """Say what will stop with a person's tokens, and ask whether their nodes shall go on reporting."""
     person = _named_person(call)
     everybodys = keys.tokens_of(call.database)
-    own = [token for token in everybodys if token.account == person.account]
+    persons_tokens = [token for token in everybodys if token.account == person.account]
     return show(
         call,
         "people_revoke",
         person=person,
-        reporting=[token for token in own if token.scope.deployment],
-        others=[token for token in own if not token.scope.deployment],
+        reporting=[token for token in persons_tokens if token.scope.deployment],
+        others=[token for token in persons_tokens if not token.scope.deployment],
         handed_over=[token for token in everybodys if token.belongs_to_system and token.person == person.name],
         names=deployments.names(call),
         may=tokens.DESCRIPTIONS,
@@ -62,9 +62,9 @@ def _end_access(call: Call) -> Response:
     elif reporting:
         outcome = f", including {of_nodes}, which must enrol again"
     count = people.end_access(call.database, person.account)
-    done = f"Revoked all sessions and tokens of {person.name}"
-    call.audit(audit.TOKEN, f"{done} ({count}){outcome}")
-    return go_to_with_notice(call, "access", "people", notice=f"{done}{outcome}.")
+    audit_text = f"Revoked all sessions and tokens of {person.name}"
+    call.audit(audit.TOKEN, f"{audit_text} ({count}){outcome}")
+    return go_to_with_notice(call, "access", "people", notice=f"{audit_text}{outcome}.")
 
 
 def _audit_page(call: Call) -> Response:

@@ -71,9 +71,9 @@ def property_of(path: str, schema: Schema, required: bool = False) -> Property:
     first_line = schema.get("description", "").partition("\n")[0]
     if first_line and " " not in title:
         title = ""  # A title of one word is shown only for lack of a description.
-    about = ". ".join(part.rstrip(".") for part in (title, first_line) if part)
+    description = ". ".join(part.rstrip(".") for part in (title, first_line) if part)
     types = ", ".join(dict.fromkeys(_types(schema)))
-    return Property(path, required, types, tuple(dict.fromkeys(schema_names)), about)
+    return Property(path, required, types, tuple(dict.fromkeys(schema_names)), description)
 
 
 def properties_of(schema: Schema, prefix: str = "") -> list[Property]:

@@ -111,14 +111,19 @@ def _advise_on_demand(call: Call, advice: Advice) -> dict[str, Any]:
 
     Return none unless that advice has a reply to send to support.
     """
-    asked = advice.answer.demand
-    if not asked or not asked.words or call["rule"]:
+    asked_demand = advice.answer.demand
+    if not asked_demand or not asked_demand.words or call["rule"]:
         return {}
     question = call.console.advisor.question(advice.answer.as_of, clock.today())
     packs = call.console.advisor.packs(question)
     try:
         demand_advice = advise(
-            reading_of_words(asked.words, question), asked.demand, question, packs, component=asked.component, issuer=asked.issuer
+            reading_of_words(asked_demand.words, question),
+            asked_demand.demand,
+            question,
+            packs,
+            component=asked_demand.component,
+            issuer=asked_demand.issuer,
         )
     except SupportableError:
         return {}

@@ -64,8 +64,8 @@ def _moment_in_words(moment: str) -> str:
 
 def render(template: str, /, **values: Any) -> str:
     """Render a page, by default for a visitor who is not signed in."""
-    given = {"who": None, "refused": None, "sent": {}, "site": False, "style": "", "here": "", "allowed": lambda *_: False, **values}
-    return _templates().get_template(f"serve/views/{template}.html.jinja").render(given)
+    variables = {"who": None, "refused": None, "sent": {}, "site": False, "style": "", "here": "", "allowed": lambda *_: False, **values}
+    return _templates().get_template(f"serve/views/{template}.html.jinja").render(variables)
 
 
 def show(call: Call, template: str, /, **values: Any) -> Response:

@@ -97,16 +97,16 @@ def urgent_owners(call: Call, chosen: Selection) -> tuple[dict[str, Counts], boo
 def chart(call: Call, chosen: Selection, *, maximum: int = 0, detailed: int = 0) -> Chart:
     """Return the next `maximum` ends of support, of which the first `detailed` list who is affected. For both, 0 means all."""
     tallies = selection.by_term(call.database, chosen, END)
-    shown = tallies[: maximum or None]
+    shown_tallies = tallies[: maximum or None]
     today = date.fromisoformat(clock.today())
     # The axis runs to the end of the last date's year: at least through next year, and at most `_YEARS_MAX` years ahead.
     last_year = today.year + 1
-    if shown:
-        last_year = max(last_year, min(int(shown[-1].day[:4]), today.year + _YEARS_MAX))
+    if shown_tallies:
+        last_year = max(last_year, min(int(shown_tallies[-1].day[:4]), today.year + _YEARS_MAX))
     axis_days = (date(last_year + 1, 1, 1) - today).days
 
     ends = []
-    for place, tally in enumerate(shown):
+    for place, tally in enumerate(shown_tallies):
         affected = affected_by(chosen, tally)
         named_systems: Sequence[System] = []
         owners: Sequence[Tally] = []
@@ -125,7 +125,7 @@ def chart(call: Call, chosen: Selection, *, maximum: int = 0, detailed: int = 0)
         years.append((year, round(100 * days / axis_days, 1)))
     if len(years) > _LABELS_MAX:
         years = years[::2]
-    return Chart(ends, years, more=len(tallies) - len(shown))
+    return Chart(ends, years, more=len(tallies) - len(shown_tallies))
 
 
 def problems(call: Call, chosen: Selection) -> list[Tally]:

@@ -36,12 +36,12 @@ def _form_page(call: Call) -> Response:
     problem = finding.risk if finding else ""
     scopes = _scopes(call, problem, system) if problem else {}
     if system:
-        wanted = _THIS_SYSTEM
+        scope_choice = _THIS_SYSTEM
     elif owner:
-        wanted = _OF_OWNER + owner
+        scope_choice = _OF_OWNER + owner
     else:
-        wanted = _ALL
-    chosen = wanted if wanted in scopes else next(iter(scopes), "")
+        scope_choice = _ALL
+    chosen = scope_choice if scope_choice in scopes else next(iter(scopes), "")
     # The links "Change" and "Accept again" pass the earlier reason and ticket.
     filled = (field._replace(default=str(call.sent.get(field.name, ""))) for field in DECISION)
     fields = (_SCOPE._replace(choices=scopes, default=chosen), *filled)

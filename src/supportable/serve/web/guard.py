@@ -64,14 +64,16 @@ def _token_holder(database: Database, settings: Settings, request: Request) -> W
 
 def _named_by_proxy(database: Database, settings: Settings, trusted: Proxy, request: Request) -> Who:
     """Return the person in the proxy's headers. Record a sign-in if they are new, have changed, or were last seen a session ago."""
-    named = proxy.person_in(request.headers, trusted)
-    person = people.by_account(database, named.account)
-    if person is None and not named.who(settings).grants:
-        person = named  # A stranger without a role is not stored, and is refused below.
+    proxy_person = proxy.person_in(request.headers, trusted)
+    person = people.by_account(database, proxy_person.account)
+    if person is None and not proxy_person.who(settings).grants:
+        person = proxy_person  # A stranger without a role is not stored, and is refused below.
     elif (
-        person is None or (person.email, person.groups) != (named.email, named.groups) or person.seen_at < clock.now(-people.SESSION_LASTS)
+        person is None
+        or (person.email, person.groups) != (proxy_person.email, proxy_person.groups)
+        or person.seen_at < clock.now(-people.SESSION_LASTS)
     ):
-        person = people.record(database, named)
+        person = people.record(database, proxy_person)
         detail = people.describe_sign_in(person.who(settings))
         audit.record(database, person.who(settings), audit.SIGN_IN, detail, action="proxy", client=client_of(request, settings))
         database.commit()
