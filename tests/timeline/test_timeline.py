@@ -76,6 +76,22 @@ def test_each_date_agrees_with_check(name, known):
     assert all(cause.events for course in found.strict.courses for turn in course.turns for cause in turn.causes)
 
 
+@pytest.mark.parametrize(
+    ("lines", "first_day"),
+    [
+        ("workload: {product: Zorbledger}\ncluster: {service: mscs}", "2034-11-15"),
+        ("cluster: {service: mscs, witness: {kind: file-share, os: {release: windows-server-2022}}}", "2031-10-15"),
+    ],
+    ids=["unread words", "witness"],
+)
+def test_a_period_begins_when_an_operating_system_ends(lines, first_day, tmp_path):
+    nodes = "nodes: [{name: a, os: Windows Server 2025, domain_role: domain-controller}, {name: b, os: Windows Server 2025}]"
+    (tmp_path / "a.yaml").write_text(f"{lines}\n{nodes}\n")
+    found = make.timeline_of([tmp_path / "a.yaml"], PolicyQuery(as_of="2026-12-28", known="2026-12-28", cache=CACHE))
+
+    assert first_day in [period.first for period in found.periods]
+
+
 def test_documents_are_selected_by_publication_and_effective_dates():
     """For any `as_of` and `known`, a document's clauses are evaluated exactly if it has been published and is in force."""
     chance = random.Random(5)

@@ -35,7 +35,9 @@ def timeline_of(
     judgement = check_reading(reading, today, packs=compiled, suggest_rule=False)
     if judgement.answer is None and not question.documents:
         judgement = judgement._replace(answer=answer_of(judgement))
-    topics, about = topics_of(deployment), leave_application_open(deployment)
+    topics, open_deployment = topics_of(deployment), leave_application_open(deployment)
+    # If the operating system is left open too, there are no nodes by which to find dates in the packs' tables. All dates count then.
+    about = open_deployment if open_deployment.nodes or not deployment.nodes else None
     packs = [PackDays(with_topics(pack, topics), base, about, scope.known) for pack, base in zip(all_packs, compiled, strict=True)]
     return OverTime(reading, packs, scope, judgement)
 

@@ -44,8 +44,8 @@ _ACCOUNT_NAME = rf"(^|\s)({ACCOUNTS}):?$"
 """`root`, `iDRAC login`"""
 _ADDRESS_OR_BUILD = re.compile(r"\d+(\.\d+){3}|[\w.-]+@[\w.-]+\.[a-z]+|\d+\.\d\.\d{4,5}")
 """`192.0.2.1`, `ops@example.org`, `6.3.9600`"""
-_NAME_AND_VERSION = re.compile(r".*\S v?\d\d?(\.\d+)*( .+)?")
-"""`Acme OS 3` is no password, even if nothing else in its row is known."""
+_NAME_AND_VERSION = re.compile(r".*\S (v?\d\d?(\.\d+)*|\(\d\d-bit\))( .+)?")
+"""`Acme OS 3` and `Photon OS (64-bit)` are no passwords, even if nothing else in their rows is known."""
 
 
 class ShownCells:
