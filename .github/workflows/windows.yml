@@ -26,7 +26,7 @@ jobs:
           python-version: "3.14"
       - run: python -m pip install --constraint constraints.txt .
 
-      - name: Run the README's example
+      - name: Check an example
         run: |
           $Answer = supportable check examples/web --as-of 2026-12-26 --known 2026-12-26
           $Answer
