@@ -65,6 +65,7 @@ names:
 }
 FILES |= {"january.csv": FILES["inventory.csv"], "february.csv": FILES["inventory.csv"] + "post,P1,EX2K7,W2K3,\n"}
 FILES["agreement-2026.txt"] = FILES["agreement.txt"]
+FILES["machines.csv"] = FILES["last-month.csv"] = dict(blocks(ROOT / "docs" / "guide" / "inventory.md"))["csv"]
 
 
 def run(words: tuple[str, ...] | list[str]) -> tuple[int, str, str]:

@@ -15,6 +15,8 @@ from supportable.fleet.inventory.mapping.parse_layout import ENCODINGS
 
 DOCS = Path(__file__).parents[2] / "docs"
 PAGE = "".join((DOCS / name).read_text() for name in ("fleets/mappings.md", "fleets/inventories.md"))
+GUIDE = (DOCS / "guide/inventory.md").read_text()
+(SHEET,) = re.findall(r"```csv\n(.*?)```", GUIDE, re.S)
 
 
 def test_the_documented_mapping_is_valid():
@@ -31,15 +33,33 @@ def test_the_page_names_every_key_table_and_kind_of_file():
     assert [word for word in words if f"`{word}`" not in PAGE] == []
 
 
+def table_of_guide(header: str) -> list[list[str]]:
+    """Return the rows of the guide's table whose first column has this header."""
+    table = GUIDE.partition(f"| {header} |")[2].partition("\n\n")[0]
+    return [line.strip("| ").split(" | ") for line in table.splitlines()[2:]]
+
+
 @pytest.mark.system("judges a fleet by all packs")
-def test_the_edits_in_the_manual_correct_the_example(command, tmp_path):
-    """`fleet init` writes the lines that the manual names. Once edited, they leave out the retired cluster and every cell is read."""
-    inventory, mapping = DOCS.parent / "examples" / "fleet" / "inventory.csv", tmp_path / "map.yaml"
-    command("fleet", "init", inventory, "-o", mapping)
-    table = (DOCS / "guide/inventory.md").read_text().partition("| Line in `map.yaml`")[2].partition("\n\n")[0]
-    for line, edited in re.findall(r"\| `(.*?)` \| `(.*?)` \|", table):
-        mapping.write_text(mapping.read_text().replace(line, edited))
+def test_the_guide_shows_the_result_for_its_sheet(command, tmp_path):
+    sheet = tmp_path / "machines.csv"
+    sheet.write_text(SHEET)
 
-    report = command("fleet", "check", inventory, "--mapping", mapping, "--as-of", "2026-12-27").stdout
+    printed = " ".join(command("fleet", "check", sheet, "--as-of", "2027-01-05").stdout.replace("*", "").split())
 
-    assert ": 4 systems" in report and "not recognised" not in report
+    rows = [" ".join(row) for row in table_of_guide("Group")]
+    assert len(rows) == 6
+    assert [row for row in rows if row not in printed] == []
+
+
+@pytest.mark.system("judges a fleet by all packs")
+def test_the_edits_in_the_guide_leave_no_system_unknown(command, tmp_path):
+    """`fleet init` writes the lines that the guide names. Once they are edited, the retired server is left out and every cell is read."""
+    sheet, mapping = tmp_path / "machines.csv", tmp_path / "map.yaml"
+    sheet.write_text(SHEET.replace("nginx 1.24", "nginx 1.24 (distribution's package)"))
+    command("fleet", "init", sheet, "-o", mapping)
+    for line, edited, _ in table_of_guide("Line in `map.yaml`"):
+        mapping.write_text(mapping.read_text().replace(line.strip("`"), edited.strip("`")))
+
+    report = command("fleet", "check", sheet, "--mapping", mapping, "--as-of", "2027-01-05").stdout
+
+    assert "Act now: 1. Ends soon: 1. Unknown: 0. Fine: 3." in report and "not recognised" not in report
