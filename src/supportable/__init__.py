@@ -90,7 +90,7 @@ _HOMES = {
     "DemandTable": "case.advice.table",
     "Deployment": "facts.deployment",
     "Effect": "change.parts",
-    "EndKind": "answer.remarks.caveats",
+    "EndKind": "answer.caveats",
     "Finding": "verdict.judge",
     "Focus": "answer.focus",
     "FoundField": "reference.fields",

@@ -135,6 +135,12 @@ def test_a_plainly_written_database_stays_act_now_unless_it_is_the_distributions
     assert check(f"{text} (distribution's package)").findings == ()
 
 
+def test_a_release_that_implies_its_product_has_the_distributions_date_too():
+    text = "deployment: a\nos: RHEL 9\ncluster: none\nworkload: {release: PostgreSQL 13}"
+
+    assert check(text).headline.endswith("unless it is Red Hat's package")
+
+
 def test_a_distribution_cannot_save_a_release_that_it_does_not_maintain():
     for name in ("PostgreSQL 12", "MySQL 8.0", "Node.js 16", "PHP 7.4"):
         assert check(f"{RHEL_9}application: {name} (Red Hat's package)").group is Group.ACT_NOW, name

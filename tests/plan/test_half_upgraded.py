@@ -103,7 +103,7 @@ def test_no_node_follows_to_a_release_that_does_not_run_on_its_system(plan):
 def test_a_step_says_that_the_vendor_rejects_the_state_between_its_nodes(plan):
     made = plan("app: SQL Server 2022 FCI\nos: Windows Server 2022\nhypervisor: VMware ESXi 7.0 U3\nshared_storage: rdm-physical\nnodes: 2")
 
-    assert any("This step mixes old and new hosts" in warning for warning in made.steps[0].warnings)
+    assert any("This step mixes old and new hosts" in warning for warning in made.steps[0].checklist.warnings)
 
 
 def test_the_oldest_node_decides_the_way_wherever_it_is_listed(plan):

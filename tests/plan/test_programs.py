@@ -78,7 +78,7 @@ def test_its_step_precedes_a_system_on_which_it_does_not_run():
 
     assert upgrade.title == "Upgrade SQL Server 2017 Enterprise to SQL Server 2022 Enterprise"
     assert upgrade.reason == "SQL Server 2017 is not supported on Windows Server 2025. Its support ends on 12 October 2027."
-    assert building.title.startswith("Build") and "also runs SQL Server 2022 Enterprise" in " ".join(migration.warnings)
+    assert building.title.startswith("Build") and "also runs SQL Server 2022 Enterprise" in " ".join(migration.checklist.warnings)
 
 
 def test_a_target_that_needs_the_new_system_is_installed_there():

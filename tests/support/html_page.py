@@ -8,7 +8,9 @@ VOID = {"meta", "br", "line", "circle"}
 
 
 def _is_plain_link(tag, attributes) -> bool:
-    return tag == "a" and set(attributes) == {"href", "rel"} and attributes["href"].startswith(("https://", "http://"))
+    is_to_web = set(attributes) == {"href", "rel"} and attributes["href"].startswith(("https://", "http://"))
+    is_within_page = set(attributes) - {"class"} == {"href"} and attributes["href"].startswith("#")
+    return tag == "a" and (is_to_web or is_within_page)
 
 
 class Page(HTMLParser):

@@ -56,7 +56,7 @@ HEALTHY_IN_WORDS = ("RHEL 9 Pacemaker with fencing", "SQL Server 2022 FCI on Win
 HARMLESS_KEYS = (
     "memory: 128 GB\ncpu: 2 x Xeon Gold\ncores: 16\nhardware: Dell PowerEdge R750",
     "network: 2 x 25 GbE\nsubnet: 10.1.2.0/24\nload balancer: F5\nrpo: 15 minutes\nrto: 1 hour",
-    "backup: nightly to an NFS share\nmonitoring: own scripts on Ubuntu 18.04\nsupport: 24x7",
+    "backup: nightly to an NFS share\nmonitoring: own scripts on Ubuntu 24.04\nsupport: 24x7",
     "ram: 64 GB, no dynamic memory\nvcpus: 8\nnetworks: [public, private]\nnotes: fencing was off in the old cluster",
 )
 HARMLESS_REMARKS = ("Thanks in advance.", "Our auditor wants to know.", "The budget is approved.")

@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from supportable.facts.builds import CUMULATIVE_UPDATE, SERVICE_PACK, VERSION
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import NODES, PRODUCT, RELEASE, TOPOLOGY, VERSION_ON_NODE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence
@@ -19,7 +20,8 @@ def leave_application_open(deployment: Deployment) -> Deployment:
     """Return the facts by which packs may be skipped. The application is left out if other programs will be judged in its place."""
     is_mentioning = any(program.presence is Presence.MENTIONED for program in deployment.programs)
     has_unread_words = bool(deployment.unchecked) or any(phrase.is_unread for phrase in deployment.words)
-    if is_mentioning or has_unread_words or any(FIELDS[field].runs_on for field in deployment.values):
+    has_other_machine = any(FIELDS[field].runs_on and value is not ABSENT for field, value in deployment.values.items())
+    if is_mentioning or has_unread_words or has_other_machine:
         # A mention, unread words or another machine may have any product, also an operating system.
         return Deployment(deployment.name)
     if not deployment.programs:

@@ -10,6 +10,8 @@ DATA = Path(__file__).parent / "data"
 
 
 class Data(NamedTuple):
+    """The table of common programs as it is stored: the products, and the life cycles that date their releases."""
+
     products: list[Product]
     life_cycles: dict[str, LifeCycle]
     distributions: dict[str, Distribution]

@@ -137,15 +137,16 @@ SYSTEMS = {
 APPLICATIONS = {
     "Microsoft SharePoint Server 2019": ACT_NOW,
     "SharePoint Server Subscription Edition": FINE,
-    "SharePoint 2019 connector": UNKNOWN,
+    "SharePoint 2019 connector": FINE,  # Only a part, like a client or a driver.
     "SQL Server 2022 for SharePoint 2019": UNKNOWN,
     "SharePoint 16.0.10417.20198": UNKNOWN,
     "SharePoint Designer 2013": UNKNOWN,
 }
-WITHOUT_DATES = (
-    "nginx 1.22", "Redis 7.0", "PHP 8.2", "RabbitMQ 3.10", "Tomcat 8.5", "MongoDB 4.4", "Java 11", ".NET 48.144.23141",
-    ".NET Framework 4.8", "GitLab 16.0", "Enterprise Vault 12", "Blue Prism 6", "SQL Express", "Office 2016", "Chef 14", "Go 1.20",
+ENDED_PROGRAMS = ("nginx 1.22", "Redis 7.0", "PHP 8.1", "RabbitMQ 3.10", "Tomcat 8.5", "MongoDB 4.4", "GitLab 16.0", "Office 2016")
+OTHER_PROGRAMS = (
+    "Java 11", ".NET 48.144.23141", ".NET Framework 4.8", "Enterprise Vault 12", "Blue Prism 6", "SQL Express", "Chef 14", "Go 1.20",
 )  # fmt: skip
+PROGRAMS = (*ENDED_PROGRAMS, *OTHER_PROGRAMS)
 
 
 @pytest.mark.system("needs many answers")
@@ -159,12 +160,12 @@ def test_a_name_in_a_file_raises_an_alarm_only_if_it_has_ended(check):
 @pytest.mark.system("judges a fleet")
 def test_a_name_in_an_inventory_raises_an_alarm_only_if_it_has_ended(check_rows):
     rows = [f"s{at},{name}," for at, name in enumerate(SYSTEMS)]
-    rows += [f"a{at},{SERVER},{name}" for at, name in enumerate([*APPLICATIONS, *WITHOUT_DATES])]
+    rows += [f"a{at},{SERVER},{name}" for at, name in enumerate([*APPLICATIONS, *PROGRAMS])]
     answers = check_rows(rows)
-    groups = dict(zip([*SYSTEMS, *APPLICATIONS, *WITHOUT_DATES], (answers[row.partition(",")[0]]["group"] for row in rows), strict=True))
+    groups = dict(zip([*SYSTEMS, *APPLICATIONS, *PROGRAMS], (answers[row.partition(",")[0]]["group"] for row in rows), strict=True))
 
     assert {name: groups[name] for name in SYSTEMS | APPLICATIONS} == SYSTEMS | APPLICATIONS
-    assert [name for name in WITHOUT_DATES if groups[name] == ACT_NOW] == []
+    assert tuple(name for name in PROGRAMS if groups[name] == ACT_NOW) == ENDED_PROGRAMS
 
 
 @pytest.mark.parametrize(

@@ -75,7 +75,7 @@ QUESTIONS = {
     "Exchange SE DAG with routing between the MAPI and replication networks": "limited",
     "Exchange SE DAG with a default gateway on the replication NIC": "supported",  # advice lowers no level
     "Exchange SE DAG with physical RDMs on VMware": "supported",
-    "Exchange SE DAG with Windows Server 2003 for the witness": "limited",
+    "Exchange SE DAG with Windows Server 2003 for the witness": NO,  # The witness's system has ended.
     "Oracle 19c RAC on Docker": NO,
 }
 

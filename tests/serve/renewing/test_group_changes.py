@@ -40,15 +40,17 @@ def test_the_day_on_which_an_end_becomes_soon_is_recorded_once(site):
 
 
 def test_an_export_that_changes_only_groups_is_recorded_and_announced(site):
+    """A change of release within one group is recorded too, but is no news."""
     site.time.move_to("2027-08-01T12:00:00Z")
     export(site, upgraded="SQL Server 2017", emptied="SQL Server 2017", unknown="", moves="SQL Server 2019")
     export(site, upgraded="SQL Server 2022", emptied="", unknown="Zorb", moves="SQL Server 2022")
 
     changes = {name: (kind, why.partition(":")[0]) for name, kind, _, why in list_changes(site)}
     assert changes == {
-        "upgraded": ("better", "Ends soon to Fine"),
-        "emptied": ("open", "No longer known"),
+        "upgraded": ("better", "From SQL Server 2017 to SQL Server 2022. Ends soon to Fine"),
+        "moves": ("changed", "From SQL Server 2019 to SQL Server 2022."),
+        "emptied": ("open", "No longer listed"),
         "unknown": ("open", "Fine to Unknown"),
     }
     news = {item["name"]: item["summary"] for item in site.console.announcements()}
-    assert news.keys() == changes.keys() and news["upgraded"] == "Fine (was: Ends soon)"
+    assert news.keys() == changes.keys() - {"moves"} and news["upgraded"] == "Fine (was: Ends soon)"

@@ -22,6 +22,7 @@ from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Interpretation, Source
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.fields import family_of
 from supportable.facts.programs import Program
 from supportable.policy.engine.compile import CODE_FALSE
 from supportable.program_dates.own_dates import is_listed_product
@@ -109,7 +110,7 @@ def without_system_rules(context_for: ContextFor) -> ContextFor:
 def date_main_package(stated: Deployment, as_of: str) -> Dating | None:
     """Return the distribution's dates for the main application, unless it is the vendor's package or the nodes differ."""
     table, machines = table_in_use(), [node.values for node in stated.nodes]
-    product = table.products.get(str(stated.values.get(PRODUCT)))
+    product = table.products.get(str(stated.values.get(PRODUCT) or family_of(stated.values.get(RELEASE), RELEASE)))
     systems = set(map(name_system, machines))
     if product is None or not product.has_rules or len(systems) != 1 or not as_of:
         return None

@@ -75,6 +75,7 @@ class FoundFlaws(NamedTuple):
 
 
 def clean(results: FoundFlaws) -> bool:
+    """Return whether there are no errors."""
     has_error = any(flaw.severity == ERROR for flaw in results.flaws)
     has_failing_example = any(result.problems for result in results.checked)
     return not has_error and not has_failing_example
@@ -185,6 +186,7 @@ def _deep_summary(vendor_results: Compared, as_of: str, width: int) -> Iterator[
 
 
 def render_json(results: FoundFlaws) -> str:
+    """Return the results as JSON."""
     # One counter runs through all sections, so that each witness has the name that `witness_files` gives it.
     witness_numbers = count(1)
     packs = [_pack_as_data(result, witness_numbers) for result in results.checked]

@@ -42,6 +42,7 @@ def witnesses(effects: Effects) -> dict[str, str]:
 
 
 def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[Change], effects: Effects, width: int) -> str:
+    """Return the comparison as text."""
     lines = wrap_lines(f"{names[0]} -> {names[1]}: {_count_changes(changes)}", width, 0, 2)
     descriptions = {clause.id: f" ({clause.kind}): {clause.says}" for pack in packs for clause in pack.clauses}
     for what, title in _HEADINGS.items():
@@ -158,6 +159,7 @@ def _item_text(value: object) -> str:
 
 
 def render_json(names: tuple[str, str], changes: Sequence[Change], effects: Effects) -> str:
+    """Return the comparison as JSON."""
     document = {
         "schema": SCHEMA,
         "before": names[0],

@@ -31,6 +31,7 @@ _TITLES = {**GAP_TITLES, "nobody speaks": "no applicable policy"}
 
 
 def name_of(number: int) -> str:
+    """Return the name of a gap's witness."""
     return f"gap-{number}"
 
 

@@ -38,6 +38,7 @@ def summary(outcomes: Sequence[Outcome]) -> str:
 
 
 def render(outcomes: Sequence[Outcome], width: int) -> str:
+    """Return the systems as text."""
     lines = [*wrap_lines(summary(outcomes), width), ""]
     for outcome in outcomes:
         first, *rest = wrap_lines(outcome.system, width, _STATUS_WIDTH, _STATUS_WIDTH)
@@ -52,6 +53,7 @@ def render(outcomes: Sequence[Outcome], width: int) -> str:
 
 
 def render_json(outcomes: Sequence[Outcome]) -> str:
+    """Return the systems as JSON."""
     systems = [
         {
             "system": outcome.system,

@@ -129,6 +129,7 @@ def write_dates(data: SourceData, target: Path, *, today: str, confirmed: bool) 
 
 
 def undo_dates(file: Path) -> str:
+    """Remove the installed dates."""
     try:
         file.unlink()
     except FileNotFoundError:

@@ -43,6 +43,7 @@ def difference_lines(differences: Sequence[Difference]) -> list[str]:
 
 
 def build_lines(added: Sequence[SourceBuild]) -> list[str]:
+    """Return the section for new builds."""
     items = []
     for product, _, build in added:
         details = [build.update or "update not named", day_in_words(build.out) if build.out else "no date"]
@@ -51,6 +52,7 @@ def build_lines(added: Sequence[SourceBuild]) -> list[str]:
 
 
 def described(difference: Difference) -> str:
+    """Return one difference in words."""
     release = f"{difference.product.title} {difference.release}"
     if not difference.date:
         return release

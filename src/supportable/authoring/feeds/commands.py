@@ -84,5 +84,6 @@ def update_from_feed(source: str, folder: Path, *, trust: str, today: str) -> st
 
 
 def distrust_key(folder: Path, fingerprint: str) -> str:
+    """Stop trusting a key."""
     fetching.distrust(keys_folder(folder), keys.parse_fingerprint(fingerprint))
     return "The key is no longer trusted. Packs that it signed stay in use until `supportable policy update --undo`.\n"

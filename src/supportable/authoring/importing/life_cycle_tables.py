@@ -177,4 +177,5 @@ def _write_columns(life_cycle: LifeCycle, has_service_packs: bool) -> str:
 
 
 def quoted(text: str) -> str:
+    """Format a string as quoted YAML."""
     return json.dumps(text, ensure_ascii=False)

@@ -115,6 +115,7 @@ def _diff_command(document: DocumentComparison) -> str:
 
 
 def render_json(report: Freshness) -> str:
+    """Return the documents as JSON."""
     documents = [_document_json(document) for document in report.followed]
     clones = [_clone_json(clone, report.sources) for clone in report.clones]
     manual_documents = [

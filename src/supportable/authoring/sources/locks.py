@@ -75,6 +75,7 @@ def _parse_snapshot(stored: Mapping[str, Any]) -> Snapshot:
 
 
 def lock_text(entries: Mapping[str, Entry]) -> str:
+    """Return the text of a lock file."""
     documents = {}
     for document, entry in sorted(entries.items()):
         snapshots = {

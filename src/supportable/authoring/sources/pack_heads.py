@@ -37,6 +37,7 @@ def next_revision(revision: str, today: str) -> str:
 
 
 def with_next_revision(pack_yaml: str, today: str) -> str:
+    """Return the text with a later revision."""
     _, revision = _nodes_by_key(yaml.compose(pack_yaml, yaml.BaseLoader))["revision"]
     return _replace_value(pack_yaml, revision, next_revision(revision.value, today))
 

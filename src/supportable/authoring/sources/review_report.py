@@ -93,6 +93,7 @@ def item_lines(item: Item, width: int) -> Iterator[str]:
 
 
 def render_page(review: Review) -> str:
+    """Return the review page."""
     return page(
         "authoring/sources/review.html.jinja",
         FILTERS,
@@ -111,10 +112,12 @@ def render_page(review: Review) -> str:
 
 
 def item_json(item: Item) -> dict[str, object]:
+    """Return an item as plain values."""
     return {"kind": item.kind, "section": item.section or None, "note": item.note or None, "text": item.lines, "clauses": item.clauses}
 
 
 def render_json(review: Review) -> str:
+    """Return the review as JSON."""
     documents = [_result_json(result) for result in review.results]
     output = {"schema": SCHEMA, "day": review.day, "items": len(review.items), "words": review.words, "documents": documents}
     return json.dumps(output, indent=2, ensure_ascii=False) + "\n"

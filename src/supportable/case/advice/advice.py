@@ -37,6 +37,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.component_tables import products_in
 from supportable.facts.dates import add_days
+from supportable.facts.programs import Presence
 from supportable.facts.third_party import is_called
 from supportable.facts.truth import TRUE
 from supportable.files.installation import shell_word
@@ -167,11 +168,12 @@ def list_choices(subject: Subject, packs: Sequence[Compiled], issuer: str, *, ne
     reading, situation, doubts = subject.reading, subject.situation, subject.doubts
     # An unread word with a capital letter may be a product's name.
     names = [typed for typed in _list_unread_words(reading) if typed != typed.lower()]
+    programs = [program.name for program in reading.deployment.programs if program.presence is Presence.RUNNING]
     products = []
     if needs_product and not subject.is_component_given:
-        products = product_choices(situation, list(filter(is_proper_name, names)), doubts)
-    # An unknown name may be the application, whose vendor made the demand.
-    is_doubted = doubts.vendor or (bool(names) and "workload.product" not in reading.deployment.values)
+        products = product_choices(situation, list(filter(is_proper_name, names)), programs, doubts)
+    # An unknown name or a program may be the application, whose vendor made the demand.
+    is_doubted = doubts.vendor or (bool(names or programs) and "workload.product" not in reading.deployment.values)
     vendors = []
     if not issuer:
         other_vendors = vendors_without_requirements(reading, packs)

@@ -35,7 +35,7 @@ class Choice(NamedTuple):
 class Doubts(NamedTuple):
     """Whether a mail leaves the `product` or the `vendor` open. Then even a single candidate has to be confirmed.
 
-    `candidates` are the products that its demand may be about, and `unknown_names` those in the demand that were not recognised.
+    `named` are the products that its demand may be about, and `unknown` the names in the demand that were not recognised.
     """
 
     product: bool = False
@@ -47,12 +47,15 @@ class Doubts(NamedTuple):
 NO_DOUBTS = Doubts()
 
 
-def product_choices(situation: Situation, unknown_names: Sequence[str], doubts: Doubts) -> list[Choice]:
-    """Return the products that a demand may be about, or nothing if only one can be meant."""
+def product_choices(situation: Situation, unknown_names: Sequence[str], programs: Sequence[str], doubts: Doubts) -> list[Choice]:
+    """Return the products that a demand may be about, or nothing if only one can be meant. `programs` run on the system."""
     present = [situation.component, *situation.other_components] if situation.component else []
     candidates = {component.id: component for component in (*doubts.named, *present)}
     choices = [Choice(COMPONENT, component.product or component.id, component.name) for component in candidates.values()]
     choices += [Choice(COMPONENT, name, f"{name} (not recognised)", needs_kind=True) for name in (*doubts.unknown, *unknown_names)]
+    for program in programs:
+        if not any(choice.value.casefold() in program.casefold() for choice in choices):
+            choices.append(Choice(COMPONENT, program, program, needs_kind=True))
     return choices if len(choices) > 1 or doubts.product else []
 
 

@@ -46,6 +46,7 @@ ANSWER_ROWS = (
 
 
 def answer_schema() -> Any:
+    """Return the columns of the table of answers."""
     import pyarrow
 
     return pyarrow.schema([(name, pyarrow.list_(pyarrow.string()) if is_list else pyarrow.string()) for name, is_list in ANSWER_ROWS])

@@ -89,6 +89,8 @@ def select_rows(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
 
 
 class ResponsibleClauses:
+    """Finds the clauses responsible for changes."""
+
     def __init__(self, moment_tables: MomentTables) -> None:
         tables, pack = moment_tables.tables, moment_tables.joined.pack
         # A clause has a bit for each of its versions, so an id can occur twice here, but only once in `names`.

@@ -47,6 +47,7 @@ class Cells(NamedTuple):
 
 
 def unknown_cells(field: str, rows: int) -> Cells:
+    """Return cells that say nothing about a field."""
     return Cells(texts=pyarrow.nulls(rows, pyarrow.string())) if stored_as_text(field) else Cells(numpy.zeros(rows, numpy.int64))
 
 
@@ -111,6 +112,7 @@ def cell_type(array: Any) -> Any:
 
 
 def is_text(arrow_type: Any) -> bool:
+    """Whether a column of this Arrow type holds strings."""
     return arrow_type in (pyarrow.string(), pyarrow.large_string())
 
 
@@ -162,6 +164,7 @@ def is_among(texts: Any, words: Iterable[str]) -> Any:
 
 
 def count_texts(texts: Any) -> dict[str, int]:
+    """Return the number of rows of each text in a column."""
     counts = texts.drop_null().value_counts()
     return dict(zip(counts.field("values").to_pylist(), counts.field("counts").to_pylist(), strict=True))
 
@@ -218,12 +221,14 @@ def merged_runs(field: str, cells: Cells, starts: Any, tally: Tally, keys: Any =
 
 
 def differing_runs(field: str, cells: Cells, starts: Any) -> Any:
+    """Return a mask of the runs whose rows state different values."""
     (numbers,), _ = _comparable_codes(field, [cells])
     lowest = numpy.minimum.reduceat(numpy.where(numbers == UNKNOWN, numpy.iinfo(numpy.int64).max, numbers), starts)
     return lowest < numpy.maximum.reduceat(numbers, starts)
 
 
 def stated_rows(cells: Cells) -> Any:
+    """Return a mask of the rows that have a value."""
     return cells.codes >= VALUES_FROM if cells.codes is not None else cells.texts.is_valid().to_numpy(zero_copy_only=False)
 
 
@@ -266,6 +271,7 @@ def _comparable_codes(field: str, cells: Sequence[Cells]) -> tuple[list[Any], An
 
 
 def encoded_column(array: Any) -> Any:
+    """Return a column in dictionary encoding."""
     if pyarrow.types.is_dictionary(array.type):
         return array
     if pyarrow.types.is_boolean(array.type) or pyarrow.types.is_null(array.type):

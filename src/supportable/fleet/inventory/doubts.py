@@ -16,6 +16,7 @@ from supportable.fleet.rows import DOUBTS, KEY
 
 
 def schema_with_doubts(fleet: Fleet | NormalFleet) -> Any:
+    """Return the columns of the batches that `with_doubts` yields."""
     return fleet.schema if isinstance(fleet, NormalFleet) else fleet.schema.append(pyarrow.field(DOUBTS, pyarrow.string()))
 
 

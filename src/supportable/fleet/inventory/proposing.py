@@ -21,6 +21,7 @@ NO_MAPPING = Path()
 
 
 def mapping_for(where: str, file: Path) -> InventoryMapping:
+    """Load the mapping file, or else propose a mapping for the inventory."""
     if file != NO_MAPPING:
         return load_mapping(file)
     if is_normalised(where):

@@ -106,6 +106,8 @@ class InventoryReport(NamedTuple):
 
 
 class Tally:
+    """The running counts while an inventory is read."""
+
     def __init__(self, columns_not_mapped: Iterable[str] = (), files_ignored: Iterable[str] = ()) -> None:
         self.show: Callable[[str, str], str] = lambda _text, _cell: NOT_SHOWN
         """Returns what may be shown of a text in a cell. Nothing may, until the mapping is known (`formats/noted_secrets.py`)."""

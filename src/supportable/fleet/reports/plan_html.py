@@ -29,6 +29,7 @@ SHOWN = 30
 
 
 def render(plan_result: FleetPlan) -> str:
+    """Return the page."""
     headline, *answers = open_plan(plan_result)
     notes, notes_with_advice = split_advice(beside(plan_result))
     # Unlike the text, the page names every system of a job.

@@ -29,6 +29,7 @@ _COUNT_WIDTH = 14
 
 
 def render(result: FleetPlan, width: int = 80) -> str:
+    """Return the report."""
     opening = (
         head(result),
         *open_plan(result),

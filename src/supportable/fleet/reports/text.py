@@ -61,6 +61,7 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
 
 
 def wrap_paragraphs(sentences: Iterable[str], width: int) -> list[str]:
+    """Return the lines of sentences that each begin a line, and are indented where they wrap."""
     return [line for sentence in sentences for line in wrap_lines(printable(sentence), width, 0, 2)]
 
 

@@ -28,7 +28,6 @@ from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar
 from supportable.fleet.inventory.mapping.model import NOT_CLUSTERED
 from supportable.pages.html import sentence
-from supportable.program_dates.table import shipped_table
 from supportable.serve.refusals import Refusal
 from supportable.serve.use_cases.fleets import Fleet
 from supportable.serve.web.inputs import Input
@@ -226,9 +225,7 @@ def _name_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[Settin
     """Yield a field for the meaning of each unrecognised name: first those of the latest export, then the mapping's others."""
     meanings = dict.fromkeys(_custom_names(_parse_mapping(proposal)), "") | _custom_names(mapping)
     for (table, name), meaning in meanings.items():
-        # A program such as "Node.js 18.20.8" is in no table of names, but has end dates all the same.
-        has_dates = not meaning and shipped_table().match(name) is not None
-        if isinstance(meaning, str) and not has_dates:
+        if isinstance(meaning, str):
             field = Input("", f"“{name}” is", default=str(meaning), help=_TABLES.get(table, table))
             yield Setting(input=field, part="names", keys=("names", table, name))
 

@@ -154,6 +154,13 @@ def test_an_unrecognised_value_can_be_mapped_to_a_product_name(tmp_path):
     assert [(name.text, name.rows) for name in fleet.report().unknown_names] == [("Kasse", 1)]
 
 
+def test_a_program_with_dates_is_not_listed_as_unrecognised(tmp_path):
+    (tmp_path / "a.csv").write_text("server,os,application\na,RHEL 9.4,GitLab 18.4\nb,RHEL 9.4,Kasse\n", encoding="utf-8")
+    text = proposed(tmp_path / "a.csv")
+
+    assert '"Kasse":' in text and "GitLab" not in text
+
+
 def test_a_fleet_wide_fact_is_stated_once(tmp_path):
     """`everywhere` accepts everyday names and supplies a default; a value in a column takes precedence."""
     (tmp_path / "a.csv").write_text("cluster,server,software\nA,a1,\nB,b1,Pacemaker\n", encoding="utf-8")

@@ -154,6 +154,13 @@ def test_a_cell_that_was_not_understood_blocks_supported_and_is_named(command, t
     assert "Zorblax" in found["b"] and "Quux Mail" in found["c"]
 
 
+@pytest.mark.parametrize("system", ["Acme OS 3", "VMware Photon OS (64-bit)", "Windows Server 2034"])
+def test_a_system_without_dates_is_named_even_if_nothing_else_in_its_row_is_known(command, tmp_path, system):
+    (tmp_path / "a.csv").write_text(f"host,os\na,{system}\nb,RHEL 9\n")
+
+    assert system.removesuffix(" (64-bit)") in headlines(command, tmp_path, "a.csv")["a"]
+
+
 def test_a_folder_of_ansible_facts_gives_the_facts_of_each_file(tmp_path):
     """An unreachable host is a system without facts."""
     hosts = {"a.example": ("RedHat", "8.10", "guest"), "b.json": ("Ubuntu", "22.04", "host")}

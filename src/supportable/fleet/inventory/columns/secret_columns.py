@@ -149,5 +149,6 @@ def describe_secrets(headers: Sequence[str], mapping: InventoryMapping) -> Itera
 
 
 def describe_left_out(headers: Sequence[str]) -> str:
+    """Return the sentence that names the columns of secrets."""
     names = joined([f"`{redact(' '.join(name.split()))}`" for name in headers])
     return f"Left out because {'it holds' if len(headers) == 1 else 'they hold'} secrets: {names}."

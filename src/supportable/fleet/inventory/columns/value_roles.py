@@ -66,10 +66,8 @@ def facts_in(role: str, text: str, *, whole: bool = False) -> Meaning:
 
 
 def without_columns(roles: Mapping[str, Sequence[str]], columns: Collection[str]) -> dict[str, list[str]]:
-    remaining = {}
-    for role, names in roles.items():
-        remaining[role] = [name for name in names if name not in columns]
-    return remaining
+    """Return the roles after these columns have lost theirs."""
+    return {role: [name for name in names if name not in columns] for role, names in roles.items()}
 
 
 def _split_cluster_columns(roles: dict[str, list[str]], profiles_by_name: Mapping[str, ColumnProfile]) -> None:
@@ -104,6 +102,8 @@ def _add_software_columns(roles: dict[str, list[str]], profiles_by_name: Mapping
         for name in unused_columns:
             # Free text counts only if all of it is recognised: "moved from X" does not mean that X is running.
             share_min = 0.99 if name in roles.get("notes", ()) else share
+            if columns and len(profiles_by_name[name].values) < 1 / share:
+                share_min = max(share_min, 0.5)  # One cell that slipped in a short row makes no further column of software.
             if _share_of_names(profiles_by_name[name], role) > share_min and not is_second_column(name, role, list(profiles_by_name)):
                 columns.append(name)
 

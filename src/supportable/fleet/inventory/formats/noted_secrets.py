@@ -15,6 +15,7 @@ from functools import cached_property, partial
 from typing import Any
 
 from supportable.evidence.names.applications import split_list
+from supportable.evidence.names.newer import newer_releases_in
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import fold
 from supportable.facts.programs import Program
@@ -198,6 +199,7 @@ def list_fact_columns(table: Any, mapping: InventoryMapping) -> list[Column]:
 
 
 def name_as_mapped(names: Sequence[str], mapping: InventoryMapping) -> list[str]:
+    """Return the names of a file's columns as the mapping spells them."""
     spellings = {column_called(name, names): name for name in mapping.columns_read()}
     return [spellings.get(name, name) for name in names]
 
@@ -235,7 +237,7 @@ def _takes_any_text(column: Column) -> bool:
 
 def _is_recognised(column: Column, text: str) -> bool:
     cell = column.read(text)
-    if cell.facts or cell.choices:
+    if cell.facts or cell.choices or any(newer_releases_in(text)):
         return True
     if column.lists_programs:
         return any(has_dates(Program(name, INVENTORY)) for name in column.split(text))

@@ -58,5 +58,6 @@ def read_rows(source: Source, names: Sequence[str]) -> Iterator[dict[str, str | 
 
 
 def make_text_batch(rows: Sequence[Sequence[str | None]], names: Sequence[str]) -> Any:
+    """Return rows of texts as a record batch."""
     columns = [pyarrow.array(column, pyarrow.string()) for column in zip(*rows, strict=True)]
     return pyarrow.RecordBatch.from_arrays(columns, names=list(names))

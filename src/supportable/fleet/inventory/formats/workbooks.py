@@ -98,6 +98,7 @@ def sheets_to_choose_from(path: Path) -> list[str]:
 
 
 def list_hidden_sheets(path: Path) -> list[str]:
+    """Return the sheets that the user does not see."""
     with _open_workbook(path) as book:
         return [title for title, is_visible in _list_worksheets(book).items() if not is_visible]
 

@@ -58,6 +58,7 @@ class Workspace(AbstractContextManager["Workspace"]):
 
 
 def require_libraries() -> None:
+    """Raise a one-sentence error if the `fleet` extra is not installed."""
     try:
         import duckdb  # noqa: F401
         import numpy  # noqa: F401

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 
 def column_at(position: int) -> str:
+    """Return the name of a column without a title."""
     return f"column {position}"
 
 

@@ -15,6 +15,7 @@ from supportable.program_dates.own_dates import known_table
 
 @cache
 def known_exports() -> Mapping[str, Any]:
+    """Return the tables of the file by their names."""
     import yaml
 
     text = (Path(__file__).parents[3] / "names" / "exports.yaml").read_text(encoding="utf-8")

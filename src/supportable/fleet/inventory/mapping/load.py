@@ -40,12 +40,14 @@ OR_ELSE = "---   # Only one of the two mappings is right. Delete the other, and 
 
 @per_catalogue
 def load_names() -> MappingProxyType[str, NamesTable]:
+    """Return the built-in name tables, by name."""
     tables = {name: NamesTable(name, {}, fields) for name, fields in READ_AS_WORDS.items()}
     by_id = NamesTable("linux-releases", {name: release.facts for name, release in linux_releases().items()})
     return MappingProxyType({**tables, by_id.name: by_id})
 
 
 def load_mapping(path: Path) -> InventoryMapping:
+    """Read a mapping file; raise `MappingError` with all its problems."""
     try:
         data = path.read_bytes()
     except OSError as error:

@@ -35,6 +35,7 @@ _TOP = (
 
 
 def parse_mapping(tree: Table, built_in: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping:
+    """Parse a mapping on top of the built-in name tables."""
     known_keys(tree, _TOP, problems)
     rows = word_at(tree, "rows", problems, ROWS)
     tables = _parse_name_tables(tree, built_in, problems)

@@ -101,6 +101,7 @@ def _describe_misfit(column: Column, rows: str, inside: str | None) -> tuple[str
 
 
 def is_ignored(node: Node) -> bool:
+    """Whether an entry is just the word `ignored`."""
     return isinstance(node, Scalar) and node.text == IGNORED
 
 

@@ -47,4 +47,5 @@ def word_at(table: Table, key: str, problems: Problems, choices: tuple[str, ...]
 
 
 def optional_word_at(table: Table, key: str, problems: Problems, choices: tuple[str, ...] = ()) -> str | None:
+    """Return the scalar under a key, or `None` if the key is missing."""
     return word_at(table, key, problems, choices) if table.get(key) is not None else None

@@ -13,17 +13,20 @@ import json
 from collections.abc import Iterable, Sequence
 
 from supportable.facts.fields import fold
+from supportable.facts.programs import Program
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.header_roles import lists_guests
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.shown_cells import Show
 from supportable.fleet.inventory.columns.value_roles import TABLES
 from supportable.fleet.inventory.mapping.cell_values import is_placeholder, read_host
+from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.proposal.column_lines import EMPTY, Line
 from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
 from supportable.fleet.inventory.proposal.windows_builds import server_releases
 from supportable.fleet.inventory.report import is_shown
+from supportable.fleet.rows import INVENTORY
 from supportable.pages.numbers import many
 
 _EXAMPLES = {
@@ -77,7 +80,8 @@ def _unrecognised_by_table(lines: Iterable[Line]) -> dict[str, dict[str, tuple[s
         for text, rows in line.unrecognised:
             if is_placeholder(text) or EMPTY.fullmatch(text):
                 continue
-            if line.table == TABLES["system"] and uncovered_system(text):
+            # A program such as `Node.js 18.20.8` is in no table of names, but has end dates all the same.
+            if has_dates(Program(text, INVENTORY)) or (line.table == TABLES["system"] and uncovered_system(text)):
                 continue
             texts = by_table.setdefault(line.table, {})
             texts.setdefault(fold(text), (text, rows))

@@ -23,6 +23,7 @@ _SPELLED_DIFFERENTLY = """
 
 
 def note_on_spellings(chosen: str, other: str) -> str:
+    """Return the note that two spellings were taken for one cluster."""
     return f"names that differ only in letter case, such as `{chosen}` and `{other}`, are read as one cluster"
 
 

@@ -27,6 +27,7 @@ _ROWS_SEARCHED = 5_000
 
 
 def describe_hidden_sheets(sheets_read: Mapping[Path, Sequence[str]]) -> Iterator[str]:
+    """Yield a sentence for each workbook that was read at a hidden sheet."""
     for path, read_titles in sheets_read.items():
         if read_titles[0] in list_hidden_sheets(path):
             yield f"The sheet that was checked, `{read_titles[0]}`, is hidden in the workbook."
