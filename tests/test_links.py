@@ -16,7 +16,7 @@ pytestmark = pytest.mark.quick
 ROOT = Path(__file__).parents[1]
 EXEMPT = re.compile(r"tests/stored/\w+/")
 """Files written by released versions."""
-FOREIGN_FILES = {"pcs/quorum.py", "patroni/ctl.py", "plugins/modules/veritas_infoscale.py"}
+FOREIGN_FILES = {"plugins/modules/veritas_infoscale.py"}
 """Files of other projects that the docs cite."""
 FENCED = re.compile(r"^ *```.*?^ *```", re.MULTILINE | re.DOTALL)
 

@@ -12,7 +12,7 @@ from supportable.evidence.readers import READERS, open_reader
 
 ROOT = Path(__file__).parents[2]
 PAGE = (ROOT / "docs" / "reference/evidence-formats.md").read_text()
-ROWS = {row[0]: row for row in re.findall(r"^\| `([a-z-]+)` \| (.+?) \| ([^|]+?) \| ([^|]+?) \|$", PAGE, re.MULTILINE)}
+ROWS = {row[0]: row for row in re.findall(r"^\| `([a-z-]+)` \| (.+?) \| ([^|]+?) \|$", PAGE, re.MULTILINE)}
 # What of the real evidence is not read, by the beginning or the ending of its name; `docs/reference/evidence.md` says why.
 NOT_READ = re.compile(
     r"SOURCES\.md|MANIFEST\.tsv|endoflife\.date/.*|.*/(?:dlm_dump|permissions|time|analysis|events|members)\.txt"

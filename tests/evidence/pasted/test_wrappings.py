@@ -1,9 +1,8 @@
-"""The table in `docs/reference/evidence.md` matches the behaviour of the readers; `UPDATE_GOLDEN=1` regenerates it."""
+"""What pasting does to the facts of every format, as recorded in `wrappings.md`; `UPDATE_GOLDEN=1` regenerates that."""
 
 from __future__ import annotations
 
 import os
-import re
 from pathlib import Path
 
 import pytest
@@ -13,7 +12,7 @@ from wrappings import CUTS, WRAPPINGS, WRITTEN, outcomes, table
 
 pytestmark = pytest.mark.system("a sweep")
 
-PAGE = Path(__file__).parents[3] / "docs" / "reference/evidence.md"
+RECORD = Path(__file__).with_name("wrappings.md")
 
 
 @pytest.fixture(scope="module")
@@ -40,15 +39,13 @@ def test_only_truncation_removes_facts(found, documents):
         assert "false" not in states if wrapping in CUTS else states == {"same"}, wrapping
 
 
-def test_the_page_matches_the_readers(found, documents):
-    """The documented tables are generated from the actual results for pasted text."""
-    text = PAGE.read_text()
-    tables = f"{table(found)}\n\nXML and JSON documents:\n\n{table(documents, others='all other changes')}"
-    whole = re.sub(r"(?s)(<!-- wrappings -->\n).*(?=<!-- /wrappings -->)", lambda mark: f"{mark[1]}\n{tables}\n\n", text)
+def test_the_record_matches_the_readers(found, documents):
+    """The tables count the worst sample of each format. A missing line may cost more facts, if the rest no longer shows a complete list."""
+    tables = f"{table(found)}\n\nXML and JSON documents:\n\n{table(documents, others='all other changes')}\n"
     if os.environ.get("UPDATE_GOLDEN"):
-        PAGE.write_text(whole)
+        RECORD.write_text(tables)
 
-    assert PAGE.read_text() == whole
+    assert RECORD.read_text() == tables
 
 
 def test_nearly_all_wrapped_texts_give_the_same_facts_and_none_gives_more(found):
