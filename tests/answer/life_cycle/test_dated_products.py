@@ -364,16 +364,16 @@ def test_a_name_for_windows_8_and_8_1_gets_the_later_end(check, name, words):
     assert check(f"os: {name}\nnodes: [a]\n").headline.endswith(words)
 
 
-OS_RELEASE = '$ cat /etc/os-release\nNAME="{}"\nID="{}"\nVERSION_ID="{}"\n'.format
+OS_RELEASE_FILE = '$ cat /etc/os-release\nNAME="{}"\nID="{}"\nVERSION_ID="{}"\n'.format
 SYSTEMINFO = "Host Name:     PC1\nOS Name:       Microsoft {}\nOS Version:    {} N/A Build 9600\n".format
 
 
 @pytest.mark.parametrize(
     ("output", "words"),
     [
-        (OS_RELEASE("openSUSE Leap", "opensuse-leap", "15.4"), "openSUSE 15.4 ended"),
-        (OS_RELEASE("Amazon Linux AMI", "amzn", "2018.03"), "Amazon Linux 2018.03 ended"),
-        (OS_RELEASE("Oracle Solaris", "solaris", "11.4"), "Solaris 11.4 is in support"),
+        (OS_RELEASE_FILE("openSUSE Leap", "opensuse-leap", "15.4"), "openSUSE 15.4 ended"),
+        (OS_RELEASE_FILE("Amazon Linux AMI", "amzn", "2018.03"), "Amazon Linux 2018.03 ended"),
+        (OS_RELEASE_FILE("Oracle Solaris", "solaris", "11.4"), "Solaris 11.4 is in support"),
         ("SunOS db1 5.10 Generic_142909-17 sun4v sparc sun4v\n", "Solaris 10 ended"),
         ("SunOS db1 5.11 11.4.62.151.3 sun4v sparc sun4v\n", "Solaris 11.4 is in support"),
         ("AIX db1 1 7 000000004C00\n", "AIX 7.1 ended"),
@@ -385,7 +385,7 @@ SYSTEMINFO = "Host Name:     PC1\nOS Name:       Microsoft {}\nOS Version:    {}
         (SYSTEMINFO("Windows 10 Pro", "10.0.19045"), "No rule here covers Microsoft Windows 10 Pro"),
         ("SunOS db1 5.11 omnios-r151046 i86pc i386 i86pc\n", "No rule here covers SunOS 5.11"),
         ("HP-UX db1 B.11.31 U ia64 0000000000 unlimited-user license\n", "No rule here covers HP-UX B.11.31"),
-        ("$ uname -m\nx86_64\n" + OS_RELEASE("Alpine Linux", "alpine", "3.20.1"), "No rule here covers Alpine Linux 3.20.1"),
+        ("$ uname -m\nx86_64\n" + OS_RELEASE_FILE("Alpine Linux", "alpine", "3.20.1"), "No rule here covers Alpine Linux 3.20.1"),
     ],
 )
 def test_evidence_gives_the_system_that_it_names(check, output, words):

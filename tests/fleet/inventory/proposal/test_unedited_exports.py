@@ -115,7 +115,7 @@ def test_a_single_machine_gets_its_life_cycle_and_a_cluster_gets_a_verdict(tmp_p
         "depending on the operating system service pack" in found["sap"].headline
         and "the release of its application" in found["db"].headline
     )
-    assert "updates for RHEL 9.4 ended" in found["kasse"].headline and "its application" in found["kasse"].headline
+    assert "updates for RHEL 9.4 ended" in found["kasse"].headline and "no dates for Kasse" in found["kasse"].headline
     assert [name.text for name in report.unknown_names] == ["Kasse"]
     for key, row in rows.items():
         deployment = derive(doubted_deployment(row))
