@@ -17,7 +17,7 @@ from supportable.serve.config import Settings
 from supportable.serve.notify import content, routing, scans
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
 from supportable.serve.storage import group_counts, selection, trend
-from supportable.serve.storage.answers import JudgedSystem, store_answers
+from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.orders import ORDERS, WITHIN_GROUPS
 from supportable.serve.storage.selection import Selection
@@ -67,7 +67,7 @@ def store(database, samples):
         database.write("INSERT INTO fleets VALUES ('local', ?, ?, '', '', '', '') ON CONFLICT DO NOTHING", fleet, fleet)
         judged = [JudgedSystem(sample.name, sample.name, sample.owner, place) for place, sample in enumerate(own)]
         basis = Basis(repr(own), "", clock.today(), "")
-        store_answers(database, Source(fleet=fleet), basis, [sample.summary for sample in own], judged, Notes())
+        store_answers(database, Source(fleet=fleet), basis, [sample.summary for sample in own], judged, Notes(), StoreOptions())
         seen_at = clock.now(-timedelta(days=days)) if seen_by else ""
         database.write("UPDATE sources SET seen_by = ?, seen_at = ? WHERE fleet = ?", seen_by, seen_at, fleet)
 

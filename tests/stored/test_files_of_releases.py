@@ -149,7 +149,7 @@ def test_settings_files_are_read(tmp_path):
     team, proxy = read_config(tmp_path / "team.yaml"), read_config(tmp_path / "proxy.yaml")
 
     assert settings_of((tmp_path / "config.toml").read_text(), "config.toml") == Settings("never", 90, True, "cases.sqlite")
-    assert (team.sign_in.groups_claim, len(team.grants), len(team.notifications.recipients)) == ("teams", 3, 3)
+    assert (team.sign_in.groups_claims, len(team.grants), len(team.notifications.recipients)) == (("teams",), 3, 3)
     assert proxy.sign_in.groups_header == "X-E"
 
 

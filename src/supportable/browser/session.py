@@ -14,7 +14,7 @@ from collections.abc import Callable, Mapping
 from enum import StrEnum
 from functools import partial
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
 from jinja2 import FileSystemBytecodeCache
 
@@ -83,12 +83,6 @@ _INPUTS = (
 )
 
 
-class _Form(NamedTuple):
-    """The validated inputs, in the shape in which the server's functions for questions expect a request."""
-
-    given: Mapping[str, Any]
-
-
 class Session:
     """One for each worker. It keeps the subject of the latest box, so that files are read once. `templates` caches compiled templates."""
 
@@ -142,15 +136,15 @@ class Session:
 
     def _read_step(self, subject: Subject, inputs: Mapping[str, str]) -> Step:
         """Validate the inputs, and answer for the system, with any answer that the user has just typed or pasted as a command's output."""
-        form = _Form(check_inputs(inputs, _INPUTS, strict=False))
-        advice = subject.advice(self._advisor, answers_of(form), form.given["rule"])
-        if form.given["output"]:
-            typed: Answers = read_pasted_output(form, advice, lambda read: read()).require_answers()
+        given = check_inputs(inputs, _INPUTS, strict=False)
+        advice = subject.advice(self._advisor, answers_of(given), given["rule"])
+        if given["output"]:
+            typed: Answers = read_pasted_output(given, advice, lambda read: read()).require_answers()
         else:
-            typed = typed_answer(form, advice)
+            typed = typed_answer(given, advice)
         if typed:
-            advice = subject.advice(self._advisor, with_later(advice.answers, typed), form.given["rule"])
-        return Step(self._advisor, subject, advice, form.given)
+            advice = subject.advice(self._advisor, with_later(advice.answers, typed), given["rule"])
+        return Step(self._advisor, subject, advice, given)
 
     def _show(self, request: Step, inputs: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]) -> dict[str, str]:
         view, advice = View(request.given["view"]), request.advice

@@ -33,7 +33,7 @@ from supportable.facts.third_party import component_kinds
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.policy.question import PolicyQuery
 from supportable.serve.use_cases.fact_rows import FactRow, common_folder, question_forms
-from supportable.serve.use_cases.plan_options import IGNORE_UNREAD
+from supportable.serve.use_cases.plan_options import IGNORE_UNREAD, IN_PLACE, ORDER, UNTIL
 from supportable.serve.use_cases.questions import answers_to_undo
 from supportable.serve.views.answer import Target, answer_values, with_forms
 from supportable.serve.views.planned_change import PLANNED, changes_in, comparison_values
@@ -52,12 +52,7 @@ class View(StrEnum):
 
 
 _TEXT_WIDTH = 80
-PLAN_INPUTS = (
-    Input("until", "Supported until", "day", help="Leave it empty for three years from today."),
-    Input("in_place", "In place, without a new cluster", "flag"),
-    Input("order", "Include the rollout order, node by node", "flag"),
-    IGNORE_UNREAD,
-)
+PLAN_INPUTS = (UNTIL, IN_PLACE, ORDER, IGNORE_UNREAD)
 DEMAND_INPUTS = (
     Input("demand", "What support told you", choices=DEMAND_WORDS),
     Input("component", "Third-party product", help="Leave it empty if the system has only one."),

@@ -1,4 +1,4 @@
-"""Turns the result of a check into the plain values that the tool `check` sends to an AI assistant.
+"""Turns the result of a check or a plan into the plain values that the tools `check` and `plan` send to an AI assistant.
 
 A problem, which is a rule that the system breaks, becomes a dictionary with the keys `rule`, `text`, `fix` and so on. Empty values are
 left in here, and `replies` drops them later. The order of the keys is the order in the reply. `full` asks for every detail.
@@ -6,7 +6,7 @@ left in here, and `replies` drops them later. The order of the keys is the order
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 from supportable.advisor import Advice
 from supportable.answer.output.next_step_words import next_entries
@@ -20,7 +20,10 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import in_order
 from supportable.facts.single_server import UNNAMED_NODES
-from supportable.mcp.replies import Reply
+from supportable.mcp.replies import TEXT_MAX, Reply
+from supportable.plan.output.short_steps import shorten_steps
+from supportable.plan.output.step_summary import StepSummary
+from supportable.plan.output.summary import PlanSummary
 from supportable.policy.engine.clauses import Basis
 
 PLACES = 2
@@ -150,3 +153,41 @@ def facts_in_words(deployment: Deployment) -> Iterator[str]:
         texts = [absent if value is ABSENT else str(value).lower() for value in values]
         yield f"{field}: {', '.join(dict.fromkeys(texts))}"
     yield from dict.fromkeys(f"program: {program.describe()}" for program in deployment.programs)
+
+
+def list_choices_of_steps(summary: PlanSummary, *, full: bool) -> Iterator[list[Reply]]:
+    """Yield the steps with less and less detail: the instructions that are due, only the warnings, and only the titles.
+
+    A checklist (`how`) is given whole or not at all, so the tool takes the first of these that fits its reply.
+    """
+    phases = summary.phases or summary.meanwhile
+    steps = [step for phase in phases for step in phase.steps]
+    if full:
+        yield _list_steps(summary, {step.label: _describe_fully(step) for step in steps})
+        return
+    warnings = {step.label: {"warnings": step.checklist.warnings} for step in steps}
+    due_instructions = {step.label: _join_lines(step) for step in shorten_steps(steps) if step.is_spelled_out}
+    if all(len(how) <= TEXT_MAX for how in due_instructions.values()):
+        yield _list_steps(summary, warnings | {label: {"how": how} for label, how in due_instructions.items()})
+    yield _list_steps(summary, warnings)
+    yield _list_steps(summary, {})
+
+
+def _list_steps(summary: PlanSummary, details: Mapping[str, Reply]) -> list[Reply]:
+    """Return the steps with their `details`, which are given by a step's label. Only the first step of a phase says `when`."""
+    replies = []
+    for phase in summary.phases or summary.meanwhile:
+        for step in phase.steps:
+            when = phase.title if step is phase.steps[0] else ""
+            reply: Reply = {"when": when, "do": step.title, "impact": step.impact, "then": step.after}
+            replies.append(reply | details.get(step.label, {}))
+    return replies
+
+
+def _describe_fully(step: StepSummary) -> Reply:
+    return {"how": _join_lines(step), "way_back": step.way_back, "estimate": step.takes, "source": step.source}
+
+
+def _join_lines(step: StepSummary) -> str:
+    """Return the reason and the checklist, one instruction on a line. The way back and the result have their own keys."""
+    return "\n".join(filter(None, (step.reason, *step._replace(way_back="", after="").label_lines())))

@@ -110,15 +110,11 @@ def _hide_unread_settings(deployment: Deployment, files: Collection[str]) -> Dep
     accepted = list_accepted_words(deployment)
     phrases = []
     for phrase in deployment.words:
-        is_setting_in_evidence = _is_setting(phrase.field) and phrase.source.file in files
-        is_hidden = is_setting_in_evidence and not phrase.text and phrase not in accepted
+        # A setting is not a product's name, and not a name that may belong to another field (`or_else`).
+        is_setting = phrase.field in FIELDS and phrase.field not in PRODUCT_FIELDS and not FIELDS[phrase.field].or_else
+        is_hidden = is_setting and phrase.source.file in files and not phrase.text and phrase not in accepted
         phrases.append(phrase._replace(words=f"{phrase.field}: ...") if is_hidden else phrase)
     return deployment.with_words(phrases)
-
-
-def _is_setting(field: str) -> bool:
-    """Return whether a field holds a setting: not a product's name, and not a name that may belong to another field (`or_else`)."""
-    return field in FIELDS and field not in PRODUCT_FIELDS and not FIELDS[field].or_else
 
 
 def _check_size(facts: Mapping[str, Any]) -> None:

@@ -22,9 +22,8 @@ from supportable.change.make import compare
 from supportable.errors import ErrorDetail, SupportableError, UsageError
 from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.read import Reading
-from supportable.mcp.answers import answer_reply, change_reply, facts_in_words, focus_reply, question_reply
+from supportable.mcp.answers import answer_reply, change_reply, facts_in_words, focus_reply, list_choices_of_steps, question_reply
 from supportable.mcp.arguments import UNREAD, reading_of, unrecognised_in, whole_reading_of
-from supportable.mcp.plan_steps import list_choices_of_steps
 from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, size_of, truncated_to_fit
 from supportable.plan import make
 from supportable.plan.output.summary import summary_of

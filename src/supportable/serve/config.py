@@ -39,13 +39,8 @@ class OpenId:
     client_id: str
     client_secret: str = field(repr=False)
     scopes: tuple[str, ...]
-    groups_claim: str
-    further_claims: tuple[str, ...] = ()
-
-    @property
-    def groups_claims(self) -> tuple[str, ...]:
-        """All claims whose values count as groups."""
-        return (self.groups_claim, *self.further_claims)
+    groups_claims: tuple[str, ...]
+    """All claims whose values count as groups."""
 
 
 @dataclass(frozen=True)
@@ -144,14 +139,13 @@ def _read_sign_in(node: Node, problems: Problems) -> OpenId | Proxy | None:
 
 
 def _read_open_id(section: Table, problems: Problems) -> OpenId:
-    first_claim, *further_claims = values.texts(section, "groups_claim", problems) or ("groups",)
+    groups_claims = values.texts(section, "groups_claim", problems) or ("groups",)
     return OpenId(
         issuer=values.url(section, "issuer", problems),
         client_id=values.text(section, "client_id", problems),
         client_secret=values.secret(section, "client_secret_file", problems),
         scopes=tuple(dict.fromkeys(("openid", *(values.texts(section, "scopes", problems) or ("profile", "email"))))),
-        groups_claim=first_claim,
-        further_claims=tuple(further_claims),
+        groups_claims=groups_claims,
     )
 
 

@@ -117,7 +117,6 @@ class Console:
             progress.cancelled = True
 
     def stop(self) -> None:
-        """Stop all background work."""
         self.renewal.stop()
         self.notifier.stop()
         self.readers.stop()

@@ -33,6 +33,5 @@ class LruCache(Generic[_Value]):
             return [self._values.pop(key) for key in list(self._values) if fits(key)]
 
     def forget(self, key: Hashable) -> None:
-        """Remove a key from the cache."""
         with self._lock:
             self._values.pop(key, None)

@@ -22,7 +22,7 @@ from supportable.serve.config import Settings
 from supportable.serve.notify import content, outbox, routing, scans
 from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.notify.settings import MAIL, Notifications, Recipient
-from supportable.serve.storage import acceptances, due
+from supportable.serve.storage import acceptances, sources
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.sources import Basis, Notes, Source
@@ -217,7 +217,7 @@ def test_each_reminder_is_sent_once_and_only_the_one_that_is_due(database, time)
     for next_day in (0, 0, 4, 5, 6, 9, 10, 11, 70, 71, 95, 101, 154, 155, 156, 186, 380, 381, 401):
         time.shift(timedelta(days=next_day - day))
         day = next_day
-        due.advance_unchanged(database, clock.today(), "")
+        sources.advance_unchanged(database, clock.today(), "")
         finish_pass(database, clock.today())
         items = [item for payload in messages(database, EVERYBODY).get("all", ()) for item in payload["data"]["items"]]
         found += [(item["name"], item["reminder"], item["days_left"]) for item in items]

@@ -9,7 +9,7 @@ import pytest
 from prerequisites import POSTGRESQL
 from supportable.answer.endings import Ending
 from supportable.serve.storage import changes, joined, selection
-from supportable.serve.storage.answers import NO_OWNER, JudgedSystem, store_answers, system_id
+from supportable.serve.storage.answers import NO_OWNER, JudgedSystem, StoreOptions, store_answers, system_id
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import Basis, Notes, Source
@@ -30,7 +30,7 @@ def store(database, systems, *, fleet="f", **basis):
     database.write("INSERT INTO fleets VALUES ('local', ?, ?, '', '', '', '') ON CONFLICT DO NOTHING", fleet, fleet)
     judged = [JudgedSystem(name, name, owner, place) for place, (name, owner, _) in enumerate(systems)]
     made = Basis("facts", "mapping", "2026-12-18", "policy")._replace(**basis)
-    store_answers(database, Source(fleet=fleet), made, [answer for *_, answer in systems], judged, Notes())
+    store_answers(database, Source(fleet=fleet), made, [answer for *_, answer in systems], judged, Notes(), StoreOptions())
 
 
 @pytest.fixture(params=["sqlite", POSTGRESQL])

@@ -53,7 +53,6 @@ class Provider:
         )
 
     def begin(self) -> Attempt:
-        """Return a new attempt."""
         with self._using_provider():
             authorization = self._client.create_authorization_url(self._redirect_uri)
         return Attempt(authorization["url"], authorization["state"], authorization["nonce"], authorization["code_verifier"])

@@ -33,7 +33,6 @@ _MESSAGE = Input("message", "Message", "file", required=True)
 
 
 def _summarise(call: Call, system: System) -> Reply:
-    page = own_origin(call.request, call.console.settings) + systems.path_of(system)
     ending = next(iter(system.summary.endings), None)
     return {
         "id": system.id,
@@ -42,7 +41,7 @@ def _summarise(call: Call, system: System) -> Reply:
         "status": system.summary.status,
         "headline": system.summary.headline,
         "next_end": f"{ending.day}: {ending.text}" if ending else None,
-        "page": page,
+        "page": own_origin(call.request, call.console.settings) + systems.path_of(system),
     }
 
 

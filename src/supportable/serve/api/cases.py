@@ -41,7 +41,7 @@ def _etag_header(case: CaseFile) -> dict[str, str]:
 
 
 def _reply_to_write(call: Call, case: CaseFile) -> Response:
-    objections = [objection_of(objection) for objection in cases.objections(case)]
+    objections = [objection_of(objection) for objection in case.conduct(clock.today()) if objection.number == case.log[-1].number]
     body = {
         "id": case.id,
         "number": case.log[-1].number,
@@ -67,11 +67,10 @@ def open_case(call: Call) -> Response:
 def get_case(call: Call) -> Response:
     """Get a case with all its entries and the policy's objections to them."""
     case = cases.load(call)
-    summary = case_of(case)
     events = [event_of(event) for event in case.log]
     objections = [objection_of(objection) for objection in case.conduct(clock.today())]
     downloads = [dict(row) for row in cases.download_log(call)]
-    body = {"case": summary, "events": events, "objections": objections, "handed_out": downloads}
+    body = {"case": case_of(case), "events": events, "objections": objections, "handed_out": downloads}
     return reply(body, headers=_etag_header(case))
 
 

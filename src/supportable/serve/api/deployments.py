@@ -54,7 +54,7 @@ def judge(call: Call) -> Response:
         raise Refusal(
             422, "exactly one of `words` and `facts` is required", 'send one of the two, such as {"words": "RHEL 9 cluster on VMware"}'
         )
-    advisor, answers, as_of = call.console.advisor, answers_of(call), call["as_of"] or None
+    advisor, answers, as_of = call.console.advisor, answers_of(call.given), call["as_of"] or None
     if call["words"]:
         advice = advisor.ask(call["words"], answers=answers, as_of=as_of, rule=call["rule"] or None)
         return reply(_advice_json(call, advice))

@@ -24,14 +24,13 @@ from starlette.responses import Response
 from supportable.facts.fields import FIELDS, LISTINGS, USES
 from supportable.facts.schema import facts_schema, program_schema
 from supportable.serve.api import audit, cases, deployments, fleets, nodes, policies, risks, sources, systems
-from supportable.serve.api.errors import refusals_of
 from supportable.serve.api.replies import reply
 from supportable.serve.storage.schema import TENANT
 from supportable.serve.use_cases.deployments import PROGRAMS
 from supportable.serve.use_cases.fleets import MAPPING
 from supportable.serve.use_cases.intake import FACTS
 from supportable.serve.use_cases.questions import ANSWERS, FIELD, VALUE
-from supportable.serve.web.calls import API, MEDIA, Call, Route
+from supportable.serve.web.calls import API, MB, MEDIA, Call, Route
 from supportable.serve.web.inputs import LINE_MAX, TEXT_MAX, Input
 
 _SUBJECTS = {
@@ -175,7 +174,7 @@ def _responses(route: Route, notes: Mapping[str, Any]) -> dict[str, Any]:
     if route.may_wait:
         responses["202"] = {"description": "Still being computed; repeat the request", **_content("Working")}
     problem = _content("Problem", "application/problem+json")
-    for status, reason in refusals_of(route, notes.get("refuses", {})).items():
+    for status, reason in _list_refusals(route, notes.get("refuses", {})).items():
         responses[str(status)] = {"description": reason, **problem}
     responses["default"] = {"description": "The request failed; nothing was saved", **problem}
     return responses
@@ -276,3 +275,26 @@ ROUTES = (
     Route(f"GET {API}/openapi.json", _serve_description, needs="nothing"),
     *(route for routes in _SUBJECTS.values() for route in routes),
 )
+
+
+def _list_refusals(route: Route, own: Mapping[int, str]) -> dict[int, str]:
+    """Return the reasons by status: those that follow from the route's rights and inputs, and its `own` from `operations.yaml`."""
+    reasons = {
+        400: "The request is malformed, incomplete, or for an unknown host.",
+        401: "The token is missing, unknown, revoked or expired.",
+        403: f"The token or the role of its person lacks the right `{route.right}`, or the request comes from another site.",
+        404: "The tenant or the resource does not exist, or belongs to an owner that the token may not see.",
+        422: "A value is missing, unknown or invalid. `errors` lists each with a JSON pointer, or with file and line.",
+        503: "The data folder cannot be used, or the console is busy. Try again after `Retry-After`.",
+    }
+    if route.is_write:
+        reasons[409] = "The console stopped while processing a request with this `Idempotency-Key`."
+    if route.method != "GET" and route.inputs:
+        limit = f"{route.body_max // MB} MB" if route.body_max >= MB else f"{route.body_max // 1000} KB"
+        reasons[413] = f"The body is larger than {limit}, or its content exceeds a limit."
+        if not route.raw_body:
+            reasons[415] = "The body is neither JSON nor a form."
+    for status, reason in own.items():
+        if reason:
+            reasons[status] = f"{reason} Or: {reasons[status]}" if status in reasons else reason
+    return dict(sorted(reasons.items()))

@@ -54,7 +54,8 @@ def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
         if _key(new_node) in old_keys:
             continue
         unmatched = [node for node in nodes if _key(node) not in new_keys]
-        candidates = [node for node in unmatched if _can_be_renamed(node, is_list_complete=new_list.complete)]
+        # If the new list is complete, the unnamed machine must be in it. Otherwise it may be a node that the list leaves out.
+        candidates = [node for node in unmatched if is_placeholder(node) or (node.name == UNNAMED_MACHINE and new_list.complete)]
         if candidates:
             best = min(candidates, key=partial(_count_differences, new_node))
             nodes[nodes.index(best)] = best._replace(name=new_node.name)
@@ -65,11 +66,6 @@ def matched(old: Deployment, new: Deployment, *, fewer: bool) -> Deployment:
         raise Refusal(409, f"the new list of nodes is complete, but does not include: {', '.join(gone)}", hint)
     old = old.with_programs(program._replace(node=new_names.get(program.node, program.node)) for program in old.programs)
     return old.with_nodes(nodes) if nodes else old
-
-
-def _can_be_renamed(node: Item, *, is_list_complete: bool) -> bool:
-    # If the new list is complete, the unnamed machine must be in it. Otherwise it may be a node that the list leaves out.
-    return is_placeholder(node) or (node.name == UNNAMED_MACHINE and is_list_complete)
 
 
 def _count_differences(new_node: Item, old_node: Item) -> int:

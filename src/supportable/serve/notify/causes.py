@@ -14,7 +14,6 @@ from supportable.serve.storage.summaries import Summary
 
 FACTS, MAPPING, POLICY, DAY = "facts", "mapping", "policy", "day"
 """The causes in the record of changes."""
-_IMPORTED = "imported"
 
 
 class Cause(NamedTuple):
@@ -35,7 +34,7 @@ _CAUSES = {
     DAY: Cause("date", "a date has passed"),
 }
 _STEPS = {
-    _IMPORTED: "a new export of the fleet {}",
+    "imported": "a new export of the fleet {}",
     "reported": "a report of the node {}",
     "overdue": "a node's report is overdue",
     "answered": "{} answered a question",
@@ -77,4 +76,4 @@ def described(database: Database, source: Source, cause: str) -> Cause:
         return _CAUSES[cause]
     query = "SELECT how, person FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC LIMIT 1"
     how, person = database.rows(query, source.deployment)[0]
-    return Cause("evidence", _STEPS.get(how, "new evidence from {}").format(person), may_pass=how != _IMPORTED)
+    return Cause("evidence", _STEPS.get(how, "new evidence from {}").format(person), may_pass=how != "imported")

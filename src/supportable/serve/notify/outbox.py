@@ -178,6 +178,6 @@ def retry(database: Database, message_id: str | None = None) -> int:
     return database.write(statement, PENDING, clock.now(), SENT, message_id)
 
 
-def discard(database: Database, message_id: str | None = None) -> int:
-    """Delete a failed message, or all of them; return how many. The caller commits."""
-    return database.write("DELETE FROM outbox WHERE tenant = 'local' AND state = ? AND id = coalesce(?, id)", FAILED, message_id)
+def discard(database: Database) -> int:
+    """Delete the failed messages; return how many. The caller commits."""
+    return database.write("DELETE FROM outbox WHERE tenant = 'local' AND state = ?", FAILED)

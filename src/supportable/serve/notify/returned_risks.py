@@ -22,17 +22,12 @@ def scan_acceptances(database: Database) -> None:
     announced: set[tuple[str, str]] = set()
     for acceptance in acceptances.take_ended(database):
         # A system's own acceptance and one for all systems may end on the same day.
-        new_events = [event for event in _events_for(database, acceptance, "") if (event.system, acceptance.problem) not in announced]
+        new_events = [event for event in list_returned_risks(database, acceptance) if (event.system, acceptance.problem) not in announced]
         announced |= {(event.system, acceptance.problem) for event in new_events}
         events.record(database, new_events)
 
 
-def record_returned(database: Database, acceptance: Acceptance, *, withdrawn_by: str) -> None:
-    """Record the problems of an acceptance that was just deleted, in the caller's transaction."""
-    events.record(database, _events_for(database, acceptance, withdrawn_by))
-
-
-def _events_for(database: Database, acceptance: Acceptance, withdrawn_by: str) -> list[Event]:
+def list_returned_risks(database: Database, acceptance: Acceptance, *, withdrawn_by: str = "") -> list[Event]:
     """Return an event for each system that still has the problem, unless another acceptance covers it."""
     others = acceptances.of_problem(database, acceptance.problem)
     other_scopes = {(other.system, other.owner) for other in others}

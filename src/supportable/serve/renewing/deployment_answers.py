@@ -20,7 +20,6 @@ from supportable.answer.judgement import Judgement
 from supportable.errors import ErrorDetail, SupportableError
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
-from supportable.policy.engine.clauses import Pack
 from supportable.policy.load import whole_packs
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
@@ -70,11 +69,8 @@ class DeploymentAnswers:
     def __init__(self, advisor: Advisor, policy: str, *, notify: bool) -> None:
         self._advisor, self._policy, self._notify = advisor, policy, notify
         self._logged_sources: set[Source] = set()
-        self.due_dates = DueDates(self._packs())
-
-    def _packs(self) -> Sequence[Pack]:
-        question = self._advisor.question()
-        return whole_packs(question.packs, (), question.cache)
+        question = advisor.question()
+        self.due_dates = DueDates(whole_packs(question.packs, (), question.cache))
 
     def result_of(self, advice: Advice) -> Result:
         """Return what is stored of an answer."""
@@ -138,7 +134,6 @@ class DeploymentAnswers:
         return Basis(digest, "", result.day, self._policy)
 
     def _judge(self, facts_json: str, *, question: PolicyQuery, memory: SharedCache) -> Result:
-        """Return the result for a deployment's stored facts."""
         reading = knowledge_from_json(facts_json).reading
         answer, assessment, waivers = check_quickly(reading, self._advisor.packs(question), question, memory)
         return self._result(answer, coming_ends(assessment), reading.deployment, waivers)

@@ -106,7 +106,8 @@ def _days_around(last_days: Iterable[str]) -> Iterator[str]:
 
 def _tables_used(clause: Clause, pack: Pack) -> set[str]:
     """Return the ids of the tables that an answer can read for a clause."""
-    if _has_minor_releases(pack):
+    has_minor_releases = any(minors.document == first.id for minors in table("minor_releases") for first in pack.documents[:1])
+    if has_minor_releases:
         # An answer reads the dates of minor releases directly, whichever clause applies.
         return {matrix.id for matrix in pack.matrices}
     conditions: list[Condition | None] = [clause.applies, clause.requires]
@@ -119,10 +120,6 @@ def _tables_used(clause: Clause, pack: Pack) -> set[str]:
         if condition is not None:
             tables.update(part.matrix for part in walk(condition) if isinstance(part, InMatrix))
     return tables
-
-
-def _has_minor_releases(pack: Pack) -> bool:
-    return any(minors.document == first.id for minors in table("minor_releases") for first in pack.documents[:1])
 
 
 def _preconditions(clause: Clause) -> Iterator[Condition]:

@@ -39,7 +39,7 @@ from supportable.serve.refusals import refusal_of
 from supportable.serve.renewing.deployment_answers import BATCH, DeploymentAnswers
 from supportable.serve.sources import following
 from supportable.serve.sources.readings import Readings
-from supportable.serve.storage import due, joined, sources
+from supportable.serve.storage import joined, sources
 from supportable.serve.storage.answers import StoreOptions
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.fleet_secrets import hide_stored_names
@@ -131,7 +131,6 @@ class Renewal:
         self._failed: dict[Source, tuple[ErrorDetail, ...]] = {}
 
     def start(self) -> None:
-        """Start the thread."""
         with open_database(self._folder.database) as database:
             hide_stored_names(database)
             self._agreement.join(database, self._question().as_of)
@@ -223,9 +222,9 @@ class Renewal:
                 database.begin()  # Waits for the commit of a request that called `wake`.
             self._follow_sources(database, agreed, may_judge=may_judge)
             if may_judge:
-                due.advance_unchanged(database, agreed.day, agreed.policy)
+                sources.advance_unchanged(database, agreed.day, agreed.policy)
             stale = self._stale_fleets(database, agreed)
-            deployments = due.deployments_due(database, agreed.day, agreed.policy)
+            deployments = sources.deployments_due(database, agreed.day, agreed.policy)
             database.commit()
 
             needs_lock = bool(stale or deployments)
@@ -312,7 +311,7 @@ class Renewal:
         """Start the jobs for the stale fleets, and judge the deployments batch by batch while it is this server's turn."""
         if database.is_shared and (stale or deployments):
             # The server that had the lock may have finished some of it since it was listed.
-            stale, deployments = self._stale_fleets(database, agreed), due.deployments_due(database, agreed.day, agreed.policy)
+            stale, deployments = self._stale_fleets(database, agreed), sources.deployments_due(database, agreed.day, agreed.policy)
         with self._changed:
             self._agreed, self._is_work_elsewhere = agreed, False
             self._waiting_deployments, self._failed = deployments, {}

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from functools import partial
-
 from starlette.requests import Request
 from starlette.responses import Response
 
 from supportable.serve.api import assistants, metrics, openapi
 from supportable.serve.api.replies import problem
-from supportable.serve.config import Settings
 from supportable.serve.console import Console
 from supportable.serve.refusals import Refusal
 from supportable.serve.views import (
@@ -39,8 +36,8 @@ ROUTES = tuple(route for module in (*_PAGES, overview, plans, risks, sources, op
 
 def application(console: Console) -> Dispatcher:
     """Return the application of a console."""
-    return Dispatcher(console, ROUTES, refuse=partial(_refuse, console.settings))
 
+    def refuse(request: Request, refusal: Refusal) -> Response:
+        return problem(refusal) if is_for_programs(request.scope["path"]) else sign_in.refused(console.settings, request, refusal)
 
-def _refuse(settings: Settings, request: Request, refusal: Refusal) -> Response:
-    return problem(refusal) if is_for_programs(request.scope["path"]) else sign_in.refused(settings, request, refusal)
+    return Dispatcher(console, ROUTES, refuse=refuse)

@@ -26,7 +26,7 @@ from supportable.facts.item_names import item_key
 from supportable.facts.updating import outdated_by, stated_facts
 from supportable.serve import clock
 from supportable.serve.identifying.citations import is_live
-from supportable.serve.sources.combining import every_fact, without_sources
+from supportable.serve.sources.combining import every_fact, with_deployment, without_sources
 from supportable.serve.sources.program_changes import identify_subject
 from supportable.serve.storage import reports
 from supportable.serve.storage.collection_dates import date_report
@@ -118,10 +118,6 @@ class _ReportComparison:
                 if self._is_of_machine(other) or (item.scope is not Scope.MACHINE and other.date > record.date):
                     self.covered_files.add(item.file)
 
-    def is_newest_of(self, node: str) -> bool:
-        """Whether this is a node's own report, and no newer one of that node is stored."""
-        return not self.has_newer_of_machine and node in list_names(self.record)
-
     def holds(self, source: Source) -> bool:
         return self.record.holds(source.file)
 
@@ -159,7 +155,7 @@ def _drop_outdated(sent: Knowledge, stored: Deployment, overtaken: Sequence[_Rep
         name = node_key(node.name)
         stored_facts = stored_nodes.get(name, {})
         # What a machine's own report says of it is outdated only by a newer report of that same machine.
-        replaceable = [report for report in overtaken if not report.is_newest_of(name)]
+        replaceable = [report for report in overtaken if report.has_newer_of_machine or name not in list_names(report.record)]
         outdated_own = _find_outdated(node.facts, stored_facts, replaceable)
         # The exception: the cluster's configuration says whether a node is fenced, so any node's newer report outdates that.
         outdated_shared = _find_outdated(node.facts, stored_facts, overtaken).intersection(FROM_ANY_MEMBER)
@@ -181,8 +177,7 @@ def _drop_outdated(sent: Knowledge, stored: Deployment, overtaken: Sequence[_Rep
     for report in overtaken:
         if report.has_newer_of_machine:
             replaced_files |= report.covered_files
-    remaining_facts = sent._replace(reading=sent.reading._replace(deployment=remaining))
-    return without_sources(remaining_facts, lambda source: source.file in replaced_files)
+    return without_sources(with_deployment(sent, remaining), lambda source: source.file in replaced_files)
 
 
 def _find_outdated(sent: Mapping[str, Fact], stored: Mapping[str, Fact], overtaken: Sequence[_ReportComparison]) -> set[str]:

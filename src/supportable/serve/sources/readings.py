@@ -102,7 +102,6 @@ class Readings(NamedTuple):
         return part.deployment if part else deployment
 
     def total(self) -> int:
-        """Return how many deployments there are."""
         return int(self.database.rows("SELECT count(*) FROM deployments WHERE tenant = 'local'")[0][0])
 
     def is_name_taken(self, name: str, *, except_by: str = "") -> bool:
@@ -131,7 +130,6 @@ class Readings(NamedTuple):
         return new
 
     def advice_for(self, evidence: Knowledge, *, as_of: str = "") -> Advice:
-        """Return the answer for a set of facts."""
         return self.advisor.check(evidence.reading, answers=dict.fromkeys(evidence.marked_unknown), as_of=as_of or None)
 
     def write(self, stored: SavedDeployment, *, how: str, by: str = "") -> SavedDeployment:

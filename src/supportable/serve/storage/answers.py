@@ -66,9 +66,6 @@ class StoreOptions(NamedTuple):
     run: str = ""
 
 
-_DEFAULT_OPTIONS = StoreOptions()
-
-
 def new_run() -> str:
     """Return the id of a run. Ids count down, so that the newest run sorts first."""
     return f"{10**19 - time.time_ns():019}"
@@ -105,7 +102,7 @@ def store_answers(
     summaries: Sequence[Summary],
     systems: Iterable[JudgedSystem],
     notes: Notes,
-    options: StoreOptions = _DEFAULT_OPTIONS,
+    options: StoreOptions,
 ) -> None:
     """Replace the systems of a source, in the caller's transaction. Only rows that differ are written."""
     answer_ids = [_answer_id(source, summary) for summary in summaries]

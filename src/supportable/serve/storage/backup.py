@@ -191,11 +191,7 @@ def move_to_postgresql(folder: Folder, url: str) -> Contents:
         require_empty(target, with_cases=with_cases)
     with locked_folder(folder, "stop it first: what it saves during the move would be left behind"), _snapshot(folder, None) as copy:
         contents = check_folder(copy)
-        with marked_as_moved(_sqlite_files(folder), url_shown(url, "the database")):
+        sqlite_files = [folder.path / DATABASE] if "://" in folder.cases else [folder.path / DATABASE, Path(folder.cases).expanduser()]
+        with marked_as_moved(sqlite_files, url_shown(url, "the database")):
             load_snapshot(copy.path, url, with_cases=with_cases)
     return contents
-
-
-def _sqlite_files(folder: Folder) -> list[Path]:
-    cases = folder.cases
-    return [folder.path / DATABASE] if "://" in cases else [folder.path / DATABASE, Path(cases).expanduser()]

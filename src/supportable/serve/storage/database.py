@@ -97,11 +97,9 @@ class Database:
         self._session.buffer_large_write()
 
     def commit(self) -> None:
-        """Save what was written."""
         self._session.commit()
 
     def roll_back(self) -> None:
-        """Discard what was written."""
         self._session.roll_back()
 
     def check_writable(self) -> None:

@@ -65,11 +65,6 @@ def overdue(cutoffs: Cutoffs) -> Sql:
     return f"a.source IN ({sources})", tuple(cutoffs.by_kind.values())
 
 
-def not_seen_since(moment: str) -> Sql:
-    """Return the condition that the last report or export behind an answer arrived before a time."""
-    return "a.source IN (SELECT o.id FROM sources o WHERE o.tenant = 'local' AND o.seen_by != '' AND o.seen_at < ?)", (moment,)
-
-
 def group_of(cutoffs: Cutoffs) -> Sql:
     """Return the expression for the group of an answer."""
     is_overdue, values = overdue(cutoffs)

@@ -13,7 +13,6 @@ import re
 from typing import NamedTuple
 
 from supportable.serve.storage.schema_access import ACCESS_TABLES
-from supportable.serve.storage.schema_enrolment import ENROLMENT_TABLES
 from supportable.serve.storage.schema_identity import IDENTITY_TABLES
 from supportable.serve.storage.schema_news import NEWS_TABLES
 from supportable.serve.storage.schema_outbox import OUTBOX_TABLES
@@ -31,12 +30,11 @@ _ORDINALS = """
     UPDATE handed_out SET ordinal = rowid;
 """
 
-_SCHEMA_4 = [
-    IDENTITY_TABLES,
-    ENROLMENT_TABLES,
-    NEWS_TABLES,
-    OVERVIEW_TABLES,
-]
+# `node` received its `send` token by enrolling, and is empty for every other key. `bundle` is the digest of what it enrolled with.
+_ENROLMENT = """
+    ALTER TABLE keys ADD COLUMN node TEXT NOT NULL DEFAULT '';
+    ALTER TABLE keys ADD COLUMN bundle TEXT NOT NULL DEFAULT '';
+"""
 
 STEPS: list[str] = [
     # Schema 1: what people have saved.
@@ -162,7 +160,7 @@ STEPS: list[str] = [
     );
     """,
     _ORDINALS + ACCESS_TABLES + OUTBOX_TABLES,
-    "".join(_SCHEMA_4),
+    IDENTITY_TABLES + _ENROLMENT + NEWS_TABLES + OVERVIEW_TABLES,
 ]
 """Step n migrates schema n to schema n + 1; a released step never changes."""
 
@@ -204,5 +202,4 @@ class Table(NamedTuple):
         return f"SELECT {self.column_list()} FROM {self.sql_name}"  # noqa: S608 - quoted names
 
     def column_list(self, prefix: str = "") -> str:
-        """Return the columns as a list for a statement."""
         return ", ".join(prefix + quoted(column) for column in self.columns)

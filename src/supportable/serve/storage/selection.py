@@ -26,7 +26,7 @@ from supportable.facts.item_names import item_key
 from supportable.serve.identifying.identity import identity_from_json
 from supportable.serve.storage.acceptances import is_accepted
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.groups import NEXT_END, Cutoffs, group_of, not_seen_since, overdue
+from supportable.serve.storage.groups import NEXT_END, Cutoffs, group_of, overdue
 from supportable.serve.storage.orders import DEFAULT_SORT, ORDERS, WITHIN_GROUPS
 from supportable.serve.storage.summaries import END, PROBLEM, PRODUCT, QUESTION, RISK, STATUSES, Summary, summary_from_json, term
 
@@ -149,7 +149,6 @@ class Where:
         self._conditions, self.values = [condition], list(values)
 
     def add(self, condition: str, *values: object) -> Where:
-        """Add a condition."""
         self._conditions.append(condition)
         self.values += values
         return self
@@ -199,8 +198,8 @@ def _answer_conditions(selection: Selection) -> Where:
         expression, values = overdue(selection.cutoffs)
         where.add(f"NOT {expression}" if selection.seen == CURRENT else expression, *values)
     elif selection.seen:
-        expression, values = not_seen_since(selection.seen)
-        where.add(expression, *values)
+        not_seen_since = "SELECT o.id FROM sources o WHERE o.tenant = 'local' AND o.seen_by != '' AND o.seen_at < ?"
+        where.add(f"a.source IN ({not_seen_since})", selection.seen)
     for condition in _list_required_terms(selection):
         if _reads_systems_first(selection):
             where.add(f"EXISTS (SELECT 1 FROM answer_terms t WHERE t.answer = a.id AND {condition})", *condition.values)
@@ -274,9 +273,7 @@ def _add_name_condition(where: Where, selection: Selection) -> Where:
 
 
 def with_name_resolved(database: Database, selection: Selection, few: int = 300) -> Selection:
-    """Return an equivalent selection that is quick to page through: a name with at most `few` matches becomes their ids, and any other
-    is marked as common.
-    """
+    """Return the selection, made quick to page through: a name with at most `few` matches becomes their ids, any other is common."""
     if not selection.name or selection.ids is not None:
         return selection
     query, values = _ids_with_name(selection)

@@ -5,21 +5,25 @@ A source is a fleet (an uploaded inventory, with a *mapping* that says what its 
 >>> Source(fleet="south").id, Source(deployment="moss").id
 ('fleets/south', 'deployments/moss')
 
-Its answers are out of date when their `Basis` differs from today's.
+Its answers are out of date when their `Basis` differs from today's. The column `due` has the first date on which they can change, and
+is empty for at once. Until that date they are moved on to each new day without judging.
 """
 
 from __future__ import annotations
 
 import json
 from collections.abc import Sequence
+from datetime import timedelta
 from hashlib import sha256
 from pathlib import Path
 from typing import NamedTuple
 
+from supportable.serve import clock
 from supportable.serve.refusals import not_found
 from supportable.serve.storage.database import Database
 
 _PARTIAL = "partial"
+CHANGES_RETENTION = timedelta(days=400)
 
 
 class Basis(NamedTuple):
@@ -133,3 +137,18 @@ def has_partial_fleet(database: Database, fleet: str = "") -> bool:
     query = "SELECT fleet FROM sources WHERE tenant = 'local' AND fleet IS NOT NULL AND notes LIKE ?"
     partial = [name for (name,) in database.rows(query, f'["{_PARTIAL}"%')]
     return fleet in partial if fleet else bool(partial)
+
+
+def advance_unchanged(database: Database, day: str, policy: str) -> None:
+    """Make every answer that is not due yet the answer of this date, and drop old changes. The caller commits."""
+    if database.row("SELECT 1 FROM sources WHERE policy = ? AND day < ? AND due > ? LIMIT 1", policy, day, day):
+        database.write("UPDATE sources SET day = ? WHERE policy = ? AND day < ? AND due > ?", day, policy, day, day)
+        database.write("DELETE FROM changes WHERE at < ?", clock.now(-CHANGES_RETENTION))
+
+
+def deployments_due(database: Database, day: str, policy: str) -> list[Source]:
+    """Return the deployments that have no current answer for this date and these policies."""
+    query = """
+        SELECT d.id FROM deployments d LEFT JOIN sources s ON s.tenant = d.tenant AND s.deployment = d.id
+        WHERE d.tenant = 'local' AND (s.id IS NULL OR s.day != ? OR s.policy != ? OR s.due = '') ORDER BY d.id"""
+    return [Source(deployment=name) for (name,) in database.rows(query, day, policy)]

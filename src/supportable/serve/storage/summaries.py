@@ -155,7 +155,6 @@ class Summary(NamedTuple):
 
     @property
     def label(self) -> str:
-        """The status in words."""
         return label_of(LIMITED, self.problems) if self.status == LIMITED else STATUSES[self.status]
 
     @property
@@ -246,9 +245,7 @@ def finding_of(problem: Problem, among: Iterable[Problem] = ()) -> Finding:
 
 
 def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> Summary:
-    """Return the summary of an answer. `deployment` includes its derived facts, and `endings` are the end-of-support dates of its
-    releases.
-    """
+    """Return the summary of an answer. `deployment` includes its derived facts, and `endings` are its releases' ends of support."""
     other_releases = [f"{release.name} {name}" for release in release_fields() for name in _list_names(deployment, release.field)]
     products = _list_names(deployment, "workload.product")
     releases = _list_names(deployment, "workload.release")

@@ -26,7 +26,6 @@ from supportable.case.loading import load_case, read_log
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import Command, EntryDetails, Erase, Record, Try
 from supportable.case.log.commands import EVERY_TIME
-from supportable.case.log.compliance import ComplianceProblem
 from supportable.case.log.state import ledger_of, reproduction_of
 from supportable.case.output import brief
 from supportable.case.output.trial_words import describe_finding, remark_on_few_trials
@@ -133,11 +132,6 @@ def _cache_case(call: Call, case: CaseFile) -> CaseFile:
 def receipt_of(case: CaseFile) -> str:
     """Return the number and hash of the last entry."""
     return f"{case.log[-1].number}:{case.log[-1].digest}"
-
-
-def objections(case: CaseFile) -> list[ComplianceProblem]:
-    """Return the policy's objections to the last entry."""
-    return [objected for objected in case.conduct(clock.today()) if objected.number == case.log[-1].number]
 
 
 def consequences(call: Call, case: CaseFile) -> list[str]:

@@ -45,7 +45,7 @@ from supportable.serve.storage.summaries import with_end_of_answer
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.use_cases.chosen_facts import join_chosen, read_chosen
 from supportable.serve.use_cases.corrections import corrected
-from supportable.serve.use_cases.plan_options import read_targets
+from supportable.serve.use_cases.plan_options import read_plan_options, read_targets
 from supportable.serve.use_cases.questions import answers_of, typed_answer
 from supportable.serve.use_cases.upgrade_requests import find_request
 from supportable.serve.web.calls import Call
@@ -90,6 +90,15 @@ def load(call: Call, deployment: str = "", *, number: int | None = None) -> Save
         visibility.check_visible(call.database, call.who, "deployment", deployment)
     readings = readings_of(call)
     return readings.load(readings.standing_for(deployment or call.part("deployment")), number)
+
+
+def load_for_change(call: Call) -> SavedDeployment:
+    """Keep other writers out, and return the requested deployment. Refuse a form that was made for an earlier `reading`."""
+    call.database.begin()
+    stored = load(call)
+    if call.given.get("reading") and call["reading"] != stored.number:
+        raise changed_meanwhile("deployment")
+    return stored
 
 
 def names(call: Call) -> dict[str, str]:
@@ -137,21 +146,15 @@ def reading_without_words(call: Call, evidence: Knowledge) -> Reading:
 def create(call: Call) -> SavedDeployment:
     """Save the facts of a request as a new deployment."""
     if chosen := read_chosen(call.given, clock.today()):
-        combined_facts = join_chosen(chosen, intake.sent_knowledge(call, is_addition=True))
-        return save_new(
-            call, combined_facts, name=call["name"], how="uploaded" if combined_facts.reading.read else "asked", owner=call["owner"]
-        )
+        combined = join_chosen(chosen, intake.sent_knowledge(call, is_addition=True))
+        new = add_new(call, combined, name=call["name"], owner=call["owner"])
+        return save(call, new, how="uploaded" if combined.reading.read else "asked")
     how, evidence, words = intake.sent_knowledge(call) or ("", None, "")
     if evidence is not None:
-        evidence = merging.apply_answers(intake.with_sent_words(evidence, words), answers_of(call))
+        evidence = merging.apply_answers(intake.with_sent_words(evidence, words), answers_of(call.given))
     if evidence is None or not (intake.has_facts(evidence.reading.deployment) or evidence.reading.asides.mentioned):
         raise Refusal(422, "no facts were found for this deployment", "send files or text, or specify its product and operating system")
-    return save_new(call, evidence, name=call["name"], how=how, owner=call.given.get("owner", ""))
-
-
-def save_new(call: Call, evidence: Knowledge, *, name: str, how: str, owner: str = "") -> SavedDeployment:
-    """Save facts as a new deployment."""
-    return save(call, add_new(call, evidence, name=name, owner=owner), how=how)
+    return save(call, add_new(call, evidence, name=call["name"], owner=call.given.get("owner", "")), how=how)
 
 
 def add_new(call: Call, evidence: Knowledge, *, name: str, owner: str) -> SavedDeployment:
@@ -191,16 +194,13 @@ def update(call: Call) -> SavedDeployment:
         call = _with_output_read(call, stored)
     sent = intake.sent_knowledge(call, is_addition=not call.given.get("replace"))
     # Read again under the lock: the nodes of a cluster may send their bundles at the same moment.
-    call.database.begin()
-    stored = load(call)
-    if call.given.get("reading") and call["reading"] != stored.number:
-        raise changed_meanwhile("deployment")
+    stored = load_for_change(call)
 
     has_typed_answer = any(map(call.given.get, ("said", "field", "value")))
-    typed = typed_answer(call, advice_for(call, stored.known)) if has_typed_answer else {}
+    typed = typed_answer(call.given, advice_for(call, stored.known)) if has_typed_answer else {}
     field, name, programs = call.given.get("field"), call.given.get("name"), call.given.get("programs")
     # With a `field`, what was typed is a correction. Otherwise it answers the next question.
-    answers = {**answers_of(call), **({} if field else typed)}
+    answers = {**answers_of(call.given), **({} if field else typed)}
     if sent is not None:
         how, evidence = sent.how, _apply_sent(call, stored, sent)
     elif answers or field:
@@ -250,10 +250,7 @@ def _with_output_read(call: Call, stored: SavedDeployment) -> Call:
 
 def settle(call: Call) -> SavedDeployment:
     """Give each fact on which a report and an undated source disagree the value of the chosen side."""
-    call.database.begin()
-    stored = load(call)
-    if call.given.get("reading") and call["reading"] != stored.number:
-        raise changed_meanwhile("deployment")
+    stored = load_for_change(call)
     return save_changed(call, stored, stored._replace(known=settle_disputes(stored.known, Side(call["holds"]))), how="corrected")
 
 
@@ -372,26 +369,13 @@ def _status_change_date(call: Call, evidence: Knowledge, *, after: str, to: str)
 
 def plan(call: Call, stored: SavedDeployment) -> tasks.Report | None:
     """Return the plan, or `None` while it is being computed."""
-    until, path, in_place = call["until"], call["order"], call["in_place"]
-    if until and until <= clock.today():
-        raise Refusal(422, f"{until} is not after today", "specify a future date for the plan")
-    ignore_unread, question = bool(call.given.get("ignore_unread")), call.console.question()
+    options, question = read_plan_options(call.given), call.console.question()
     # The plan itself quotes the unread words of a description.
     reading = stored.known.reading if list_unread_words(stored.known.reading.deployment) else reading_without_words(call, stored.known)
     requested = find_request(reading.deployment, question)
     want = read_targets(call.given, reading.deployment, question.as_of)
-    task = partial(
-        tasks.plan,
-        reading,
-        question,
-        until=until,
-        path=path,
-        in_place=in_place,
-        ignore_unread=ignore_unread,
-        want=want,
-        requested=requested,
-    )
-    return call.console.report(("plan", stored.digest, until, path, in_place, ignore_unread, *want.items()), task)
+    task = partial(tasks.plan, reading, question, **options, want=want, requested=requested)
+    return call.console.report(("plan", stored.digest, *options.values(), *want.items()), task)
 
 
 def timeline(call: Call, stored: SavedDeployment) -> tasks.Report | None:

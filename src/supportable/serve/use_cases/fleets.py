@@ -31,6 +31,7 @@ from supportable.serve.storage.held import HeldExport, Reason
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import Source, StoredFleet
 from supportable.serve.use_cases.export_checks import Suspect, check_export, suspect_if_refused
+from supportable.serve.use_cases.plan_options import read_until
 from supportable.serve.web.calls import MB, Call
 from supportable.serve.web.inputs import Input, Upload
 from supportable.serve.work import fleet_tasks
@@ -276,17 +277,9 @@ def begin_report(call: Call, fleet: Fleet, *, kind: str) -> Progress:
     return call.console.begin_report(*_build_report_task(call, fleet, kind))[1]
 
 
-def read_until(call: Call) -> str:
-    """Return the requested last day of a forecast, or ""."""
-    until: str = call.given.get("until") or ""
-    if until and until <= clock.today():
-        raise Refusal(422, f"{until} is not after today", "specify a future date for the forecast")
-    return until
-
-
 def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], Report]]:
     """Return the key under which a report is cached, and the function that computes it."""
-    until = read_until(call) or clock.add_days(clock.today(), FORECAST_DAYS)
+    until = read_until(call.given, "forecast") or clock.add_days(clock.today(), FORECAST_DAYS)
     overdue = describe_overdue(call.database, call.console.settings, Source(fleet=fleet.id))
     if kind == "check" and call.given.get("save") == "json":
         kind = "summary"

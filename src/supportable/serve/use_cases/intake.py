@@ -115,7 +115,7 @@ def _read_pasted_description(call: Call, pasted: str) -> Deployment | None:
 
 def read_sent_output(call: Call, advice: Advice) -> Shown:
     """Return the facts in the output that was pasted below a question."""
-    return read_pasted_output(call, advice, lambda read: call.console.readers.start(read, reuse=True).result())
+    return read_pasted_output(call.given, advice, lambda read: call.console.readers.start(read, reuse=True).result())
 
 
 def _without_files(deployment: Deployment) -> Knowledge:

@@ -161,7 +161,9 @@ def apply_answers(evidence: Knowledge, answers: Answers) -> Knowledge:
     if not answers:
         return evidence
     old = evidence.reading.deployment
-    answered = with_answers(_keep_only_names(old), answers, about=old)
+    bare_nodes = tuple(item_of(node.name, {}) for node in old.nodes)
+    only_names = deployment_of(old.name, {}, {NODES: old.node_list._replace(items=bare_nodes)})
+    answered = with_answers(only_names, answers, about=old)
     deployment = drop_second_node(with_newer(old, _spare_known_nodes(answered, old)))
 
     earlier_words = words_left(old, stated_fields(answered))
@@ -172,11 +174,6 @@ def apply_answers(evidence: Knowledge, answers: Answers) -> Knowledge:
     asked_fields = dict.fromkeys([*evidence.marked_unknown, *answers])
     unknown = tuple(field for field in asked_fields if answers.get(field) is None)
     return evidence._replace(reading=evidence.reading._replace(deployment=deployment), marked_unknown=unknown)
-
-
-def _keep_only_names(deployment: Deployment) -> Deployment:
-    nodes = tuple(item_of(node.name, {}) for node in deployment.nodes)
-    return deployment_of(deployment.name, {}, {NODES: deployment.node_list._replace(items=nodes)})
 
 
 def _spare_known_nodes(answered: Deployment, old: Deployment) -> Deployment:

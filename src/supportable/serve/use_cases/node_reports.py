@@ -170,7 +170,7 @@ def _name_after_cluster(call: Call, stored: SavedDeployment, sent: Knowledge) ->
 
 def confirm_move(call: Call, refused: Refused) -> None:
     """Accept a waiting report on a person's word."""
-    stored = _deployment_of(call, refused)
+    stored = deployments.load(call, refused.token.scope.deployment)
     _accept(call, refused, stored, is_confirmed=True)
     _accept_confirmed_moves(call, deployments.owner_of(call, stored.id))
 
@@ -182,17 +182,11 @@ def _accept_confirmed_moves(call: Call, owner: str) -> None:
         has_accepted = False
         for refused in refused_reports.current(call.database):
             if refused.report and deployments.owner_of(call, refused.token.scope.deployment) == owner:
-                has_accepted |= _accept(call, refused, _deployment_of(call, refused), is_confirmed=False)
-
-
-def _deployment_of(call: Call, refused: Refused) -> SavedDeployment:
-    return deployments.load(call, refused.token.scope.deployment)
+                has_accepted |= _accept(call, refused, deployments.load(call, refused.token.scope.deployment), is_confirmed=False)
 
 
 def _accept(call: Call, refused: Refused, stored: SavedDeployment, *, is_confirmed: bool) -> bool:
-    """Store a report that waited for a move, unless neither a person (`is_confirmed`) nor another node confirms it. Return
-    whether it did.
-    """
+    """Store a report that waited for a move, if a person (`is_confirmed`) or another node confirms it. Return whether it did."""
     assert refused.report is not None
     readings = deployments.readings_of(call)
     placement = placement_of(readings, stored, refused.node, refused.identity, needs_member=refused.token.belongs_to_system)

@@ -15,6 +15,7 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import USER_INPUT, Value
 from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
 from supportable.plan.model.program_limits import find_named_programs, name_product
+from supportable.serve import clock
 from supportable.serve.refusals import Refusal
 from supportable.serve.web.inputs import Input
 from supportable.upgrades.catching_up import is_behind
@@ -40,6 +41,20 @@ def list_plan_options(deployment: Deployment, today: str) -> list[Input]:
     was_typed = any(phrase.source.file == USER_INPUT for phrase in deployment.words)
     flags = [IN_PLACE, ORDER, IGNORE_UNREAD] if was_typed else [IN_PLACE, ORDER]
     return [*lists, UNTIL, *flags]
+
+
+def read_until(given: Mapping[str, Any], purpose: str) -> str:
+    """Return the requested last day of a plan or a forecast, or ""."""
+    until: str = given.get("until") or ""
+    if until and until <= clock.today():
+        raise Refusal(422, f"{until} is not after today", f"specify a future date for the {purpose}")
+    return until
+
+
+def read_plan_options(given: Mapping[str, Any]) -> dict[str, Any]:
+    """Return all options but the targets, as keywords of `tasks.plan`."""
+    order, in_place, ignore_unread = (bool(given.get(flag.name)) for flag in (ORDER, IN_PLACE, IGNORE_UNREAD))
+    return {"until": read_until(given, "plan"), "path": order, "in_place": in_place, "ignore_unread": ignore_unread}
 
 
 def read_targets(given: Mapping[str, Any], deployment: Deployment, today: str) -> dict[str, tuple[Value, ...]]:

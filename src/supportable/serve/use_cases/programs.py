@@ -13,7 +13,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.field_names import PRODUCT
 from supportable.facts.programs import NAME_MAX, Presence, Program
-from supportable.serve.refusals import Refusal, changed_meanwhile
+from supportable.serve.refusals import Refusal
 from supportable.serve.sources.combining import with_deployment
 from supportable.serve.sources.program_changes import list_missing
 from supportable.serve.sources.program_edits import set_programs
@@ -47,10 +47,7 @@ def list_fields(deployment: Deployment, program: Program | None = None) -> list[
 
 def edit(call: Call) -> SavedDeployment:
     """Save what the form of one program asks for, as one step."""
-    call.database.begin()
-    stored = deployments.load(call)
-    if call["reading"] != stored.number:
-        raise changed_meanwhile("deployment")
+    stored = deployments.load_for_change(call)
     deployment = stored.known.reading.deployment
     chosen = dict(enumerate(deployment.programs, 1)).get(call["number"])
     is_addition = call["action"] == _SAVE and not call["number"]

@@ -7,9 +7,10 @@ sets.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from itertools import takewhile
+from typing import Any
 
 from supportable.advisor import Advice
 from supportable.answer.evaluation.questions import is_known
@@ -32,7 +33,7 @@ from supportable.policy.tables.defaults import TRAPS_MAX, traps
 from supportable.report.fact_words import fact_label
 from supportable.search.query import TEXT_MAX
 from supportable.serve.storage.knowledge import check_size
-from supportable.serve.web.inputs import LINE_MAX, Given, Input
+from supportable.serve.web.inputs import LINE_MAX, Input
 
 ANSWERS_MAX = 200
 WORDS = Input(
@@ -55,11 +56,11 @@ ITEM = Input("item", "Node", help="The node or other item to set `field` on; `*`
 AS_OF = Input("as_of", "Check as of", "day", help="Leave it empty for today.")
 
 
-def answers_of(call: Given) -> Answers:
+def answers_of(given: Mapping[str, Any]) -> Answers:
     """Return the validated answers of a request."""
-    answers = dict(call.given.get("answers", {}))
+    answers = dict(given.get("answers", {}))
     for box in TICKED:
-        answers.update(call.given.get(box.name, {}))
+        answers.update(given.get(box.name, {}))
     plain = all(isinstance(answer, str | int | None) and len(f"{name}{answer}") <= LINE_MAX for name, answer in answers.items())
     if not plain or len(answers) > ANSWERS_MAX:
         hint = f"send at most {ANSWERS_MAX} fields, each a short string, an integer, true, false or null"
@@ -118,14 +119,14 @@ def _with_product(choice: Choice) -> Choice:
     return choice
 
 
-def typed_answer(call: Given, advice: Advice) -> Answers:
+def typed_answer(given: Mapping[str, Any], advice: Advice) -> Answers:
     """Return the facts from a value entered for a field, or from a free-text answer to the next question."""
-    field, text = call.given.get("field"), call.given.get("value")
+    field, text = given.get("field"), given.get("value")
     if bool(field) != bool(text):
         raise UsageError("`field` and `value` must be sent together", None, "specify both the fact and its value")
     if not field or not text:
-        question = advice.question if call.given.get("said") else None
-        return _check_node_count(question.read(call.given["said"])) if question is not None else {}
+        question = advice.question if given.get("said") else None
+        return _check_node_count(question.read(given["said"])) if question is not None else {}
     question = _find_question(field, advice)
     # Strings, numbers and dates are used as entered; only names are looked up.
     if question.choices or text.casefold() in DONT_KNOW:
@@ -139,10 +140,10 @@ def typed_answer(call: Given, advice: Advice) -> Answers:
     return _check_node_count({field: int(text) if is_number else text})
 
 
-def read_pasted_output(call: Given, advice: Advice, run: Callable[[Callable[[], Shown]], Shown]) -> Shown:
+def read_pasted_output(given: Mapping[str, Any], advice: Advice, run: Callable[[Callable[[], Shown]], Shown]) -> Shown:
     """Return the facts in the output that was pasted for a field. The server must `run` the readers in a worker."""
-    field = _find_question(call.given["field"], advice).field
-    shown = run(partial(read_output, call.given["output"], field, how_to_find(field, advice.judgement.deployment)))
+    field = _find_question(given["field"], advice).field
+    shown = run(partial(read_output, given["output"], field, how_to_find(field, advice.judgement.deployment)))
     if not shown.answers and not shown.has_more:
         raise UsageError(f"“{fact_label(field)}” was not found in this output", hint="paste all of it, or choose or type the answer")
     _check_node_count(shown.answers)

@@ -13,12 +13,13 @@ from supportable.answer.answer import Answer
 from supportable.errors import ErrorDetail, Place
 from supportable.serve import clock
 from supportable.serve.access import audit, visibility
-from supportable.serve.notify.returned_risks import record_returned
+from supportable.serve.notify import events
+from supportable.serve.notify.returned_risks import list_returned_risks
 from supportable.serve.refusals import Refusal, not_found, with_problems
 from supportable.serve.sources.readings import system_of
 from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
-from supportable.serve.storage.selection import Selection, System
+from supportable.serve.storage.selection import System
 from supportable.serve.storage.summaries import TERM_MAX, Finding, finding_of, term
 from supportable.serve.use_cases import systems
 from supportable.serve.web.calls import Call
@@ -133,7 +134,7 @@ def withdraw(call: Call) -> None:
     risk = _build_risk(call, acceptance)
     acceptances.remove(call.database, acceptance.id)
     if call.console.settings.notifications is not None and not risk.has_ended:
-        record_returned(call.database, acceptance, withdrawn_by=call.who.person)
+        events.record(call.database, list_returned_risks(call.database, acceptance, withdrawn_by=call.who.person))
     call.audit(audit.DELETION, f"Withdrew the acceptance of a risk for {_describe_scope(risk)}: {acceptance.problem}")
 
 
@@ -144,14 +145,11 @@ def of_answer(call: Call, system: str, answer: Answer) -> SystemRisks:
     return SystemRisks(system, risks, acceptances.match(acceptances.of_system(call.database, system), findings))
 
 
-def _systems_of(call: Call, acceptance: Acceptance) -> Selection:
-    """Return the sender's systems that an acceptance is about."""
-    chosen = systems.selected(call, {"risk": acceptance.problem, "owner": acceptance.owner})
-    return chosen._replace(ids=(acceptance.system,)) if acceptance.system else chosen
-
-
 def _build_risk(call: Call, acceptance: Acceptance) -> Risk:
-    count = sum(selection.statuses(call.database, _systems_of(call, acceptance)).values())
+    affected = systems.selected(call, {"risk": acceptance.problem, "owner": acceptance.owner})
+    if acceptance.system:
+        affected = affected._replace(ids=(acceptance.system,))
+    count = sum(selection.statuses(call.database, affected).values())
     query = "SELECT name FROM systems WHERE tenant = 'local' AND id = ? AND owner = ?"
     name_row = call.database.row(query, acceptance.system, acceptance.owner) if acceptance.system else None
     return Risk(acceptance, count, name_row[0] if name_row else "")

@@ -74,8 +74,7 @@ def _without_step(call: Call, stored: SavedDeployment, number: int) -> Knowledge
 
 def undo(call: Call) -> SavedDeployment:
     """Revert the changes of a step, as a new step."""
-    call.database.begin()
-    stored, number = deployments.load(call), call["step"]
+    stored, number = deployments.load_for_change(call), call["step"]
     if not 1 < number <= stored.number:
         raise Refusal(422, f"step {number} cannot be undone", "specify a step of the history other than the first")
     how = next(row["how"] for row in deployments.history(call, stored.id) if row["number"] == number)
@@ -91,8 +90,7 @@ def undo(call: Call) -> SavedDeployment:
 
 def add_waiver(call: Call) -> SavedDeployment:
     """Save the waiver that a request describes."""
-    call.database.begin()
-    stored = deployments.load(call)
+    stored = deployments.load_for_change(call)
     return deployments.save_changed(call, stored, stored._replace(known=with_waiver(call, stored.known)), how="waived")
 
 

@@ -26,7 +26,6 @@ COLUMNS = (
     "name", "owner", "status", "product", "system", "nodes", "node_names", "next_end", "what_ends", "problems", "fixes", "conditions",
     "question", "headline", "fleet", "judged_for", "last_seen", "group", "cause", "accepted",
 )  # fmt: skip
-_CHUNK = 1 << 16
 
 
 class _Line:
@@ -103,5 +102,5 @@ def _spool(call: Call, pieces: Iterable[str], name: str) -> Response:
 def _chunks(file: IO[bytes]) -> Iterator[bytes]:
     with file:
         file.seek(0)
-        while chunk := file.read(_CHUNK):
+        while chunk := file.read(1 << 16):
             yield chunk

@@ -32,7 +32,7 @@ from supportable.serve.storage.orders import count_columns
 from supportable.serve.storage.selection import CURRENT, OVERDUE, Selection, System
 from supportable.serve.storage.summaries import CHANGE_KINDS, OPEN_STATUSES, STATUSES
 from supportable.serve.use_cases import deployments, fleets
-from supportable.serve.use_cases.plan_options import read_targets
+from supportable.serve.use_cases.plan_options import read_plan_options, read_targets
 from supportable.serve.web.calls import Call, address
 from supportable.serve.web.encoded_texts import decode_texts, encode_texts
 from supportable.serve.web.inputs import Input
@@ -193,15 +193,11 @@ def knowledge_of(call: Call, system: System) -> Knowledge:
 
 def plan(call: Call, system: System) -> tasks.Report | None:
     """Return the plan for a system, or `None` while it is being computed."""
-    until, order = call.given.get("until", ""), bool(call.given.get("order"))
-    in_place, ignore_unread = bool(call.given.get("in_place")), bool(call.given.get("ignore_unread"))
-    if until and until <= clock.today():
-        raise Refusal(422, f"{until} is not after today", "specify a future date for the plan")
+    options = read_plan_options(call.given)
     reading, question = knowledge_of(call, system).reading, call.console.question()
     want = read_targets(call.given, reading.deployment, question.as_of)
-    task = partial(tasks.plan, reading, question, until=until, path=order, in_place=in_place, ignore_unread=ignore_unread, want=want)
-    options = (until, order, in_place, ignore_unread, *want.items())
-    return call.console.report(("plan", system.id, system.facts, *options), task)
+    task = partial(tasks.plan, reading, question, **options, want=want)
+    return call.console.report(("plan", system.id, system.facts, *options.values(), *want.items()), task)
 
 
 def saved_as(call: Call, system: System) -> str:

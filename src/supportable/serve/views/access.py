@@ -11,8 +11,7 @@ from supportable.serve.access import audit, owner_names, people, tokens
 from supportable.serve.config import Proxy
 from supportable.serve.storage import keys, replies
 from supportable.serve.use_cases import deployments
-from supportable.serve.views.frame import go_to, show
-from supportable.serve.views.notices import DONE, go_to_with_notice, notices_for
+from supportable.serve.views.frame import DONE, go_to, go_to_with_notice, notices_for, show
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
 from supportable.serve.web.origins import own_origin

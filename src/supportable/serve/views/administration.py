@@ -14,8 +14,7 @@ from supportable.serve.notify import outbox
 from supportable.serve.refusals import not_found
 from supportable.serve.storage import keys
 from supportable.serve.use_cases import deployments
-from supportable.serve.views.frame import ROWS, go_to, show
-from supportable.serve.views.notices import DONE, go_to_with_notice, notices_for
+from supportable.serve.views.frame import DONE, ROWS, go_to, go_to_with_notice, notices_for, show
 from supportable.serve.web.calls import Call, Route, address
 from supportable.serve.web.inputs import Input, labelled
 
@@ -85,7 +84,6 @@ def _messages_page(call: Call) -> Response:
 
 
 def _retry_or_discard(call: Call) -> Response:
-    """Send the messages that have failed again, or discard them."""
     if call["action"] == "retry":
         count = counted(outbox.retry(call.database), "message")
         call.audit(audit.CHANGE, f"Queued {count} again")

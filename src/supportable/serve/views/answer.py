@@ -15,7 +15,6 @@ from supportable.answer.output.servers import servers_of
 from supportable.answer.parts import Assumption
 from supportable.answer.sources import Cited, documents_of, rules_behind
 from supportable.answer.status import VERDICT
-from supportable.evidence.plain_values import Answers
 from supportable.evidence.typed_lines import PASTED
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import TYPED_TEXT
@@ -49,12 +48,13 @@ def with_forms(assumed: Sequence[Assumption], deployment: Deployment) -> list[tu
     return [(first_by_text[text], forms_for(deployment, list(dict.fromkeys(fields)))) for text, fields in fields_by_text.items()]
 
 
-def _policy_address(pack: str) -> str:
+def policy_address(pack: str) -> str:
+    """Return the address of a pack's page in the console."""
     return f"/policies/{quote(pack, safe='')}"
 
 
 def answer_values(
-    advisor: Advisor, advice: Advice, target: Target | None = None, link: Callable[[str], str] = _policy_address
+    advisor: Advisor, advice: Advice, target: Target | None = None, link: Callable[[str], str] = policy_address
 ) -> dict[str, Any]:
     """Return the template's values, read-only without a `target`. `link` returns the address of the page of a pack (a policy)."""
     deployment = advice.judgement.deployment
@@ -62,12 +62,14 @@ def answer_values(
     is_saved = bool(target and target.is_saved)
     facts = fact_groups(deployment, is_saved=is_saved) if advice.answer.kind == VERDICT else {}
     unread_texts = [entry for entry in advice.judgement.unread if entry.file in (TYPED_TEXT, PASTED)]
+    # The button that accepts unchecked words sends those that are accepted already, too.
+    accepted_names = [str(advice.answers.get(ACCEPT_UNCHECKED) or ""), *advice.answer.typed_words.acceptable]
     return {
         "advice": advice,
         "target": target,
         "servers": servers_of(deployment),
         **question_values,
-        "accepting": _add_acceptance(advice),
+        "accepting": {**advice.answers, ACCEPT_UNCHECKED: ", ".join(filter(None, accepted_names))},
         "disagrees": any(words.disputed for words in deployment.words),
         "unused": unread_texts,
         "assumptions": with_forms(advice.answer.assumed, deployment),
@@ -103,12 +105,6 @@ def _question_values(advice: Advice) -> dict[str, Any]:
         "later": list(reversed(later.values())),
         "traps": traps,
     }
-
-
-def _add_acceptance(advice: Advice) -> Answers:
-    """Return the replies so far, plus the acceptance of everything unchecked that the answer offers to accept."""
-    names = [str(advice.answers.get(ACCEPT_UNCHECKED) or ""), *advice.answer.typed_words.acceptable]
-    return {**advice.answers, ACCEPT_UNCHECKED: ", ".join(filter(None, names))}
 
 
 def _cited_documents(advisor: Advisor, advice: Advice, link: Callable[[str], str]) -> Iterator[tuple[Cited, str]]:

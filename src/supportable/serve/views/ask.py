@@ -81,8 +81,8 @@ def _go_to_question(call: Call, answers: Answers) -> Response:
 def _make_advice(call: Call) -> Advice:
     """Answer the question. A typed reply can be read only once the follow-up question is known, so it takes a second round."""
     ask = partial(call.console.advisor.ask, call["words"], as_of=call["as_of"] or None, rule=call["rule"] or None)
-    advice = ask(answers=answers_of(call))
-    typed = typed_answer(call, advice)
+    advice = ask(answers=answers_of(call.given))
+    typed = typed_answer(call.given, advice)
     return ask(answers=with_later(advice.answers, typed)) if typed else advice
 
 
@@ -143,7 +143,7 @@ def _show_again(call: Call) -> Response:
 
 def _read_output(call: Call) -> Response:
     """Read pasted command output as the reply to a follow-up question."""
-    advice = call.console.advisor.ask(call["words"], answers=answers_of(call), as_of=call["as_of"] or None, rule=call["rule"] or None)
+    advice = call.console.advisor.ask(call["words"], answers=answers_of(call.given), as_of=call["as_of"] or None, rule=call["rule"] or None)
     answers = with_later(advice.answers, read_sent_output(call, advice).require_answers())
     return _go_to_question(call, answers)
 

@@ -49,7 +49,8 @@ class Variant(NamedTuple):
 def entry_form(call: Call, case: CaseFile) -> dict[str, Any]:
     """Return the kind of the form, its fields, links to its variants, and the other kinds that can be entered now, in groups."""
     # Two kinds refer to an earlier entry, which the user chooses.
-    events = {"arrived": _open_requests(case), "correct": _correctable_entries(case)}
+    open_requests = {str(request.number): request.text[:80] for request in case.ledger.requests if not request.met}
+    events = {"arrived": open_requests, "correct": _correctable_entries(case)}
     chosen = call.sent if str(call.sent.get("kind")) in ENTRIES else _expected_entry(case)
     kind = chosen["kind"]
     fields = _fill_fields(call, case, chosen, events.get(kind, {}))
@@ -123,12 +124,9 @@ def _group_other_kinds(case: CaseFile, shown: str, events: Mapping[str, Mapping[
     for kind in kinds:
         lacks_event = kind in events and not events[kind]
         if kind != shown and not lacks_event:
-            groups[_heading(kind)][kind] = ENTRIES[kind].title
+            heading = next((heading for heading, members in _GROUPS.items() if kind in members), _MANAGE)
+            groups[heading][kind] = ENTRIES[kind].title
     return groups
-
-
-def _heading(kind: str) -> str:
-    return next((heading for heading, kinds in _GROUPS.items() if kind in kinds), _MANAGE)
 
 
 def _with_acts(field: Input, case: CaseFile, party: str) -> Input:
@@ -151,11 +149,6 @@ def with_names(field: Input, case: CaseFile) -> Input:
     if PROVIDER in choices:
         choices[PROVIDER] = issuer_name(case.opening["issuer"])
     return field._replace(label=component.fill(field.label), choices=choices)
-
-
-def _open_requests(case: CaseFile) -> dict[str, str]:
-    """Return the text of each request that is not met yet, by the number of its entry."""
-    return {str(request.number): request.text[:80] for request in case.ledger.requests if not request.met}
 
 
 def _correctable_entries(case: CaseFile) -> dict[str, str]:

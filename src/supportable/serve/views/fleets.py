@@ -26,6 +26,7 @@ from supportable.serve.storage.summaries import QUESTION
 from supportable.serve.use_cases import fleets, plans, systems, update_offers
 from supportable.serve.use_cases.export_checks import Suspect
 from supportable.serve.use_cases.fleets import CLUSTERS, CONFIRM, EXPORT, EXPORT_MAX, HELD, MAPPING, NAME, SHEET, UNTIL, Fleet
+from supportable.serve.use_cases.plan_options import read_until
 from supportable.serve.use_cases.update_offers import NEW_FLEET, UPDATE
 from supportable.serve.views import overview
 from supportable.serve.views.frame import SAVE, SURE, go_to, show, show_download
@@ -177,7 +178,7 @@ def _forecast_tab(call: Call) -> Response:
     fleet = fleets.load(call)
     values = overview.progress(call, fleet.id)
     filters = {"fleet": fleet.id}
-    until = fleets.read_until(call)
+    until = read_until(call.given, "forecast")
     days = ("", until) if until else None
     chart = overview.chart(call, systems.selected(call, filters)._replace(days=days))
     values["standing"] = standing.groups_of(call.database, systems.selected(call, filters))

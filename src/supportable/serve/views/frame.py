@@ -27,6 +27,7 @@ from supportable.pages.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.clock import day_of, days_left
 from supportable.serve.refusals import not_found
+from supportable.serve.storage import replies
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.summaries import CHANGE_KINDS, STATUS_TONES, STATUSES
 from supportable.serve.use_cases.systems import path_of
@@ -41,6 +42,7 @@ PAGE = Input("page", "Page", "number", default=1)
 SURE = Input("sure", "Yes, delete it; this cannot be undone", "flag", required=True)
 ROWS = 50
 _STATIC = {"console.css": "text/css", "htmx.min.js": "text/javascript", "search.js": "text/javascript", "icon.svg": "image/svg+xml"}
+DONE = Input("done", "Receipt", maximum=40)
 
 
 @cache
@@ -158,3 +160,24 @@ def _health(call: Call) -> Response:
 
 
 ROUTES = (Route("GET /static/{name}", _static, needs="nothing"), Route("GET /healthz", _health, needs="nothing"))
+
+
+def go_to_with_notice(call: Call, *parts: str, notice: str) -> Response:
+    """Return the redirect to a page that takes `DONE`, and shows a notice such as "Revoked the token “nightly”."
+
+    The address has only a receipt, so that a link from somebody else cannot put words on the page.
+    """
+    receipt = token_hex(8)
+    replies.save_notice(call.database, _notice_subject(call), receipt=receipt, lines=[notice])
+    return go_to(*parts, done=receipt)
+
+
+def notices_for(call: Call) -> list[str]:
+    """Return what the page is to say about the form that led to it."""
+    receipt = call.given.get(DONE.name)
+    return replies.notice_of(call.database, _notice_subject(call), receipt=receipt) if receipt else []
+
+
+def _notice_subject(call: Call) -> str:
+    # Cases are subjects too, but their ids have no line break.
+    return f"person\n{call.who.person}"

@@ -17,12 +17,9 @@ from supportable.serve import clock
 from supportable.serve.policies import FILLERS, Policies, phrases_of, releases_found, rows_found
 from supportable.serve.refusals import not_found
 from supportable.serve.use_cases.questions import SEARCH
+from supportable.serve.views.answer import policy_address
 from supportable.serve.views.frame import render, show, static_file
 from supportable.serve.web.calls import Call, Route, address
-
-
-def _console_link(pack: str) -> str:
-    return address("policies", pack)
 
 
 def _site_link(pack: str) -> str:
@@ -45,7 +42,7 @@ def _index_page(call: Call) -> Response:
         results["rules"] = call.console.advisor.search(words)
         results["cycles"] = releases_found(policies, words)
     return show(
-        call, "policies", policies=policies, words=words, answer=answer, link=_console_link, today=clock.today(), anchor=_anchor, **results
+        call, "policies", policies=policies, words=words, answer=answer, link=policy_address, today=clock.today(), anchor=_anchor, **results
     )
 
 
@@ -54,7 +51,7 @@ def _policy_page(call: Call) -> Response:
     if call.part("pack") not in policies.packs:
         raise not_found("policy")
     pack = policies.packs[call.part("pack")]
-    return show(call, "policy", policies=policies, pack=pack, link=_console_link, today=clock.today(), anchor=_anchor)
+    return show(call, "policy", policies=policies, pack=pack, link=policy_address, today=clock.today(), anchor=_anchor)
 
 
 def site_files(policies: Policies, today: str = "") -> dict[str, bytes]:

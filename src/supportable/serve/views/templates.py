@@ -15,7 +15,7 @@ from supportable.evidence.names.keys import label
 from supportable.facts.dates import is_date
 from supportable.pages.html import sentence, shown_safely
 from supportable.pages.parts import FILTERS
-from supportable.pages.status import LABELS, TONES, shown_status
+from supportable.pages.status import LABELS, TONES
 from supportable.pages.words import counted, day_in_words, pieces, source_age_in_words
 from supportable.report.html import FEW
 from supportable.serve.clock import age_in_words
@@ -41,7 +41,7 @@ def environment(compiled: BytecodeCache | None = None) -> Environment:
     jinja.filters |= FILTERS
     jinja.filters |= {"pieces": pieces, "sentence": sentence, "counted": counted, "json": json.dumps, "label": label}
     jinja.filters |= {"day": _day, "issuer": issuer_name, "age": age_in_words, "source_age": source_age_in_words}
-    jinja.globals |= {"statuses": LABELS, "tones": TONES, "shown_status": shown_status, "few": FEW, "confidences": CONFIDENCE_WORDS}
+    jinja.globals |= {"statuses": LABELS, "tones": TONES, "few": FEW, "confidences": CONFIDENCE_WORDS}
     jinja.globals |= {**ANSWER_NAMES, "output_field": OUTPUT}
     return jinja
 

@@ -68,11 +68,9 @@ class Call:
         """Queue an audit log entry, which is written if the request succeeds."""
         self.events.append((kind, detail))
 
-    @contextmanager
-    def cases(self) -> Iterator[CaseStore]:
+    def cases(self) -> closing[CaseStore]:
         """Open the case store."""
-        with closing(open_cases(self.console.folder.cases)) as store:
-            yield store
+        return closing(open_cases(self.console.folder.cases))
 
     @contextmanager
     def at_most_once(self) -> Iterator[None]:

@@ -25,6 +25,7 @@ import anyio
 from starlette.concurrency import run_in_threadpool
 from starlette.requests import Request
 from starlette.responses import Response
+from starlette.routing import compile_path
 from starlette.types import Receive, Scope, Send
 
 from supportable.errors import SupportableError
@@ -41,7 +42,6 @@ from supportable.serve.web import guard, origins
 from supportable.serve.web.bodies import read_body, read_raw_body
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Upload, check_inputs
-from supportable.serve.web.routing import Router
 
 KEY_MAX = 200
 """The longest `Idempotency-Key`."""
@@ -56,7 +56,7 @@ class Dispatcher:
     def __init__(self, console: Console, routes: Sequence[Route], *, refuse: Callable[[Request, Refusal], Response]) -> None:
         self._console = console
         self._refuse = refuse
-        self._router = Router(routes)
+        self._routes = [(compile_path(route.path)[0], route) for route in routes]
         self._locks_by_key: WeakValueDictionary[str, anyio.Lock] = WeakValueDictionary()
         self._refusal_limit = audit.RefusalLimit()
 
@@ -76,7 +76,7 @@ class Dispatcher:
 
     async def _reply(self, request: Request) -> Response:
         origins.check_origin(request, self._console.settings)
-        routes_by_method = self._router.at(request.scope["raw_path"].decode("latin-1"))
+        routes_by_method = self._find_routes(request.scope["raw_path"].decode("latin-1"))
         method = "GET" if request.method == "HEAD" else request.method
         if not routes_by_method:
             raise not_found("address")
@@ -92,6 +92,14 @@ class Dispatcher:
             if route.on_refusal is None:
                 raise
             raise await run_in_threadpool(self._pass_refusal, request, route.on_refusal, refusal_of(error)) from None
+
+    def _find_routes(self, path: str) -> dict[str, tuple[Route, dict[str, str]]]:
+        """Return, by method, each route at a path with its parameters. Both are still encoded: the id of a case may contain a slash."""
+        routes_by_method = {}
+        for pattern, route in self._routes:
+            if match := pattern.match(path):
+                routes_by_method[route.method] = (route, match.groupdict())
+        return routes_by_method
 
     async def _follow_route(self, request: Request, route: Route) -> Response:
         who = guard.NOBODY if route.right == "nothing" else await run_in_threadpool(self._admit, request, route)
@@ -145,7 +153,7 @@ class Dispatcher:
 
     def _is_allowed(self, database: Database, who: Who, method: str, path: str) -> bool:
         """Whether somebody may use a method and a path. Pages ask this before they offer a link or a form."""
-        route, parts = self._router.at(path.partition("?")[0])[method]
+        route, parts = self._find_routes(path.partition("?")[0])[method]
         if route.right == "nothing":
             return True
         try:

@@ -14,7 +14,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date, datetime
 from pathlib import Path
-from typing import Any, NamedTuple, Protocol
+from typing import Any, NamedTuple
 
 from supportable.case.log.date_input import parse_date, parse_time
 from supportable.errors import ErrorDetail, Place, UsageError, nearest, unknown_word
@@ -55,13 +55,6 @@ class Input(NamedTuple):
     """Whether this is free text that is stored or shown again, and so must lose its secrets."""
     unusual: str = "Less common"
     """The heading of the choices after the `usual` ones."""
-
-
-class Given(Protocol):
-    """Anything with validated inputs: a request to the console, or a form of the page that runs in the browser."""
-
-    @property
-    def given(self) -> Mapping[str, Any]: ...
 
 
 def labelled(values: Sequence[str]) -> dict[str, str]:

@@ -79,7 +79,6 @@ class Plans(NamedTuple):
     until: str
 
     def with_members(self) -> Iterator[tuple[ConfigurationPlan, list[Member]]]:
-        """Yield each plan with its systems."""
         return zip((configuration.plan for configuration in self.configurations), self.groups, strict=True)
 
 

@@ -113,7 +113,6 @@ class Workers:
         return future
 
     def stop(self) -> None:
-        """Stop all tasks and processes."""
         self._stopped.set()
         self._threads.shutdown(cancel_futures=True)
         while self._idle:
