@@ -8,7 +8,7 @@ from supportable.evidence.phrases.idioms import text_of
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
 from supportable.language.templates import TemplateError, parse_template
-from supportable.policy.parsing.parse_phrases import parse_implied, parse_pairs, parse_phrases
+from supportable.policy.parsing.parse_phrases import parse_by_near, parse_phrases
 
 TERMS = {"disk": parse_template("(disk|lun)", {})}
 
@@ -101,6 +101,9 @@ def test_a_mistake_in_a_vocabulary_is_reported_with_file_and_line(key, mistake, 
     tree, _ = read_marked(f"{key}:\n  - also: [disk]\n    {mistake}\n", "words.yaml")
     problems = Problems()
 
-    {"phrases": parse_phrases, "implied": parse_implied, "pairs": parse_pairs}[key](tree, problems)
+    if key == "phrases":
+        parse_phrases(tree, problems)
+    else:
+        parse_by_near(key, tree, problems)
 
     assert [problem.place[:2] for problem in problems if message in problem.message] == [("words.yaml", 3)]

@@ -105,40 +105,34 @@ class Cache:
     def compiled(self, folder: Path, documents: tuple[str, ...], as_of: str, known: str) -> Compiled:
         """Return a pack narrowed to documents and dates, and compiled."""
         with _scope_for(folder):
-            return self._compiled(folder, documents, as_of, known)
-
-    def _compiled(self, folder: Path, documents: tuple[str, ...], as_of: str, known: str) -> Compiled:
-        entries = self.entries((folder,))
-        calendar, whole = self._calendar(folder)
-        in_force, set_aside = calendar.in_force(documents, as_of, known)
-        name = f"{folder.name}-{fingerprint((in_force, [left_out for left_out, _ in set_aside]))}"
-        form = self._forms.get((entries, name))
-        if form is None and (cached := _load_compiled(entries, name)):
-            stored, topic_rule_count = cached
-            form = stored._replace(pack=_with_topic_rules(stored.pack, topic_rule_count, entries, folder))
-        elif form is None:
-            whole = whole or self.whole(folder)
-            form = compile_pack(select(whole, documents, as_of, known)._replace(matrices=whole.matrices, set_aside=()))
-            _save_compiled(entries, name, form, len(whole.topic_rules))
-        self._forms[entries, name] = form
-        form = form._replace(pack=form.pack._replace(set_aside=set_aside))
-        return with_matrices(form, tuple([matrix.on(as_of, known) for matrix in form.pack.matrices]))
+            entries = self.entries((folder,))
+            calendar, whole = self._calendar(folder)
+            in_force, set_aside = calendar.in_force(documents, as_of, known)
+            name = f"{folder.name}-{fingerprint((in_force, [left_out for left_out, _ in set_aside]))}"
+            form = self._forms.get((entries, name))
+            if form is None and (cached := _load_compiled(entries, name)):
+                stored, topic_rule_count = cached
+                form = stored._replace(pack=_with_topic_rules(stored.pack, topic_rule_count, entries, folder))
+            elif form is None:
+                whole = whole or self.whole(folder)
+                form = compile_pack(select(whole, documents, as_of, known)._replace(matrices=whole.matrices, set_aside=()))
+                _save_compiled(entries, name, form, len(whole.topic_rules))
+            self._forms[entries, name] = form
+            form = form._replace(pack=form.pack._replace(set_aside=set_aside))
+            return with_matrices(form, tuple([matrix.on(as_of, known) for matrix in form.pack.matrices]))
 
     def whole(self, folder: Path) -> Pack:
         """Return a pack with all its dates and without examples."""
         with _scope_for(folder):
-            return self._whole(folder)
-
-    def _whole(self, folder: Path) -> Pack:
-        entries, name = self.entries((folder,)), f"{folder.name}-whole"
-        if cached := entries.load(name):
-            stored, topic_rule_count = cached
-            return _with_topic_rules(stored, topic_rule_count, entries, folder)
-        pack = self._parse_or_reuse(folder)
-        if self.folder is not None and pack.topic_rules:
-            entries.save(f"{folder.name}-topics", _pickled_rules(pack))
-        entries.save(name, (pack._replace(topic_rules=()), len(pack.topic_rules)))
-        return pack
+            entries, name = self.entries((folder,)), f"{folder.name}-whole"
+            if cached := entries.load(name):
+                stored, topic_rule_count = cached
+                return _with_topic_rules(stored, topic_rule_count, entries, folder)
+            pack = self._parse_or_reuse(folder)
+            if self.folder is not None and pack.topic_rules:
+                entries.save(f"{folder.name}-topics", _pickled_rules(pack))
+            entries.save(name, (pack._replace(topic_rules=()), len(pack.topic_rules)))
+            return pack
 
     def _parse_or_reuse(self, folder: Path) -> Pack:
         if folder.parent != SHIPPED or not displaced_names():

@@ -81,25 +81,25 @@ def compiled_packs(question: PolicyQuery, about: Deployment | None = None, cache
     folders = _folders(question.packs)
     cache = cache or Cache(question.cache)
     # A pack's *precheck* is a few of its conditions, which can show that none of its clauses applies without loading it.
-    heads = None
+    prechecks = None
     can_skip = [False] * len(folders)
-    should_save_heads = False
+    should_save_prechecks = False
     if about is not None and not documents and as_of != NO_DATE:
         facts = facts_for_selection(about)
-        heads = cache.heads(folders, as_of, known)
-        if heads is None:
-            should_save_heads = True
+        prechecks = cache.heads(folders, as_of, known)
+        if prechecks is None:
+            should_save_prechecks = True
         else:
-            can_skip = heads.silent(*facts)
+            can_skip = prechecks.silent(*facts)
 
     def open_or_skip(number: int) -> Compiled:
         open_pack = partial(cache.compiled, folders[number], documents, as_of, known)
-        if heads is not None and can_skip[number]:
-            return heads.skipped(number, open_pack)
+        if prechecks is not None and can_skip[number]:
+            return prechecks.skipped(number, open_pack)
         return open_pack()
 
     packs = of_each(range(len(folders)), open_or_skip)
-    if should_save_heads:
+    if should_save_prechecks:
         cache.save_heads(folders, as_of, known)
     check_documents(documents, [compiled.pack for compiled in packs])
     return [compiled for compiled in packs if _is_asked_for(compiled.pack, documents)]

@@ -14,7 +14,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is, Order, Present, walk
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS
-from supportable.policy.engine.looked_for import LookedFor
+from supportable.policy.engine.documents import LookedFor
 from supportable.reference.fields import stems_in
 from supportable.reference.rule_catalogue import CatalogueEntry, Product, RuleCatalogue, may_be_for
 from supportable.search.query import query_of

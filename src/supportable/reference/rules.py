@@ -60,12 +60,12 @@ def rule_details(rule_id: str, catalogue: RuleCatalogue, question: PolicyQuery, 
     rule = as_shown(entry.entry, query_without_words, question)
     tables = [matrix for matrix in pack.matrices if matrix.id in matrices_read(clause)]
     rows = rows_of(tables, [product] if product else [], question)
-    replacement_notes = (
-        (f"the vendor replaced this text on {document.replaced}; the new one could not be read",) if document.replaced else ()
-    )
+    notes = rule.notes
+    if document.replaced:
+        notes += (f"the vendor replaced this text on {document.replaced}; the new one could not be read",)
     tier = pack.tier(clause.caps) if clause.caps else None
     return RuleDetails(
-        rule=rule._replace(rows=rows, notes=(*rule.notes, *replacement_notes)),
+        rule=rule._replace(rows=rows, notes=notes),
         section=clause.citation.section,
         revision=document.revision,
         read=CONFIDENCE_WORDS[clause.confidence] or "read in full",

@@ -12,7 +12,7 @@ from supportable.authoring.checks.reading_flaws import tables_without_releases
 from supportable.facts.conditions import Every, InMatrix, Is, Matrix, Row
 from supportable.facts.dates import Dates
 from supportable.facts.truth import FALSE, UNKNOWN
-from supportable.policy.engine.looked_for import LookedFor
+from supportable.policy.engine.documents import LookedFor
 from supportable.policy.parsing.upkeep import DocumentSource, Upkeep
 
 DAY = "2026-01-01"

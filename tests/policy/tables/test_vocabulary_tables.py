@@ -30,8 +30,7 @@ from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.packs import load_pack
 from supportable.policy.parsing.parse_vocabulary import TABLES, parse_vocabularies
 from supportable.policy.tables.defaults import defaults
-from supportable.policy.tables.endings import ending_of
-from supportable.policy.tables.products import minor_release_rules
+from supportable.policy.tables.products import ending_of, minor_release_rules
 
 ROOT = Path(__file__).parents[3]
 REASONS = "says: a, why: b, source: c"

@@ -21,7 +21,7 @@ from supportable.facts.scopes import atoms_of, fits, is_family_test
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, Compiled, Listings
-from supportable.policy.engine.looked_for import LookedFor
+from supportable.policy.engine.documents import LookedFor
 from supportable.policy.engine.relevance import read_on_of
 from supportable.policy.engine.topics import for_topics, is_about_topics, only_topics, topics_of
 from supportable.policy.tables.required_questions import involved_issuers

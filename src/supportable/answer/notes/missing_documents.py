@@ -14,8 +14,8 @@ from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.parts import Passage
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import TRUE
+from supportable.policy.engine.documents import LookedFor
 from supportable.policy.engine.evaluate import evaluate
-from supportable.policy.engine.looked_for import LookedFor
 
 _OS_FIELD = "nodes.os.release"
 """Most documents are for one operating system, so this field does not indicate their subject."""

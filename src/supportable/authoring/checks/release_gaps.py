@@ -25,8 +25,8 @@ from supportable.facts.short_term import long_term_only
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.compile import CODE_FALSE
+from supportable.policy.engine.documents import LookedFor
 from supportable.policy.engine.evaluate import evaluate
-from supportable.policy.engine.looked_for import LookedFor
 from supportable.verdict.pack_runs import outcome_of
 
 _EXAMPLE_SOURCE = Source("example")

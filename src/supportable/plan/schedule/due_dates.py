@@ -24,7 +24,7 @@ from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import Step
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.templates import placeholders_of, render_template
-from supportable.policy.tables.endings import ending_of
+from supportable.policy.tables.products import ending_of
 from supportable.upgrades.releases import UPDATES_OF, release_name, releases_for
 from supportable.verdict.explain import Explainer
 

@@ -31,9 +31,8 @@ from supportable.facts.conditions import (
 from supportable.facts.dates import NO_DATE, UNDATED, Dates, next_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, fits
-from supportable.policy.engine.documents import Document
+from supportable.policy.engine.documents import Document, LookedFor
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix, FixesFor
-from supportable.policy.engine.looked_for import LookedFor
 
 
 class Level(IntEnum):

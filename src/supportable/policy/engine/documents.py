@@ -1,4 +1,4 @@
-"""The published texts that clauses cite."""
+"""The published texts that clauses cite, and those that were searched for and not found, which never affect a verdict."""
 
 from typing import NamedTuple
 
@@ -78,3 +78,18 @@ class Document(NamedTuple):
         if self.effective_until is not None and self.effective_until < as_of:
             return f"ended on {self.effective_until}, before {as_of}"
         return None
+
+
+class LookedFor(NamedTuple):
+    """A missing document: its description, the date of the search, and the facts that it would cover.
+
+    `clauses` are those that leave something open without it. `differs` is a field in which the nodes differ.
+    """
+
+    text: str
+    day: str
+    about: tuple[tuple[str, Condition], ...]
+    clauses: tuple[str, ...] = ()
+    differs: str = ""
+    last_covered: str = ""
+    """If it is the guide for later releases of a hypervisor: the last version whose guide the pack has."""

@@ -60,19 +60,16 @@ class Fix(NamedTuple):
             return self._replace(effects=self.effects._replace(first=f"{words} {self.effects.first}"))
         return self._replace(text=f"{words} {self.text}")
 
-    def describe_steps(self) -> str:
-        """Return what to do, in the order in which to do it."""
-        return f"{self.effects.first} {self.text}".strip()
-
     def describe(self) -> str:
         """Return the whole fix as one text, so that no format shows a command without its warning.
 
         >>> Fix("Test it.", Effects(impact=Impact.NODE_RESTART, first="First back up.")).describe()
         'First back up. Test it. Impact: node restart.'
         """
+        steps = f"{self.effects.first} {self.text}".strip()
         if self.effects.impact is None:
-            return self.describe_steps()
-        return f"{self.describe_steps()} Impact: {self.effects.describe_impact()}."
+            return steps
+        return f"{steps} Impact: {self.effects.describe_impact()}."
 
 
 FixesFor = tuple[tuple[Condition, Fix], ...]

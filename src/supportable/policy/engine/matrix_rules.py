@@ -84,7 +84,9 @@ def rule_for(template: TopicRule, column: str, cells: Sequence[Cell]) -> TopicRu
     rule = _fill_texts(template, column, restrictions)
     if not restrictions:
         return rule._replace(requires=None, caps=None, failed="", fix="", provided="")
-    is_in_rows = (*_written_conditions(template), _match_rows(cells))
+    # The `applies` that the pack writes, if any, stands after one test for each topic in `uses`.
+    written_conditions = template.applies.parts[len(template.uses) :] if isinstance(template.applies, All) else ()
+    is_in_rows = (*written_conditions, _match_rows(cells))
     is_allowed = _match_allowed_use(topic, cells)
     example_beyond = _make_example(template, restrictions[0], "fails" if template.caps else "holds", beyond=True)
     if template.caps is None:
@@ -103,11 +105,6 @@ def without_copied_matrices(pack: Pack) -> Pack:
     matrices = tuple(matrix for matrix in pack.matrices if matrix.id not in copied)
     citations = tuple((name, citation) for name, citation in pack.matrix_citations if name not in copied)
     return pack._replace(matrices=matrices, matrix_citations=citations)
-
-
-def _written_conditions(rule: TopicRule) -> tuple[Condition, ...]:
-    """Return the rule's written `applies`, if it has one. It stands after one test for each topic in `uses`."""
-    return rule.applies.parts[len(rule.uses) :] if isinstance(rule.applies, All) else ()
 
 
 def _match_rows(cells: Sequence[Cell]) -> Is:

@@ -111,5 +111,4 @@ def _make_precheck_clauses(pack: Pack) -> Iterator[Clause]:
 
 
 def _needs_no_table(condition: Condition) -> bool:
-    """Whether a condition can be evaluated without its pack's tables."""
     return not any(isinstance(part, InMatrix) for part in walk(condition))

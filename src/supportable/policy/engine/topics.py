@@ -161,6 +161,8 @@ def _make_clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str
         if stated is not None:
             exceptions = tuple(topic for topic in exceptions if topic in stated)
         unless = [Not(topic_test(topic)) for topic in exceptions]
+        # Square brackets mark a paraphrase, which is not shown as the words of the vendor.
+        shared_words = f"[{parent.says}]" if rule.unquoted else parent.citation.words
         yield Clause(
             id=rule.id,
             kind="requirement" if rule.caps else "statement",
@@ -169,7 +171,7 @@ def _make_clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str
             caps=rule.caps,
             says=parent.says,
             why=parent.why,
-            citation=_make_citation(rule, parent),
+            citation=Citation(parent.citation.document, rule.section or parent.citation.section, rule.words or shared_words),
             confidence=parent.confidence,
             place=rule.place,
             yields_to=parent.yields_to,
@@ -185,12 +187,6 @@ def _make_clauses(pack: Pack, rules: Sequence[TopicRule], stated: Collection[str
             checks=rule.checks,
             life_cycle=parent.life_cycle,
         )
-
-
-def _make_citation(rule: TopicRule, parent: Clause) -> Citation:
-    # Square brackets mark a paraphrase, which is not shown as the words of the vendor.
-    shared_words = f"[{parent.says}]" if rule.unquoted else parent.citation.words
-    return Citation(parent.citation.document, rule.section or parent.citation.section, rule.words or shared_words)
 
 
 def ruling_of(clause: Clause) -> str:

@@ -31,6 +31,7 @@ from supportable.policy.engine.life_cycle_rules import is_life_cycle
 from supportable.policy.engine.templates import PLACEHOLDERS, unknown_placeholders
 from supportable.policy.parsing.parse_conditions import parse_condition
 from supportable.policy.parsing.parse_documents import DOCUMENT, PERIOD, parse_document, parse_effective
+from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_examples import EXAMPLES, examples_of
 from supportable.policy.parsing.parse_fixes import BESIDE_FIX, parse_effects, parse_fixes_for
 from supportable.policy.parsing.parse_matrices import Tables, parse_matrices
@@ -204,8 +205,7 @@ def _parse_clause_file(file: Node, documents: dict[str, Document], tables: Table
             clause = clause._replace(life_cycle=is_life_cycle(clause, tables.matrices, tables.life_cycles))
         clauses.append(clause)
     no_rules = []
-    for entry in tables_of(file, "no_rule", problems, optional=True):
-        known_keys(entry, _NO_RULE, problems)
+    for entry in table_entries(file, "no_rule", _NO_RULE, problems):
         no_rules.append(NoRule(document, text_of(entry, "sentence", problems), text_of(entry, "reason", problems)))
     return clauses, no_rules
 
@@ -243,7 +243,7 @@ def _parse_clause(entry: Table, document: str, confidence: str, document_scope: 
         when=parse_case_conditions(entry, "when", problems),
         until=parse_case_conditions(entry, "until", problems),
         documents=tuple(texts_of(entry, "documents", problems)),
-        yields_to=tuple(_parse_yields_to(table, problems) for table in tables_of(entry, "yields_to", problems, optional=True)),
+        yields_to=tuple(_parse_yields_to(table, problems) for table in table_entries(entry, "yields_to", _YIELDS_TO, problems)),
         examples=examples_of(entry, problems),
         dates=parse_effective(entry, problems),
         failed=template_of(entry, "failed", problems),
@@ -330,6 +330,5 @@ def template_of(entry: Table, key: str, problems: Problems, *, also: tuple[str, 
 
 
 def _parse_yields_to(entry: Table, problems: Problems) -> YieldsTo:
-    known_keys(entry, _YIELDS_TO, problems)
     rule = choice_of(entry, "rule", _PRECEDENCE_RULES, problems)
     return YieldsTo(text_of(entry, "clause", problems), rule, text_of(entry, "why", problems))

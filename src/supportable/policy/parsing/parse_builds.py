@@ -22,14 +22,13 @@ from supportable.facts.builds import (
     numbers_of,
 )
 from supportable.facts.conditions import All, Condition, Is, Order
-from supportable.facts.dates import is_date
 from supportable.facts.derived import Rule
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parsing.parse_entries import names_of, table_entries
-from supportable.policy.parsing.parse_values import optional_text, tables_of, text_of, text_or_empty
+from supportable.policy.parsing.parse_values import check_day, tables_of, text_of, text_or_empty
 from supportable.policy.parsing.shapes import DAY, TEXT, Keys, entries, required
 from supportable.policy.tables.versions import Range, Versions
 
@@ -108,7 +107,7 @@ def _parse_release(entry: Table, problems: Problems) -> ReleaseBuilds | None:
     product, release, as_of = (text_of(entry, key, problems) for key in ("product", "release", "as_of"))
     names_of(entry, "product", PRODUCT, problems)
     names_of(entry, "release", RELEASE, problems)
-    _check_date(entry, "as_of", problems)
+    check_day(text_or_empty(entry, "as_of"), entry, "as_of", problems)
     builds = sorted(_parse_build(row, problems) for row in tables_of(entry, "rows", problems))
     if len(problems) > problems_before or not builds:
         return None
@@ -123,11 +122,5 @@ def _parse_build(row: Table, problems: Problems) -> Build:
     text = text_of(row, "build", problems)
     if text and not numbers_of(text):
         problems.add(f"`{text}` is not a build", place_of(row, "build"), "write three or four numbers, as in 16.0.4265")
-    _check_date(row, "out", problems)
+    check_day(text_or_empty(row, "out"), row, "out", problems)
     return Build(numbers_of(text), *(text_or_empty(row, key) for key in ("update", "out", "branch")))
-
-
-def _check_date(entry: Table, key: str, problems: Problems) -> None:
-    day = optional_text(entry, key)
-    if day and not is_date(day):
-        problems.add(f"`{day}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")

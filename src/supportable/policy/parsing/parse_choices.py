@@ -25,12 +25,8 @@ CHOICES: Keys = {
 }
 
 
-def parse_choices(file: Table, problems: Problems) -> list[Choices]:
-    """Return the entries of `choices`."""
-    return [_parse_entry(entry, problems) for entry in table_entries(file, "choices", CHOICES, problems)]
-
-
-def _parse_entry(entry: Table, problems: Problems) -> Choices:
+def parse_choices(entry: Table, problems: Problems) -> Choices:
+    """Return one entry of `choices`."""
     field = field_of(entry, problems)
     if sum(entry.get(key) is not None for key in _OPTION_LIST_KEYS) > 1:
         problems.add("`options`, `values` and `families` are mutually exclusive", entry.place, "keep one of them")

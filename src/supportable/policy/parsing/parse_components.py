@@ -13,7 +13,7 @@ from supportable.files.yaml_checks import Problems, one_of, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.clauses import VENDORS
 from supportable.policy.parsing.parse_conditions import parse_scope
-from supportable.policy.parsing.parse_entries import facts_of, number_of, table_entries
+from supportable.policy.parsing.parse_entries import facts_of, number_of
 from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 
@@ -50,43 +50,35 @@ THIRD_PARTY_PRODUCT: Keys = {
 }
 
 
-def parse_component_kinds(file: Table, problems: Problems) -> list[ComponentKind]:
-    """Return the entries of `component_kinds`."""
-    return [
-        ComponentKind(
-            id=_parse_id(entry, problems),
-            noun=text_of(entry, "noun", problems),
-            party=one_of(optional_text(entry, "party") or "software-vendor", VENDORS, entry, "party", problems),
-            aliases=tuple(texts_of(entry, "aliases", problems)),
-            shown_by=_parse_optional_scope(entry, "shown_by", problems) or Always(FALSE),
-            unless=_parse_optional_scope(entry, "unless", problems) or Always(FALSE),
-            implies=_parse_facts(entry, "implies", problems),
-            other_product=_parse_facts(entry, "other_product", problems),
-            without=_parse_facts(entry, "without", problems),
-            single=flag_of(entry, "single", problems),
-            rank=number_of(entry, "rank", problems, _DEFAULT_RANK),
-        )
-        for entry in table_entries(file, "component_kinds", COMPONENT_KIND, problems)
-    ]
+def parse_component_kind(entry: Table, problems: Problems) -> ComponentKind:
+    """Return one entry of `component_kinds`."""
+    return ComponentKind(
+        id=_parse_id(entry, problems),
+        noun=text_of(entry, "noun", problems),
+        party=one_of(optional_text(entry, "party") or "software-vendor", VENDORS, entry, "party", problems),
+        aliases=tuple(texts_of(entry, "aliases", problems)),
+        shown_by=_parse_optional_scope(entry, "shown_by", problems) or Always(FALSE),
+        unless=_parse_optional_scope(entry, "unless", problems) or Always(FALSE),
+        implies=_parse_facts(entry, "implies", problems),
+        other_product=_parse_facts(entry, "other_product", problems),
+        without=_parse_facts(entry, "without", problems),
+        single=flag_of(entry, "single", problems),
+        rank=number_of(entry, "rank", problems, _DEFAULT_RANK),
+    )
 
 
-def parse_third_party_products(file: Table, problems: Problems) -> list[Product]:
-    """Return the entries of `third_party_products`."""
-    products = []
-    for entry in table_entries(file, "third_party_products", THIRD_PARTY_PRODUCT, problems):
-        name, noun, maker, issuer = (text_or_empty(entry, key) for key in ("name", "noun", "maker", "issuer"))
-        aliases, kinds, shipped_by = (tuple(texts_of(entry, key, problems)) for key in ("aliases", "kinds", "shipped_by"))
-        if not kinds or not (name or noun):
-            problems.add(
-                "a product needs a `name` and `kinds`", entry.place, "write `{id: acme-shield, name: Acme Shield, kinds: antivirus}`"
-            )
-        fact, when = _parse_facts(entry, "fact", problems), _parse_optional_scope(entry, "when", problems)
-        implies = _parse_facts(entry, "implies", problems)
-        product = Product(_parse_id(entry, problems), name, noun, aliases, kinds, maker, issuer, shipped_by, fact, when, implies)
-        packages, modules, drivers, services, libraries = (tuple(map(str.casefold, texts_of(entry, key, problems))) for key in _NAME_KEYS)
-        product = product._replace(packages=packages, modules=modules, drivers=drivers, services=services, libraries=libraries)
-        products.append(product._replace(source=text_or_empty(entry, "source")))
-    return products
+def parse_third_party_product(entry: Table, problems: Problems) -> Product:
+    """Return one entry of `third_party_products`."""
+    name, noun, maker, issuer = (text_or_empty(entry, key) for key in ("name", "noun", "maker", "issuer"))
+    aliases, kinds, shipped_by = (tuple(texts_of(entry, key, problems)) for key in ("aliases", "kinds", "shipped_by"))
+    if not kinds or not (name or noun):
+        problems.add("a product needs a `name` and `kinds`", entry.place, "write `{id: acme-shield, name: Acme Shield, kinds: antivirus}`")
+    fact, when = _parse_facts(entry, "fact", problems), _parse_optional_scope(entry, "when", problems)
+    implies = _parse_facts(entry, "implies", problems)
+    product = Product(_parse_id(entry, problems), name, noun, aliases, kinds, maker, issuer, shipped_by, fact, when, implies)
+    packages, modules, drivers, services, libraries = (tuple(map(str.casefold, texts_of(entry, key, problems))) for key in _NAME_KEYS)
+    product = product._replace(packages=packages, modules=modules, drivers=drivers, services=services, libraries=libraries)
+    return product._replace(source=text_or_empty(entry, "source"))
 
 
 def check_product_kinds(files: Iterable[Table], problems: Problems) -> None:

@@ -139,10 +139,6 @@ def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
     return tuple(topics)
 
 
-def _parse_uses(node: Node, problems: Problems) -> Condition:
-    return _join(All, [topic_test(topic) for topic in parse_topics(node, problems)])
-
-
 def _parse_values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | Absence, ...]:
     values: list[Value | Absence] = []
     for node in nodes:
@@ -233,5 +229,5 @@ _FORMS: dict[str, Callable[[Node, Problems], Condition]] = {
     "same": _parse_same,
     "count": _parse_count,
     "in_matrix": _parse_in_matrix,
-    "uses": _parse_uses,
+    "uses": lambda node, problems: _join(All, [topic_test(topic) for topic in parse_topics(node, problems)]),
 }

@@ -11,7 +11,7 @@ from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.parsing.parse_choices import OPTION, parse_option
 from supportable.policy.parsing.parse_conditions import parse_scope, parse_topics
-from supportable.policy.parsing.parse_entries import field_of, is_field, number_of, pairs_of, table_entries, value_of
+from supportable.policy.parsing.parse_entries import field_of, is_field, number_of, pairs_of, value_of
 from supportable.policy.parsing.parse_fixes import FIX, parse_fix
 from supportable.policy.parsing.parse_values import flag_of, mapping_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.parse_versions import version_fields
@@ -41,12 +41,8 @@ TRAP: Keys = {"says": required(TEXT), "when": CONDITION, "nodes": NUMBER, "settl
 NODE_COUNT: Keys = {"when": CONDITION, "nodes": required(NUMBER), "one_for_each": TEXT}
 
 
-def parse_defaults(file: Table, problems: Problems) -> list[Default]:
-    """Return the entries of `defaults`."""
-    return [_parse_default(entry, problems) for entry in table_entries(file, "defaults", DEFAULT, problems)]
-
-
-def _parse_default(entry: Table, problems: Problems) -> Default:
+def parse_default(entry: Table, problems: Problems) -> Default:
+    """Return one entry of `defaults`."""
     question, if_so = text_or_empty(entry, "question"), text_or_empty(entry, "if_so")
     if if_so and not question:
         problems.add("`if_so` needs a `question`", place_of(entry, "if_so"), "write the question that checks the assumption")
@@ -112,23 +108,16 @@ def _parse_range(field: str, node: Table, problems: Problems) -> Usual:
     return tuple(range(first, last + step, step))
 
 
-def parse_ordinary_topics(file: Table, problems: Problems) -> list[OrdinaryTopics]:
-    """Return the entries of `ordinary_topics`."""
-    entries = []
-    for entry in table_entries(file, "ordinary_topics", ORDINARY_TOPICS, problems):
-        if entry.get("uses") is None:
-            problems.add("`uses` is missing", entry.place, "write `uses: [TOPIC]`")
-        topics = tuple(parse_topics(entry.get("uses"), problems))
-        entries.append(OrdinaryTopics(topics, parse_scope(entry, "when", problems)))
-    return entries
+def parse_ordinary_topics(entry: Table, problems: Problems) -> OrdinaryTopics:
+    """Return one entry of `ordinary_topics`."""
+    if entry.get("uses") is None:
+        problems.add("`uses` is missing", entry.place, "write `uses: [TOPIC]`")
+    topics = tuple(parse_topics(entry.get("uses"), problems))
+    return OrdinaryTopics(topics, parse_scope(entry, "when", problems))
 
 
-def parse_traps(file: Table, problems: Problems) -> list[Trap]:
-    """Return the entries of `traps`."""
-    return [_parse_trap(entry, problems) for entry in table_entries(file, "traps", TRAP, problems)]
-
-
-def _parse_trap(entry: Table, problems: Problems) -> Trap:
+def parse_trap(entry: Table, problems: Problems) -> Trap:
+    """Return one entry of `traps`."""
     fields = texts_of(entry, "settled_by", problems)
     fault = None
     if (fault_entry := mapping_of(entry, "fault", problems)) is not None:
@@ -146,13 +135,10 @@ def _parse_trap(entry: Table, problems: Problems) -> Trap:
     )
 
 
-def parse_fewest_nodes(file: Table, problems: Problems) -> list[NodeCount]:
-    """Return the entries of `fewest_nodes`."""
-    counts = []
-    for entry in table_entries(file, "fewest_nodes", NODE_COUNT, problems):
-        field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
-        if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):
-            problems.add(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))
-        nodes = number_of(entry, "nodes", problems) if required_scalar(entry, "nodes", problems) else 0
-        counts.append(NodeCount(parse_scope(entry, "when", problems), nodes, field))
-    return counts
+def parse_fewest_nodes(entry: Table, problems: Problems) -> NodeCount:
+    """Return one entry of `fewest_nodes`."""
+    field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
+    if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):
+        problems.add(f"`{field}` is not an integer field of the whole deployment", place_of(entry, "one_for_each"))
+    nodes = number_of(entry, "nodes", problems) if required_scalar(entry, "nodes", problems) else 0
+    return NodeCount(parse_scope(entry, "when", problems), nodes, field)

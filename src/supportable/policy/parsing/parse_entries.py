@@ -70,10 +70,10 @@ def names_of(entry: Table, key: str, field: str, problems: Problems) -> tuple[st
     return tuple(texts_of(entry, key, problems))
 
 
-def families_of(entry: Table, field: str, problems: Problems, key: str = "families") -> tuple[str, ...]:
-    """Return the families of a field that a key lists."""
-    names = texts_of(entry, key, problems) if field else []
-    return tuple(one_of(FIELDS[field].family_called(name), FIELDS[field].family_names, entry, key, problems) for name in names)
+def families_of(entry: Table, field: str, problems: Problems) -> tuple[str, ...]:
+    """Return the families of a field that the key `families` lists."""
+    names = texts_of(entry, "families", problems) if field else []
+    return tuple(one_of(FIELDS[field].family_called(name), FIELDS[field].family_names, entry, "families", problems) for name in names)
 
 
 def pairs_of(entry: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:

@@ -6,7 +6,6 @@ import re
 
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
-from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_values import mapping_of, mapping_or_empty, optional_text, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import PAIRS, TEXT, TEXTS, Keys, mapping, required
 from supportable.policy.tables.exports import ROLES, Export, HostSheet
@@ -33,12 +32,8 @@ EXPORT: Keys = {
 }
 
 
-def parse_exports(file: Table, problems: Problems) -> list[Export]:
-    """Return the entries of `exports`."""
-    return [_parse_export(entry, problems) for entry in table_entries(file, "exports", EXPORT, problems)]
-
-
-def _parse_export(entry: Table, problems: Problems) -> Export:
+def parse_export(entry: Table, problems: Problems) -> Export:
+    """Return one entry of `exports`."""
     headers = mapping_or_empty(entry, "headers", problems)
     aliases = mapping_or_empty(entry, "aliases", problems)
     managed = mapping_or_empty(entry, "managed", problems)

@@ -1,15 +1,20 @@
-"""Parses the keys that stand beside a `fix`: `sets`, `impact`, `first` and `fix_for`."""
+"""Parses the keys that stand beside a `fix` (`sets`, `impact`, `first` and `fix_for`), and the vocabulary key `causes`.
+
+A *cause* is one reason why a field may have the wrong value, with its own message and fix.
+"""
 
 from __future__ import annotations
 
-from supportable.files.yaml_checks import Problems, known_keys
+from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix, FixesFor, Impact
+from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.parsing.parse_conditions import parse_scope
-from supportable.policy.parsing.parse_entries import is_field, pairs_of
+from supportable.policy.parsing.parse_entries import field_of, is_field, pairs_of, table_entries
 from supportable.policy.parsing.parse_moves import parse_value_list
-from supportable.policy.parsing.parse_values import optional_choice, optional_text, tables_of, text_of
+from supportable.policy.parsing.parse_values import optional_choice, optional_text, text_of
 from supportable.policy.parsing.shapes import CONDITION, PAIRS, TEXT, Keys, choice, described, entries, required
+from supportable.policy.tables.causes import Cause
 
 _IMPACTS = tuple(impact.value for impact in Impact)
 IMPACT = described(choice(_IMPACTS), "what the change does to a healthy, running cluster")
@@ -24,6 +29,7 @@ BESIDE_FIX: Keys = {
     **_EFFECTS,
     "fix_for": described(entries(_FIX_FOR), "fixes for certain systems; the first whose `when` fits replaces `fix`"),
 }
+CAUSE: Keys = {"field": required(TEXT), "when": required(CONDITION), "failed": required(TEXT), **FIX, **BESIDE_FIX}
 
 
 def parse_impact(entry: Table, problems: Problems) -> Impact | None:
@@ -59,8 +65,7 @@ def parse_fix(entry: Table, problems: Problems, inherited: Effects = NOT_STATED)
 def parse_fixes_for(entry: Table, general: Effects, problems: Problems) -> FixesFor:
     """Return a rule's `fix_for`. `general` are the effects of its own fix."""
     fixes = []
-    for variant in tables_of(entry, "fix_for", problems, optional=True):
-        known_keys(variant, _FIX_FOR, problems)
+    for variant in table_entries(entry, "fix_for", _FIX_FOR, problems):
         if variant.get("when") is None:
             hint = "write the fix for all systems under the clause's own `fix`"
             problems.add("`when` is missing", variant.place, hint)
@@ -74,3 +79,14 @@ def _begin_with_move(fix: Fix, move: str | None) -> Fix:
     if not move or fix.text.startswith(move):
         return fix
     return fix._replace(text=move if fix.text == "none" else f"{move} {fix.text}")
+
+
+def parse_cause(entry: Table, problems: Problems) -> Cause:
+    """Return one entry of `causes`."""
+    if entry.get("when") is None:
+        problems.add("`when` is missing", entry.place, "write the condition that shows this cause")
+    failed, fix = text_of(entry, "failed", problems), parse_fix(entry, problems)
+    if set(placeholders_of(failed + fix.text)) - {"nodes"}:
+        problems.add("a cause takes no placeholder but `{nodes}`", entry.place, "write one cause for each value")
+    when = parse_scope(entry, "when", problems)
+    return Cause(field_of(entry, problems), when, failed, fix, parse_fixes_for(entry, fix.effects, problems))

@@ -1,4 +1,4 @@
-"""Parses the vocabulary keys `phrases`, `parts`, `implied`, `pairs`, `terms` and `context`, and the phrases of `topics`."""
+"""Parses the vocabulary keys `phrases`, `parts`, `implied`, `pairs`, `terms`, `context` and `synonyms`, and the phrases of `topics`."""
 
 from __future__ import annotations
 
@@ -99,16 +99,6 @@ def _make_topic_phrase(topic: str, phrase: Phrase, entry: Table) -> Phrase:
     return phrase._replace(sets=(*_mark_as_used([topic], sets), *sets))
 
 
-def parse_implied(file: Table, problems: Problems) -> list[Indexed]:
-    """Parse `implied`: the facts that a question implies without stating them."""
-    return _read_indexed_by_near(file, "implied", problems)
-
-
-def parse_pairs(file: Table, problems: Problems) -> list[Indexed]:
-    """Parse the entries that interpret two values of the same field."""
-    return _read_indexed_by_near(file, "pairs", problems)
-
-
 def parse_parts(file: Table, problems: Problems) -> list[Indexed]:
     """Parse `parts`: the names of ordinary parts of a data centre, and keys whose values are only descriptions."""
     parts = []
@@ -120,7 +110,18 @@ def parse_parts(file: Table, problems: Problems) -> list[Indexed]:
     return parts
 
 
-def _read_indexed_by_near(file: Table, key: str, problems: Problems) -> list[Indexed]:
+def parse_synonyms(file: Table, problems: Problems) -> list[tuple[str, ...]]:
+    """Return each term together with its synonyms."""
+    synonyms = mapping_or_empty(file, "synonyms", problems)
+    groups = [(key.text, *texts_of(synonyms, key.text, problems)) for key, _ in synonyms.pairs]
+    for group in groups:
+        if len(group) < 2 or not all(any(character.isalnum() for character in term) for term in group):
+            problems.add(f"`{group[0]}` needs synonyms, each with a word", place_of(synonyms, group[0]), "write `term: [other term]`")
+    return groups
+
+
+def parse_by_near(key: str, file: Table, problems: Problems) -> list[Indexed]:
+    """Parse `implied`, the facts that a question implies without stating them, or `pairs`, which interpret two values of one field."""
     return [(_index_keys(phrase.near[:1]), dumps(phrase)) for phrase in _read_entries(file, key, problems)]
 
 

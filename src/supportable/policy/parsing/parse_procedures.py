@@ -121,12 +121,8 @@ def _parse_step(item: Table, problems: Problems) -> Instruction | None:
     return Instruction(says, parts[0], when, if_unknown, if_resumed) if says else None
 
 
-def parse_procedures(file: Table, problems: Problems) -> list[Procedure]:
-    """Return the entries of `procedures`."""
-    return [_parse_procedure(entry, problems) for entry in table_entries(file, "procedures", PROCEDURE, problems)]
-
-
-def _parse_procedure(entry: Table, problems: Problems) -> Procedure:
+def parse_procedure(entry: Table, problems: Problems) -> Procedure:
+    """Return one entry of `procedures`."""
     check_placeholders(entry, "title", ("value", "nodes", "each"), problems)
     steps = _parse_steps(entry, "how", problems, Part.DO, waits_among=Part.DO)
     return Procedure(
@@ -152,22 +148,19 @@ def _parse_procedure(entry: Table, problems: Problems) -> Procedure:
     )
 
 
-def parse_upgrade_paths(file: Table, problems: Problems) -> list[UpgradePath]:
-    """Return the entries of `upgrade_paths`."""
-    return [
-        UpgradePath(
-            field=field_of(entry, problems),
-            before=parse_scope(entry, "before", problems),
-            after=parse_scope(entry, "after", problems),
-            via=facts_of(entry, "via", problems) if entry.get("via") is not None else {},
-            beside=flag_of(entry, "beside", problems),
-            why=text_of(entry, "why", problems),
-            short_term=flag_of(entry, "short_term", problems),
-            source=_parse_source(entry, problems),
-            rank=number_of(entry, "rank", problems),
-        )
-        for entry in table_entries(file, "upgrade_paths", UPGRADE_PATH, problems)
-    ]
+def parse_upgrade_path(entry: Table, problems: Problems) -> UpgradePath:
+    """Return one entry of `upgrade_paths`."""
+    return UpgradePath(
+        field=field_of(entry, problems),
+        before=parse_scope(entry, "before", problems),
+        after=parse_scope(entry, "after", problems),
+        via=facts_of(entry, "via", problems) if entry.get("via") is not None else {},
+        beside=flag_of(entry, "beside", problems),
+        why=text_of(entry, "why", problems),
+        short_term=flag_of(entry, "short_term", problems),
+        source=_parse_source(entry, problems),
+        rank=number_of(entry, "rank", problems),
+    )
 
 
 def parse_procedure_notes(file: Table, problems: Problems) -> list[Note]:

@@ -1,4 +1,4 @@
-"""Parses the small vocabulary tables about products, such as `makers` and `minor_releases`. `tables/products.py` has their records."""
+"""Parses the small vocabulary tables about products, such as `makers` and `minor_releases`. Their records are in `policy/tables/`."""
 
 from __future__ import annotations
 
@@ -13,11 +13,12 @@ from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import families_of, field_of, fields_of, names_of, number_of, table_entries, value_of
 from supportable.policy.parsing.parse_values import choice_of, flag_of, mapping_or_empty, text_of, text_or_empty, text_pairs_of, texts_of
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
-from supportable.policy.tables.endings import Ending
+from supportable.policy.tables.platform_values import PlatformValue
 from supportable.policy.tables.products import (
     LAYERS,
     Candidates,
     ClusterService,
+    Ending,
     LayerField,
     Maker,
     MinorReleases,
@@ -44,98 +45,77 @@ MINOR_RELEASES: Keys = {
 }
 IMPOSSIBLE: Keys = {"id": TEXT, "when": required(CONDITION), "unless": CONDITION, "why": TEXT}
 ENDING: Keys = {"says": required(TEXT), "clauses": TEXTS}
+PLATFORM_VALUE: Keys = {"field": required(TEXT), "values": required(TEXTS), "when": CONDITION, "name": TEXT, "replaced_by": TEXT}
 
 
-def parse_candidates(file: Table, problems: Problems) -> list[Candidates]:
-    """Return the entries of `candidates`."""
-    candidates = []
-    for entry in table_entries(file, "candidates", CANDIDATES, problems):
-        field = field_of(entry, problems)
-        values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
-        if field and (FIELDS[field].kind != "name" or not (values or families) or "none" in values):
-            problems.add("candidates must be named values of a field", entry.place, "list them under `values` or `families`")
-        candidates.append(Candidates(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems)))
-    return candidates
+def parse_candidates(entry: Table, problems: Problems) -> Candidates:
+    """Return one entry of `candidates`."""
+    field = field_of(entry, problems)
+    values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
+    if field and (FIELDS[field].kind != "name" or not (values or families) or "none" in values):
+        problems.add("candidates must be named values of a field", entry.place, "list them under `values` or `families`")
+    return Candidates(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems))
 
 
-def parse_cluster_services(file: Table, problems: Problems) -> list[ClusterService]:
-    """Return the entries of `cluster_services`."""
-    return [
-        ClusterService(
-            id=choice_of(entry, "id", FIELDS["cluster.service"].values, problems),
-            built_in=flag_of(entry, "built_in", problems),
-            kept_by_plans=flag_of(entry, "kept_by_plans", problems),
-        )
-        for entry in table_entries(file, "cluster_services", CLUSTER_SERVICE, problems)
-    ]
+def parse_cluster_service(entry: Table, problems: Problems) -> ClusterService:
+    """Return one entry of `cluster_services`."""
+    return ClusterService(
+        id=choice_of(entry, "id", FIELDS["cluster.service"].values, problems),
+        built_in=flag_of(entry, "built_in", problems),
+        kept_by_plans=flag_of(entry, "kept_by_plans", problems),
+    )
 
 
-def parse_other_systems(file: Table, problems: Problems) -> list[OtherSystem]:
-    """Return the entries of `other_systems`; without `words` the name is looked for."""
-    systems = []
-    for entry in table_entries(file, "other_systems", OTHER_SYSTEM, problems):
-        name = text_of(entry, "name", problems)
-        words = tuple(filter(None, texts_of(entry, "words", problems))) or (name,)
-        systems.append(OtherSystem(name, words, flag_of(entry, "dated", problems), text_or_empty(entry, "collect")))
-    return systems
+def parse_other_system(entry: Table, problems: Problems) -> OtherSystem:
+    """Return one entry of `other_systems`; without `words` the name is looked for."""
+    name = text_of(entry, "name", problems)
+    words = tuple(filter(None, texts_of(entry, "words", problems))) or (name,)
+    return OtherSystem(name, words, flag_of(entry, "dated", problems), text_or_empty(entry, "collect"))
 
 
-def parse_release_fields(file: Table, problems: Problems) -> list[ReleaseField]:
-    """Return the entries of `release_fields`."""
-    entries = table_entries(file, "release_fields", RELEASE_FIELD, problems)
-    return [ReleaseField(field_of(entry, problems), text_of(entry, "name", problems)) for entry in entries]
+def parse_release_field(entry: Table, problems: Problems) -> ReleaseField:
+    """Return one entry of `release_fields`."""
+    return ReleaseField(field_of(entry, problems), text_of(entry, "name", problems))
 
 
-def parse_system_roles(file: Table, problems: Problems) -> list[SystemRole]:
-    """Return the entries of `system_roles`."""
-    roles = []
-    for entry in table_entries(file, "system_roles", SYSTEM_ROLE, problems):
-        names = (text_of(entry, "name", problems), *texts_of(entry, "aliases", problems))
-        versions, families = tuple(texts_of(entry, "versions", problems)), families_of(entry, SYSTEM, problems)
-        roles.append(SystemRole(tuple(map(str.casefold, names)), versions, families))
-    return roles
+def parse_system_role(entry: Table, problems: Problems) -> SystemRole:
+    """Return one entry of `system_roles`."""
+    names = (text_of(entry, "name", problems), *texts_of(entry, "aliases", problems))
+    versions, families = tuple(texts_of(entry, "versions", problems)), families_of(entry, SYSTEM, problems)
+    return SystemRole(tuple(map(str.casefold, names)), versions, families)
 
 
-def parse_layers(file: Table, problems: Problems) -> list[LayerField]:
-    """Return the entries of `layers`."""
-    layers = []
-    for entry in table_entries(file, "layers", LAYER, problems):
-        layer = choice_of(entry, "layer", LAYERS, problems)
-        field, name = field_of(entry, problems), text_of(entry, "name", problems)
-        for placeholder in (placeholder for placeholder in placeholders_of(name) if placeholder not in FIELDS):
-            problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
-        fields = tuple(dict.fromkeys((field, *placeholders_of(name), *fields_of(entry, "also", problems))))
-        layers.append(LayerField(layer, field, name, fields, text_or_empty(entry, "other")))
-    return layers
+def parse_layer(entry: Table, problems: Problems) -> LayerField:
+    """Return one entry of `layers`."""
+    layer = choice_of(entry, "layer", LAYERS, problems)
+    field, name = field_of(entry, problems), text_of(entry, "name", problems)
+    for placeholder in (placeholder for placeholder in placeholders_of(name) if placeholder not in FIELDS):
+        problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
+    fields = tuple(dict.fromkeys((field, *placeholders_of(name), *fields_of(entry, "also", problems))))
+    return LayerField(layer, field, name, fields, text_or_empty(entry, "other"))
 
 
-def parse_makers(file: Table, problems: Problems) -> list[Maker]:
-    """Return the entries of `makers`."""
-    makers = []
-    for entry in table_entries(file, "makers", MAKER, problems):
-        issuer, with_system = text_or_empty(entry, "issuer"), flag_of(entry, "with_system", problems)
-        name = text_or_empty(entry, "name")
-        if (issuer and with_system) or not (issuer or with_system or name):
-            problems.add("a maker needs either `issuer` or `with_system`", entry.place, "write `issuer: acme`, or `with_system: true`")
-        makers.append(Maker(field_of(entry, problems), parse_scope(entry, "when", problems), issuer, with_system, name))
-    return makers
+def parse_maker(entry: Table, problems: Problems) -> Maker:
+    """Return one entry of `makers`."""
+    issuer, with_system = text_or_empty(entry, "issuer"), flag_of(entry, "with_system", problems)
+    name = text_or_empty(entry, "name")
+    if (issuer and with_system) or not (issuer or with_system or name):
+        problems.add("a maker needs either `issuer` or `with_system`", entry.place, "write `issuer: acme`, or `with_system: true`")
+    return Maker(field_of(entry, problems), parse_scope(entry, "when", problems), issuer, with_system, name)
 
 
-def parse_minor_releases(file: Table, problems: Problems) -> list[MinorReleases]:
-    """Return the entries of `minor_releases`."""
-    return [
-        MinorReleases(
-            family=choice_of(entry, "family", FIELDS["nodes.os.release"].family_names, problems),
-            name=text_of(entry, "name", problems),
-            document=text_of(entry, "document", problems),
-            table=text_of(entry, "table", problems),
-            offers=names_of(entry, "offers", SYSTEM_EXTENDED_SUPPORT, problems),
-            editions=_parse_included_offers(entry, problems),
-            rule=text_or_empty(entry, "rule"),
-            stream_rules=dict(text_pairs_of(entry, "stream_rules", problems)),
-        )
-        for entry in table_entries(file, "minor_releases", MINOR_RELEASES, problems)
-    ]
+def parse_minor_releases(entry: Table, problems: Problems) -> MinorReleases:
+    """Return one entry of `minor_releases`."""
+    return MinorReleases(
+        family=choice_of(entry, "family", FIELDS["nodes.os.release"].family_names, problems),
+        name=text_of(entry, "name", problems),
+        document=text_of(entry, "document", problems),
+        table=text_of(entry, "table", problems),
+        offers=names_of(entry, "offers", SYSTEM_EXTENDED_SUPPORT, problems),
+        editions=_parse_included_offers(entry, problems),
+        rule=text_or_empty(entry, "rule"),
+        stream_rules=dict(text_pairs_of(entry, "stream_rules", problems)),
+    )
 
 
 def _parse_included_offers(entry: Table, problems: Problems) -> dict[str, str]:
@@ -154,11 +134,22 @@ def parse_impossible(file: Table, problems: Problems) -> list[Condition]:
     return conditions
 
 
-def parse_endings(file: Table, problems: Problems) -> list[Ending]:
-    """Return the entries of `endings`."""
-    endings = []
-    for entry in table_entries(file, "endings", ENDING, problems):
-        endings.append(Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems))))
-        for placeholder in unknown_placeholders(endings[-1].says):
-            problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
-    return endings
+def parse_ending(entry: Table, problems: Problems) -> Ending:
+    """Return one entry of `endings`."""
+    ending = Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems)))
+    for placeholder in unknown_placeholders(ending.says):
+        problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
+    return ending
+
+
+def parse_platform_values(file: Table, problems: Problems) -> list[PlatformValue]:
+    """Return one record for each value that an entry of `platform_values` lists."""
+    records = []
+    for entry in table_entries(file, "platform_values", PLATFORM_VALUE, problems):
+        if entry.get("values") is None:
+            problems.add("`values` is missing", entry.place, "write `values: [VALUE, VALUE]`")
+        field = field_of(entry, problems)
+        when, name = parse_scope(entry, "when", problems), text_or_empty(entry, "name")
+        replaced_by = field if entry.get("replaced_by") is None else field_of(entry, problems, "replaced_by")
+        records += [PlatformValue(field, value, when, name, replaced_by) for value in names_of(entry, "values", field, problems)]
+    return records

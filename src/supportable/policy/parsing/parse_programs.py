@@ -16,7 +16,7 @@ from supportable.facts.field_names import PRODUCT, RELEASE
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
 from supportable.policy.parsing.parse_entries import table_entries
-from supportable.policy.parsing.parse_values import flag_of, mapping_of, text_of, text_or_empty, texts_of
+from supportable.policy.parsing.parse_values import check_day, flag_of, mapping_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import DAY, FLAG, TEXT, TEXTS, Keys, by_name, either, mapping, required
 from supportable.program_dates.labels import make_cycle
 from supportable.program_dates.records import ENDED, OWN_VENDOR, Cycle, OwnDates, OwnFile, Product
@@ -75,8 +75,7 @@ def _parse_end(node: Node, problems: Problems) -> str:
 
 def _parse_day(entry: Table, key: str, problems: Problems) -> str:
     day = text_or_empty(entry, key)
-    if day and not is_date(day):
-        problems.add(f"`{day}` is not a date", place_of(entry, key), "write YYYY-MM-DD")
+    check_day(day, entry, key, problems, hint="write YYYY-MM-DD")
     return day
 
 

@@ -8,7 +8,7 @@ from supportable.files.yaml_checks import Problems, near, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.templates import PLACEHOLDERS, unknown_placeholders
 from supportable.policy.parsing.parse_conditions import NEVER, parse_scope
-from supportable.policy.parsing.parse_entries import check_placeholders, field_of, fields_of, number_of, table_entries, value_of
+from supportable.policy.parsing.parse_entries import check_placeholders, field_of, fields_of, number_of, value_of
 from supportable.policy.parsing.parse_values import flag_of, optional_flag, text_of, text_or_empty
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, TEXT, TEXTS, Keys, required
 from supportable.policy.tables.required_questions import FieldQuestion, Involvement, NotCovered, RequiredQuestion
@@ -43,12 +43,8 @@ def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involve
     return [Involvement(issuer, when.parts if isinstance(when, Any) else (when,))]
 
 
-def parse_questions(file: Table, problems: Problems) -> list[RequiredQuestion]:
-    """Return the entries of `questions`."""
-    return [_parse_question(entry, problems) for entry in table_entries(file, "questions", QUESTION, problems)]
-
-
-def _parse_question(entry: Table, problems: Problems) -> RequiredQuestion:
+def parse_question(entry: Table, problems: Problems) -> RequiredQuestion:
+    """Return one entry of `questions`."""
     for key in ("text", "fine", "ends"):
         for name in unknown_placeholders(text_or_empty(entry, key)):
             hint = near(name, (*FIELDS, *PLACEHOLDERS), f"use a field, or one of {', '.join(PLACEHOLDERS)}")
@@ -81,25 +77,19 @@ def _parse_confirming_field(entry: Table, problems: Problems) -> str:
     return fields[0] if fields else ""
 
 
-def parse_field_questions(key: str, file: Table, problems: Problems) -> list[FieldQuestion]:
-    """Return the entries of `node_differences`, `ask_first` or `ask_last`."""
-    return [
-        FieldQuestion(
-            field=field_of(entry, problems),
-            text=text_of(entry, "text", problems),
-            when=parse_scope(entry, "when", problems),
-            rank=number_of(entry, "rank", problems),
-        )
-        for entry in table_entries(file, key, FIELD_QUESTION, problems)
-    ]
+def parse_field_question(entry: Table, problems: Problems) -> FieldQuestion:
+    """Return one entry of `node_differences`, `ask_first` or `ask_last`."""
+    return FieldQuestion(
+        field=field_of(entry, problems),
+        text=text_of(entry, "text", problems),
+        when=parse_scope(entry, "when", problems),
+        rank=number_of(entry, "rank", problems),
+    )
 
 
-def parse_not_covered(file: Table, problems: Problems) -> list[NotCovered]:
-    """Return the entries of `not_covered`."""
-    uncovered = []
-    for entry in table_entries(file, "not_covered", NOT_COVERED, problems):
-        field, node = field_of(entry, problems), entry.get("value")
-        check_placeholders(entry, "text", ("value",), problems)
-        value = value_of(field, node, problems) if field and node is not None else None
-        uncovered.append(NotCovered(field, value, text_of(entry, "text", problems)))
-    return uncovered
+def parse_not_covered(entry: Table, problems: Problems) -> NotCovered:
+    """Return one entry of `not_covered`."""
+    field, node = field_of(entry, problems), entry.get("value")
+    check_placeholders(entry, "text", ("value",), problems)
+    value = value_of(field, node, problems) if field and node is not None else None
+    return NotCovered(field, value, text_of(entry, "text", problems))

@@ -9,7 +9,8 @@ from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 from supportable.policy.engine.clauses import MODALITIES, PARTIES, Basis, Level, Meaning, Tier
-from supportable.policy.parsing.parse_values import choice_of, optional_choice, tables_of, text_of, text_or_empty, texts_of
+from supportable.policy.parsing.parse_entries import table_entries
+from supportable.policy.parsing.parse_values import choice_of, optional_choice, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import TEXT, Keys, choice, described, entries, one_or_several, required
 
 _LEVELS = tuple(level.word for level in Level)
@@ -42,7 +43,7 @@ def parse_tier(entry: Table, problems: Problems) -> Tier:
         label=text_of(entry, "label", problems),
         level=Level[level.upper()] if level else Level.UNSUPPORTED,
         why=text_of(entry, "why", problems),
-        means=tuple(_parse_meaning(table, problems) for table in tables_of(entry, "means", problems, optional=True)),
+        means=tuple(_parse_meaning(table, problems) for table in table_entries(entry, "means", _MEANING, problems)),
         provided=text_or_empty(entry, "provided"),
         basis=_parse_basis(entry, level, problems),
     )
@@ -57,7 +58,6 @@ def _parse_basis(tier: Table, level: str, problems: Problems) -> Basis:
 
 def _parse_meaning(entry: Table, problems: Problems) -> Meaning:
     """Parse what a tier means for one party: `means: [{party: customer, modality: may, act: ask-for-information}]`."""
-    known_keys(entry, _MEANING, problems)
     return Meaning(
         party=choice_of(entry, "party", PARTIES, problems),
         modality=choice_of(entry, "modality", MODALITIES, problems),

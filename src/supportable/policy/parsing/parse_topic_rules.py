@@ -19,6 +19,7 @@ from supportable.policy.engine.clauses import Checked, Pack, TopicGroup, TopicRu
 from supportable.policy.engine.matrix_rules import LIMIT, TOPIC, cells_of, rule_for, shape_problem
 from supportable.policy.parsing.parse import short_quotation, template_of
 from supportable.policy.parsing.parse_conditions import parse_condition, parse_topics
+from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_examples import EXAMPLES, example_of, examples_of
 from supportable.policy.parsing.parse_fixes import BESIDE_FIX, parse_effects, parse_fixes_for
 from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
@@ -129,8 +130,7 @@ def _parse_group_rules(group: Table, parent: str, pack: Pack, problems: Problems
 
 def _parse_checks(entry: Table, rule: TopicRule, problems: Problems) -> Iterator[TopicRule]:
     """Yield a rule for each entry of `checked`: a requirement if it has `caps`, or else a statement that applies where it is met."""
-    for check in tables_of(entry, "checked", problems, optional=True):
-        known_keys(check, _CHECK, problems)
+    for check in table_entries(entry, "checked", _CHECK, problems):
         name, requires = text_of(check, "id", problems), check.get("requires")
         if requires is None or not rule.provided:
             problems.add("a check needs `requires`, and its rule `provided`", check.place, "write the condition in fields and in words")

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.files.yaml_checks import Problems, one_of, required_scalar
+from supportable.facts.dates import is_date
+from supportable.files.yaml_checks import Problems, one_of, place_of, required_scalar
 from supportable.files.yaml_nodes import Items, Scalar, Table
 
 
@@ -105,3 +106,9 @@ def mappings_of(table: Table, key: str, problems: Problems) -> Iterator[tuple[Sc
     for name, _ in outer.pairs:
         if (entry := mapping_of(outer, name.text, problems)) is not None:
             yield name, entry
+
+
+def check_day(day: str, table: Table, key: str, problems: Problems, hint: str = "write YYYY-MM-DD, for example 2026-01-31") -> None:
+    """Report the text under a key unless it is empty or a whole date."""
+    if day and not is_date(day):
+        problems.add(f"`{day}` is not a date", place_of(table, key), hint)

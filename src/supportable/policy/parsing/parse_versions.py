@@ -31,12 +31,9 @@ def parse_current_builds(file: Table, problems: Problems) -> list[Versions]:
     return builds
 
 
-def parse_known_releases(file: Table, problems: Problems) -> list[Versions]:
-    """Return the entries of `known_releases`."""
-    return [
-        _parse_versions(entry, problems)._replace(name=text_of(entry, "name", problems), newest=text_of(entry, "newest", problems))
-        for entry in table_entries(file, "known_releases", KNOWN_RELEASES, problems)
-    ]
+def parse_known_releases(entry: Table, problems: Problems) -> Versions:
+    """Return one entry of `known_releases`."""
+    return _parse_versions(entry, problems)._replace(name=text_of(entry, "name", problems), newest=text_of(entry, "newest", problems))
 
 
 def version_fields(entry: Table, key: str, problems: Problems) -> tuple[str, ...]:

@@ -23,110 +23,28 @@ from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys
 from supportable.files.yaml_nodes import Scalar, Table
 from supportable.policy.folders.pack_files import BASE, Files, is_vocabulary, text_of
-from supportable.policy.parsing.parse_builds import RELEASE_BUILDS, parse_builds
-from supportable.policy.parsing.parse_causes import CAUSE, parse_causes
-from supportable.policy.parsing.parse_choices import CHOICES, parse_choices
-from supportable.policy.parsing.parse_collect import parse_platforms, parse_ways
-from supportable.policy.parsing.parse_components import (
-    COMPONENT_KIND,
-    THIRD_PARTY_PRODUCT,
-    check_product_kinds,
-    parse_component_kinds,
-    parse_third_party_products,
-)
-from supportable.policy.parsing.parse_defaults import (
-    DEFAULT,
-    NODE_COUNT,
-    ORDINARY_TOPICS,
-    TRAP,
+from supportable.policy.parsing import (
+    parse_components,
     parse_defaults,
-    parse_fewest_nodes,
-    parse_ordinary_topics,
-    parse_traps,
-)
-from supportable.policy.parsing.parse_derived import DERIVED, parse_derived
-from supportable.policy.parsing.parse_exports import EXPORT, parse_exports
-from supportable.policy.parsing.parse_fields import (
-    FIELD,
-    LISTING,
-    check_other_fields,
-    parse_field,
-    parse_listings,
-    parse_order,
-    parse_topic,
-)
-from supportable.policy.parsing.parse_moves import parse_changes, parse_compatibility
-from supportable.policy.parsing.parse_names import (
-    FAMILY,
-    ISSUER_NAMES,
-    VALUE,
-    Values,
-    check_references,
-    entries_of,
-    parse_issuer,
-    parse_own_names,
-    parse_values,
-)
-from supportable.policy.parsing.parse_phrases import (
-    IMPLIED,
-    PAIR,
-    PART,
-    PHRASE,
-    TOPIC,
-    parse_implied,
-    parse_pairs,
-    parse_parts,
+    parse_fields,
+    parse_names,
     parse_phrases,
-)
-from supportable.policy.parsing.parse_platform_values import PLATFORM_VALUE, parse_platform_values
-from supportable.policy.parsing.parse_procedures import (
-    NEW_SYSTEM_SETTING,
-    NUMBERED_RELEASES,
-    PROCEDURE,
-    PROCEDURE_NOTE,
-    UPGRADE_PATH,
-    parse_new_system_settings,
-    parse_numbered_releases,
-    parse_procedure_notes,
     parse_procedures,
-    parse_upgrade_paths,
-)
-from supportable.policy.parsing.parse_products import (
-    CANDIDATES,
-    CLUSTER_SERVICE,
-    ENDING,
-    IMPOSSIBLE,
-    LAYER,
-    MAKER,
-    MINOR_RELEASES,
-    OTHER_SYSTEM,
-    RELEASE_FIELD,
-    SYSTEM_ROLE,
-    parse_candidates,
-    parse_cluster_services,
-    parse_endings,
-    parse_impossible,
-    parse_layers,
-    parse_makers,
-    parse_minor_releases,
-    parse_other_systems,
-    parse_release_fields,
-    parse_system_roles,
-)
-from supportable.policy.parsing.parse_programs import PROGRAM, parse_programs
-from supportable.policy.parsing.parse_questions import (
-    FIELD_QUESTION,
-    NOT_COVERED,
-    QUESTION,
-    parse_field_questions,
-    parse_involved,
-    parse_not_covered,
+    parse_products,
     parse_questions,
 )
+from supportable.policy.parsing.parse_builds import RELEASE_BUILDS, parse_builds
+from supportable.policy.parsing.parse_choices import CHOICES, parse_choices
+from supportable.policy.parsing.parse_collect import parse_platforms, parse_ways
+from supportable.policy.parsing.parse_derived import DERIVED, parse_derived
+from supportable.policy.parsing.parse_entries import table_entries
+from supportable.policy.parsing.parse_exports import EXPORT, parse_export
+from supportable.policy.parsing.parse_fixes import CAUSE, parse_cause
+from supportable.policy.parsing.parse_moves import parse_changes, parse_compatibility
+from supportable.policy.parsing.parse_programs import PROGRAM, parse_programs
 from supportable.policy.parsing.parse_release_dates import DATES_FROM, later_releases, parse_release_dates
 from supportable.policy.parsing.parse_shown_releases import parse_shown_releases
 from supportable.policy.parsing.parse_signs import SIGN, parse_signs
-from supportable.policy.parsing.parse_synonyms import parse_synonyms
 from supportable.policy.parsing.parse_topic_fields import parse_definitions
 from supportable.policy.parsing.parse_values import mappings_of, optional_text, text_or_empty
 from supportable.policy.parsing.parse_versions import CURRENT_BUILDS, KNOWN_RELEASES, parse_current_builds, parse_known_releases
@@ -157,44 +75,58 @@ class _TableFormat(NamedTuple):
     shape: Shape
 
 
-TABLES = {
+class _EntryList(NamedTuple):
+    """A table that is a list with one record for each entry: the parser of an entry, and the keys that it may have."""
+
+    parse_entry: Callable[[Table, Problems], object]
+    keys: Keys
+
+    @property
+    def shape(self) -> Shape:
+        return entries(self.keys)
+
+    def parse(self, file: Table, key: str, problems: Problems) -> list[object]:
+        return [self.parse_entry(entry, problems) for entry in table_entries(file, key, self.keys, problems)]
+
+
+TABLES: dict[str, _TableFormat | _EntryList] = {
     "platforms": _TableFormat(parse_platforms, by_name(ANY_MAPPING)),
-    "synonyms": _TableFormat(parse_synonyms, by_name(ANY_TEXTS)),
-    "defaults": _TableFormat(parse_defaults, entries(DEFAULT)),
-    "ordinary_topics": _TableFormat(parse_ordinary_topics, entries(ORDINARY_TOPICS)),
-    "traps": _TableFormat(parse_traps, entries(TRAP)),
-    "causes": _TableFormat(parse_causes, entries(CAUSE)),
-    "fewest_nodes": _TableFormat(parse_fewest_nodes, entries(NODE_COUNT)),
+    "synonyms": _TableFormat(parse_phrases.parse_synonyms, by_name(ANY_TEXTS)),
+    "defaults": _EntryList(parse_defaults.parse_default, parse_defaults.DEFAULT),
+    "ordinary_topics": _EntryList(parse_defaults.parse_ordinary_topics, parse_defaults.ORDINARY_TOPICS),
+    "traps": _EntryList(parse_defaults.parse_trap, parse_defaults.TRAP),
+    "causes": _EntryList(parse_cause, CAUSE),
+    "fewest_nodes": _EntryList(parse_defaults.parse_fewest_nodes, parse_defaults.NODE_COUNT),
     "builds": _TableFormat(parse_builds, entries(RELEASE_BUILDS)),
     "current_builds": _TableFormat(parse_current_builds, entries(CURRENT_BUILDS)),
-    "known_releases": _TableFormat(parse_known_releases, entries(KNOWN_RELEASES)),
+    "known_releases": _EntryList(parse_known_releases, KNOWN_RELEASES),
     "derived": _TableFormat(parse_derived, entries(DERIVED)),
-    "questions": _TableFormat(parse_questions, entries(QUESTION)),
-    "node_differences": _TableFormat(partial(parse_field_questions, "node_differences"), entries(FIELD_QUESTION)),
-    "not_covered": _TableFormat(parse_not_covered, entries(NOT_COVERED)),
-    "ask_first": _TableFormat(partial(parse_field_questions, "ask_first"), entries(FIELD_QUESTION)),
-    "ask_last": _TableFormat(partial(parse_field_questions, "ask_last"), entries(FIELD_QUESTION)),
-    "choices": _TableFormat(parse_choices, entries(CHOICES)),
-    "procedures": _TableFormat(parse_procedures, entries(PROCEDURE)),
-    "upgrade_paths": _TableFormat(parse_upgrade_paths, entries(UPGRADE_PATH)),
-    "procedure_notes": _TableFormat(parse_procedure_notes, entries(PROCEDURE_NOTE)),
-    "numbered_releases": _TableFormat(parse_numbered_releases, entries(NUMBERED_RELEASES)),
-    "new_system_settings": _TableFormat(parse_new_system_settings, entries(NEW_SYSTEM_SETTING)),
-    "platform_values": _TableFormat(parse_platform_values, entries(PLATFORM_VALUE)),
-    "candidates": _TableFormat(parse_candidates, entries(CANDIDATES)),
-    "cluster_services": _TableFormat(parse_cluster_services, entries(CLUSTER_SERVICE)),
-    "component_kinds": _TableFormat(parse_component_kinds, entries(COMPONENT_KIND)),
-    "third_party_products": _TableFormat(parse_third_party_products, entries(THIRD_PARTY_PRODUCT)),
+    "questions": _EntryList(parse_questions.parse_question, parse_questions.QUESTION),
+    "node_differences": _EntryList(parse_questions.parse_field_question, parse_questions.FIELD_QUESTION),
+    "not_covered": _EntryList(parse_questions.parse_not_covered, parse_questions.NOT_COVERED),
+    "ask_first": _EntryList(parse_questions.parse_field_question, parse_questions.FIELD_QUESTION),
+    "ask_last": _EntryList(parse_questions.parse_field_question, parse_questions.FIELD_QUESTION),
+    "choices": _EntryList(parse_choices, CHOICES),
+    "procedures": _EntryList(parse_procedures.parse_procedure, parse_procedures.PROCEDURE),
+    "upgrade_paths": _EntryList(parse_procedures.parse_upgrade_path, parse_procedures.UPGRADE_PATH),
+    "procedure_notes": _TableFormat(parse_procedures.parse_procedure_notes, entries(parse_procedures.PROCEDURE_NOTE)),
+    "numbered_releases": _TableFormat(parse_procedures.parse_numbered_releases, entries(parse_procedures.NUMBERED_RELEASES)),
+    "new_system_settings": _TableFormat(parse_procedures.parse_new_system_settings, entries(parse_procedures.NEW_SYSTEM_SETTING)),
+    "platform_values": _TableFormat(parse_products.parse_platform_values, entries(parse_products.PLATFORM_VALUE)),
+    "candidates": _EntryList(parse_products.parse_candidates, parse_products.CANDIDATES),
+    "cluster_services": _EntryList(parse_products.parse_cluster_service, parse_products.CLUSTER_SERVICE),
+    "component_kinds": _EntryList(parse_components.parse_component_kind, parse_components.COMPONENT_KIND),
+    "third_party_products": _EntryList(parse_components.parse_third_party_product, parse_components.THIRD_PARTY_PRODUCT),
     "signs": _TableFormat(parse_signs, entries(SIGN)),
-    "other_systems": _TableFormat(parse_other_systems, entries(OTHER_SYSTEM)),
-    "release_fields": _TableFormat(parse_release_fields, entries(RELEASE_FIELD)),
-    "system_roles": _TableFormat(parse_system_roles, entries(SYSTEM_ROLE)),
-    "layers": _TableFormat(parse_layers, entries(LAYER)),
-    "makers": _TableFormat(parse_makers, entries(MAKER)),
-    "minor_releases": _TableFormat(parse_minor_releases, entries(MINOR_RELEASES)),
-    "endings": _TableFormat(parse_endings, entries(ENDING)),
-    "impossible": _TableFormat(parse_impossible, entries(IMPOSSIBLE)),
-    "exports": _TableFormat(parse_exports, entries(EXPORT)),
+    "other_systems": _EntryList(parse_products.parse_other_system, parse_products.OTHER_SYSTEM),
+    "release_fields": _EntryList(parse_products.parse_release_field, parse_products.RELEASE_FIELD),
+    "system_roles": _EntryList(parse_products.parse_system_role, parse_products.SYSTEM_ROLE),
+    "layers": _EntryList(parse_products.parse_layer, parse_products.LAYER),
+    "makers": _EntryList(parse_products.parse_maker, parse_products.MAKER),
+    "minor_releases": _EntryList(parse_products.parse_minor_releases, parse_products.MINOR_RELEASES),
+    "endings": _EntryList(parse_products.parse_ending, parse_products.ENDING),
+    "impossible": _TableFormat(parse_products.parse_impossible, entries(parse_products.IMPOSSIBLE)),
+    "exports": _EntryList(parse_export, EXPORT),
     "programs": _TableFormat(parse_programs, entries(PROGRAM)),
 }
 """The tables by their keys. `facts.vocabulary.table` returns the entries."""
@@ -208,25 +140,25 @@ _INNER_TABLES: Mapping[str, _Parser] = {
 """The tables that are collected from the entries of other keys."""
 
 WORD_TABLES = {
-    "phrases": _TableFormat(parse_phrases, entries(PHRASE)),
-    "parts": _TableFormat(parse_parts, entries(PART)),
-    "implied": _TableFormat(parse_implied, entries(IMPLIED)),
-    "pairs": _TableFormat(parse_pairs, entries(PAIR)),
+    "phrases": _TableFormat(parse_phrases.parse_phrases, entries(parse_phrases.PHRASE)),
+    "parts": _TableFormat(parse_phrases.parse_parts, entries(parse_phrases.PART)),
+    "implied": _TableFormat(partial(parse_phrases.parse_by_near, "implied"), entries(parse_phrases.IMPLIED)),
+    "pairs": _TableFormat(partial(parse_phrases.parse_by_near, "pairs"), entries(parse_phrases.PAIR)),
 }
 """The tables that only `ask` reads. They take longer to parse than all the others."""
 
 KEYS: Keys = {
-    "issuer": mapping(ISSUER_NAMES),
-    "fields": by_name(mapping(FIELD)),
-    "values": by_name(several(either(either(TEXT, mapping(VALUE)), mapping(FAMILY)))),
-    "topics": by_name(mapping(TOPIC)),
+    "issuer": mapping(parse_names.ISSUER_NAMES),
+    "fields": by_name(mapping(parse_fields.FIELD)),
+    "values": by_name(several(either(either(TEXT, mapping(parse_names.VALUE)), mapping(parse_names.FAMILY)))),
+    "topics": by_name(mapping(parse_phrases.TOPIC)),
     "dates_from": mapping(DATES_FROM),
     "involved": CONDITION,
     "terms": by_name(TEXT),
     "context": ANY_MAPPING,
     **{key: written.shape for key, written in (TABLES | WORD_TABLES).items()},
 }
-BASE_KEYS: Keys = {**KEYS, "listings": by_name(mapping(LISTING)), "order": by_name(ANY_TEXTS)}
+BASE_KEYS: Keys = {**KEYS, "listings": by_name(mapping(parse_fields.LISTING)), "order": by_name(ANY_TEXTS)}
 
 
 class _VocabularyFiles(NamedTuple):
@@ -272,7 +204,7 @@ def parse_vocabularies(packs: Sequence[Files], *, words: bool = True, beside: Se
                 later_releases=tuple(pack.collect(later_releases, defined_families)),
                 families=tuple(value.family for value in values[index]),
                 names=dumps(names),
-                topics=tuple(_parse_new_fields(pack, "topics", parse_topic, owners, problems)),
+                topics=tuple(_parse_new_fields(pack, "topics", parse_fields.parse_topic, owners, problems)),
             )
         extend_catalogue(draft, vocabularies)
 
@@ -281,7 +213,7 @@ def parse_vocabularies(packs: Sequence[Files], *, words: bool = True, beside: Se
             with _scope_of(vocabularies[index]):
                 _check_references(pack, vocabularies[index], values[index], problems)
         every_file = [file for pack in pack_files for file in pack.files]
-        check_product_kinds(every_file, problems)
+        parse_components.check_product_kinds(every_file, problems)
         platforms = _collect_platforms(every_file)
         for index, pack in enumerate(pack_files):
             with _scope_of(vocabularies[index]):
@@ -355,13 +287,13 @@ def _map_owners(loaded: Iterable[Vocabulary]) -> _Owners:
 
 
 def _with_fields(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Vocabulary:
-    vocabulary = Vocabulary(pack.pack, fields=tuple(_parse_new_fields(pack, "fields", parse_field, owners, problems)))
+    vocabulary = Vocabulary(pack.pack, fields=tuple(_parse_new_fields(pack, "fields", parse_fields.parse_field, owners, problems)))
     if pack.pack != BASE.name or pack.issuer:
         return vocabulary
-    listings = tuple(pack.collect(parse_listings, problems))
+    listings = tuple(pack.collect(parse_fields.parse_listings, problems))
     order = {}
     for file in pack.files:
-        order.update(parse_order(file, problems))
+        order.update(parse_fields.parse_order(file, problems))
     return vocabulary._replace(listings=listings, order=dumps(order))
 
 
@@ -401,32 +333,32 @@ def _field_entries(pack: _VocabularyFiles, vocabulary: Vocabulary) -> list[tuple
 
 def _parse_issuer_and_field_names(pack: _VocabularyFiles, vocabulary: Vocabulary, problems: Problems) -> Iterator[Name]:
     for file in pack.files:
-        yield from parse_issuer(file, pack.issuer, problems)
+        yield from parse_names.parse_issuer(file, pack.issuer, problems)
     for field, entry in _field_entries(pack, vocabulary):
-        yield from parse_own_names(field.name, entry, problems)
+        yield from parse_names.parse_own_names(field.name, entry, problems)
 
 
-def _check_references(pack: _VocabularyFiles, vocabulary: Vocabulary, values: list[Values], problems: Problems) -> None:
+def _check_references(pack: _VocabularyFiles, vocabulary: Vocabulary, values: list[parse_names.Values], problems: Problems) -> None:
     for value in values:
-        check_references(value.family.field, value.entry, problems)
+        parse_names.check_references(value.family.field, value.entry, problems)
     for field, entry in _field_entries(pack, vocabulary):
-        check_other_fields(field, entry, problems)
-        for name_entry in entries_of(entry, "values", "id", Problems()):
-            check_references(field.name, name_entry, problems)
+        parse_fields.check_other_fields(field, entry, problems)
+        for name_entry in parse_names.entries_of(entry, "values", "id", Problems()):
+            parse_names.check_references(field.name, name_entry, problems)
         for _, name_entry in mappings_of(entry, "names", Problems()):
-            check_references(field.name, name_entry, problems)
+            parse_names.check_references(field.name, name_entry, problems)
 
 
-def _parse_new_values(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Iterator[Values]:
+def _parse_new_values(pack: _VocabularyFiles, owners: _Owners, problems: Problems) -> Iterator[parse_names.Values]:
     """Yield the entries of `values` and add them to `owners`, reporting those that are defined already."""
-    for family, names, entry in pack.collect(parse_values, problems):
+    for family, names, entry in pack.collect(parse_names.parse_values, problems):
         for value in family.values:
             claim = _claim(pack.pack, family.field, value)
             if claim in owners:
                 hint = f"it is defined {owners[claim]}; use it in clauses without defining it again"
                 problems.add(f"`{value}` is already a value of `{family.field}`", entry.place, hint)
             owners[claim] = f"at {entry.place}"
-        yield Values(family, names, entry)
+        yield parse_names.Values(family, names, entry)
 
 
 def _collect_platforms(files: Sequence[Table]) -> dict[str, Condition]:
@@ -440,13 +372,16 @@ def _collect_platforms(files: Sequence[Table]) -> dict[str, Condition]:
 def _parse_tables(pack: _VocabularyFiles, platforms: Mapping[str, Condition], problems: Problems) -> tuple[tuple[str, bytes], ...]:
     tables: dict[str, Iterable[object]] = {
         "collect": pack.collect(parse_ways, platforms, problems),
-        "involved": pack.collect(parse_involved, pack.issuer, problems),
+        "involved": pack.collect(parse_questions.parse_involved, pack.issuer, problems),
         "topic_fields": pack.collect(parse_definitions, problems),
     }
     for key, parse in _INNER_TABLES.items():
         tables[key] = pack.collect(parse, problems)
     for key, table_format in TABLES.items():
-        tables[key] = pack.collect(table_format.parse, problems)
+        if isinstance(table_format, _EntryList):
+            tables[key] = pack.collect(table_format.parse, key, problems)
+        else:
+            tables[key] = pack.collect(table_format.parse, problems)
     return _serialise(tables)
 
 

@@ -10,16 +10,14 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
-from supportable.facts.dates import is_date
 from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
 from supportable.files.yaml_nodes import Items, Node, Table
 from supportable.policy.engine.clauses import Pack
-from supportable.policy.engine.documents import Document
-from supportable.policy.engine.looked_for import LookedFor
+from supportable.policy.engine.documents import Document, LookedFor
 from supportable.policy.parsing.parse_conditions import parse_test
-from supportable.policy.parsing.parse_values import text_if_present, text_of, texts_of
+from supportable.policy.parsing.parse_values import check_day, text_if_present, text_of, texts_of
 
 
 class DocumentSource(NamedTuple):
@@ -141,8 +139,7 @@ def _parse_looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor
     known_keys(entry, ("text", "day", "about", "clauses", "differs", "last_covered"), problems)
     text = text_of(entry, "text", problems)
     day = text_of(entry, "day", problems)
-    if day and not is_date(day):
-        problems.add(f"`{day}` is not a date", place_of(entry, "day"), "write YYYY-MM-DD, for example 2026-01-31")
+    check_day(day, entry, "day", problems)
     tests = _parse_about(entry, problems)
     clauses = _parse_clause_ids(entry, pack, problems)
     differs = text_if_present(entry, "differs", problems)

@@ -147,3 +147,15 @@ def minor_releases(family: str) -> MinorReleases | None:
 def impossible_combinations() -> tuple[Condition, ...]:
     """Return the conditions that hold only for impossible systems."""
     return table("impossible")
+
+
+class Ending(NamedTuple):
+    """A phrase that follows "when" and describes the expiry of these clauses, with placeholders as in `failed`."""
+
+    says: str
+    clauses: tuple[str, ...]
+
+
+def ending_of(clause: str) -> str:
+    """Return the phrase for a clause's expiry, if a pack has one."""
+    return next((entry.says for entry in table("endings") if clause in entry.clauses), "")
