@@ -110,10 +110,10 @@ def _choose_values(fields: Sequence[str], named: Sequence[tuple[Remark, dict[str
     If the lines disagree on its first field, nothing is yielded. The exception is the application, whose oldest release counts.
     """
     main_field = fields[0]
-    known_facts = [(remark, values) for remark, values in named if main_field in values]
+    with_main_field = [(remark, values) for remark, values in named if main_field in values]
     # A line with a label outranks mere sentences.
-    labelled = [values for remark, values in known_facts if remark.is_labelled]
-    lines = labelled or [values for _, values in known_facts]
+    labelled = [values for remark, values in with_main_field if remark.is_labelled]
+    lines = labelled or [values for _, values in with_main_field]
     if main_field == RELEASE and lines:
         # Nothing else would ask for the application, and the oldest release is the first to end.
         oldest = min((values[RELEASE].value for values in lines), key=_rank_by_age)

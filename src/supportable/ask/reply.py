@@ -71,7 +71,9 @@ def reply(
     typed = redact_typed(typed)
     parsed = parse(typed, today)
     question = parsed.dated_question(question)
-    can_skip_packs = rule is None and not given and _is_about_one_fixed_system(parsed)
+    # Only if no other system will be tried can its facts show that a pack need not be loaded.
+    is_one_system = len(parsed.systems) == 1 and parsed.before_move is None and parsed.cues.isdisjoint((WHICH, MOST_NODES))
+    can_skip_packs = rule is None and not given and is_one_system
     compiled = packs(question, parsed.deployment if can_skip_packs else None)
     if unreleased := unreleased_systems(parsed, compiled, question):
         parsed = parse(typed, today, unreleased=unreleased)
@@ -118,12 +120,6 @@ def reply(
         chosen_reply = add_end_of_partner(chosen_reply, Engine(compiled, question).decide(parsed.deployment))
     frame = _describe_wording(chosen_reply.frame, parsed)
     return Reply(chosen_reply.judgement._replace(asked=redact(typed)), _name_unsigned(chosen_reply, compiled), frame)
-
-
-def _is_about_one_fixed_system(parsed: Parsed) -> bool:
-    """Return whether no other system will be tried. Only then can its facts show that a pack need not be loaded."""
-    is_one_system = len(parsed.systems) == 1 and parsed.before_move is None
-    return is_one_system and parsed.cues.isdisjoint((WHICH, MOST_NODES))
 
 
 def _describe_wording(frame: Frame, parsed: Parsed) -> Frame:

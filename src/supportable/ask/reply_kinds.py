@@ -56,7 +56,8 @@ def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
     document = procedure_asked(asked, recognised=doubt is None or is_system_with_unread_words)
     if document is not None:
         procedure = _show_procedure(asked, document, failures, is_recognised=doubt is None)
-        if has_rows and _wants_status_of_system(asked):
+        wants_status = asked.parsed.form is not Form.QUESTION or any(map(asks_if_supported, sentences_of(asked.parsed.text)))
+        if has_rows and wants_status:
             # 1. A procedure that only a remark found, with the system's rows:
             # "Exchange 2007 on Veritas Cluster Server, support told us to call the vendor".
             return _keep_rows(procedure, asked.decision)
@@ -83,11 +84,6 @@ def choose_reply(asked: Asked, verdict: Reply, today: str) -> Reply:
         return _keep_rows(closest_rules, asked.decision)
     # 6. The closest rules alone: "How do I install a RHEL 9 cluster?"
     return closest_rules
-
-
-def _wants_status_of_system(asked: Asked) -> bool:
-    """Return whether a text only describes a system, or has a sentence such as "Is it supported?"."""
-    return asked.parsed.form is not Form.QUESTION or any(map(asks_if_supported, sentences_of(asked.parsed.text)))
 
 
 def _list_undisputed(decision: Decision, asked: Asked) -> tuple[Assumption, ...]:
@@ -179,7 +175,7 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
     vendor = document_hits[0].rule.issuer
     if issuer_name(vendor).casefold() in search_result.query.text.casefold():
         # But a question about this vendor's support is not answered with another's procedure.
-        best = tuple(hit for hit in best if not _is_procedure_of_another(hit.rule, vendor))
+        best = tuple(hit for hit in best if hit.rule.stance != PROCESS or hit.rule.issuer == vendor)
     passages = _merge_passages([hit.rule for hit in search_result.hits if hit in (*document_hits, *best)])
     further = rules_of_documents(asked.rule_index, (document,), search_result.query, asked.question)
     if document not in search_result.documents:
@@ -193,10 +189,6 @@ def _show_procedure(asked: Asked, document: str, failures: tuple[Problem, ...], 
         document_hits[0].entry.procedure, kind=PROCESS, notes=describe_unknown_names(asked), passages=passages, more_rules=remaining
     )
     return Reply(asked.judgement, shown, frame)
-
-
-def _is_procedure_of_another(rule: Rule, vendor: str) -> bool:
-    return rule.stance == PROCESS and rule.issuer != vendor
 
 
 def _merge_passages(*rules: Sequence[Rule]) -> tuple[Rule, ...]:

@@ -16,7 +16,7 @@ from supportable.case.printed_commands import case_command
 from supportable.case.stores.store import CaseStore
 from supportable.errors import UsageError, reason_of
 from supportable.evidence.collectors.redacted_files import can_redact, is_text, redact_bytes
-from supportable.redaction.values import redact_values
+from supportable.redaction.text import redact_values
 
 MAX_ATTACHMENT_BYTES = 10_000_000
 """The maximum size of an attachment in bytes. A case must stay small enough to move and back up as one file."""

@@ -25,7 +25,7 @@ from supportable.case.log.timeline import entries_of, retracted_events
 from supportable.case.stores.store import CaseStore
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
-from supportable.redaction.values import redact_values
+from supportable.redaction.text import redact_values
 from supportable.verdict.judge import Verdict
 
 

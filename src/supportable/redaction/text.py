@@ -16,8 +16,9 @@ A pattern is compiled only when a text has one of its words, because every comma
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache
+from typing import Any
 
 from supportable.redaction import settings
 from supportable.redaction.forms import ACCOUNT_FORMS, FORMS, Form
@@ -353,3 +354,16 @@ def _starts_with(text: str, pattern: str) -> bool:
 @cache
 def _pattern(pattern: str) -> re.Pattern[str]:
     return re.compile(pattern)
+
+
+def redact_values(value: Any) -> Any:
+    """Redact each text in a JSON value. Email addresses stay, because replies need them."""
+    if isinstance(value, str):
+        return redact(value)
+    if isinstance(value, Mapping):
+        return {name: redact_values(inner) for name, inner in value.items()}
+    if isinstance(value, list):
+        return [redact_values(inner) for inner in value]
+    if isinstance(value, tuple):
+        return tuple(redact_values(inner) for inner in value)
+    return value

@@ -78,10 +78,8 @@ def entries_of(packs: Iterable[Pack]) -> Iterator[tuple[Entry, Texts]]:
             entry = _make_entry(clause, pack, sources[clause.id], matrices)._replace(overruled_from=min(days, default=None))
             details = (clause.failed, clause.fix, clause.citation.words, clause.citation.section, clause.id)
             title = f"{issuer_name(pack.issuer)} {entry.rule.document}"
-            yield (
-                entry,
-                Texts(entry.rule.text, "\n".join(clause.asked), " ".join(details), title, " ".join(_list_name_terms(clause, entry))),
-            )
+            names = " ".join(_list_name_terms(clause, entry))
+            yield entry, Texts(entry.rule.text, "\n".join(clause.asked), " ".join(details), title, names)
 
 
 def stance_of(clause: Clause) -> str:

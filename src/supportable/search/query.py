@@ -222,8 +222,5 @@ def _find_synonyms(words: Sequence[str]) -> list[str]:
 @per_catalogue
 def _list_synonym_groups() -> list[list[str]]:
     general = ((key, *line.split("; ")) for group, key, line in lines(_LISTS) if group == "synonyms")
-    return [list(map(_as_words, group)) for group in (*general, *table("synonyms"))]
-
-
-def _as_words(term: str) -> str:
-    return term.lower().replace("-", " ").replace("/", " ")
+    groups = (*general, *table("synonyms"))
+    return [[re.sub("[-/]", " ", term.lower()) for term in group] for group in groups]

@@ -86,10 +86,8 @@ class Resolver:
 
     def systems(self) -> list[Resolved]:
         """Return the systems that the question is about, each without conflicts."""
-        systems: list[Resolved] = []
-        for expanded in self._expand_range(Resolved(self.reading.found)):
-            systems += self._resolve(expanded)
-        return systems
+        expanded = self._expand_range(Resolved(self.reading.found))
+        return [resolved for system in expanded for resolved in self._resolve(system)]
 
     def find_system_before(self, after: Resolved) -> Resolved:
         """Return the system before an upgrade or migration: in each field, it has the value that `after` no longer has."""
@@ -247,12 +245,9 @@ class Resolver:
         if keeps in ("newer", "older"):
             return _choose_by_age(field, sides, newest=keeps == "newer")
         if keeps == "asked":
-            asked_about = [side for side in sides if self._is_asked_about(side)]
+            asked_about = [side for side in sides if any(self.is_asked(statement.first) for statement in side.statements)]
             return asked_about[0] if len(asked_about) == 1 else None
         return self._find_target(field, sides)
-
-    def _is_asked_about(self, side: _Side) -> bool:
-        return any(self.is_asked(statement.first) for statement in side.statements)
 
     def _find_target(self, field: str, sides: Sequence[_Side]) -> _Side | None:
         """Return the last side that follows a word such as `to`."""

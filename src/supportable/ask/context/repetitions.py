@@ -74,11 +74,9 @@ def _stands_alone(after: str) -> bool:
 
 def _is_personal_negation(before: str, after: str) -> bool:
     """Return whether a person is the subject of a negation with an explicit, non-technical object."""
-    if any(map(_is_technical, _WORD.findall(f"{before} {after}"))):
+    words = _WORD.findall(f"{before} {after}")
+    is_technical = any(is_part(word) or not (is_plain(word) or is_everyday(word)) for word in words)
+    if is_technical:
         return False
     has_object = after.strip() and not _PRONOUN.search(after) and not _ENDS_WITHOUT_OBJECT.search(after.strip())
     return bool(has_object and _PERSON.search(before))
-
-
-def _is_technical(word: str) -> bool:
-    return is_part(word) or not (is_plain(word) or is_everyday(word))

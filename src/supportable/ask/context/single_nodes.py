@@ -40,7 +40,8 @@ def separate_nodes(reading: Statements) -> Statements:
     for clause in clauses:
         inside = [statement for statement in reading.found if _is_inside(statement, clause)]
         # That one node has a safeguard, such as fencing, says nothing of the others.
-        has_safeguard = len(clauses) == 1 and any(map(_states_a_safeguard, inside))
+        # `one node has no fence device` also says that the cluster has one.
+        has_safeguard = len(clauses) == 1 and any(find_absence(statement.fields) and all(statement.fields.values()) for statement in inside)
         has_denial = any(statement.denied for statement in inside)
         if has_safeguard or has_denial or _is_dropped(reading, clause):
             unrecognised_spans.append(clause)
@@ -103,11 +104,6 @@ def _split_by_node(reading: Statements, clauses: Sequence[Span], field: str) -> 
         accounted=reading.accounted | indexes | subjects,
         doubtful=tuple(span for span in reading.doubtful if not indexes.issuperset(range(*span))),
     )
-
-
-def _states_a_safeguard(statement: Statement) -> bool:
-    # `one node has no fence device` also says that the cluster has one.
-    return bool(find_absence(statement.fields)) and all(statement.fields.values())
 
 
 def _is_dropped(reading: Statements, clause: Span) -> bool:

@@ -22,7 +22,7 @@ from supportable.ask.context.unrecognised import Unrecognised
 from supportable.ask.statements.extracting import Statements
 from supportable.ask.text.posts import asks, is_host_name
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
-from supportable.evidence.phrases.choosing import Span, Statement, places_in
+from supportable.evidence.phrases.choosing import Span, places_in
 from supportable.facts.programs import Program
 from supportable.language.words import find_expressions, is_everyday, is_part
 from supportable.redaction.text import SECRET
@@ -120,7 +120,7 @@ def _list_uses(reading: Statements, system: Resolved, unrecognised: Unrecognised
     name_tokens = places_in((name.first, name.last) for name in reading.text.names)
     releases = places_in((name.first, name.last) for name in reading.text.names if name.has_release)
     cues = places_in(span for spans in reading.cues.values() for span in spans)
-    statements = [statement for statement in (*reading.found, *system.found, *reading.rejected) if _says_something(statement)]
+    statements = [statement for statement in (*reading.found, *system.found, *reading.rejected) if fields_of(statement) or statement.denied]
     fact_tokens = places_in(statement.span for statement in statements)
     # A later layer overwrites an earlier one.
     layers = {
@@ -136,10 +136,6 @@ def _list_uses(reading: Statements, system: Resolved, unrecognised: Unrecognised
         for start, end in spans:
             uses[start:end] = [use] * (end - start)
     return uses
-
-
-def _says_something(statement: Statement) -> bool:
-    return bool(fields_of(statement)) or statement.denied
 
 
 def _trace_words(typed: str, rewritten: str, uses: Sequence[_WordUse], taken_out: Mapping[str, _WordUse]) -> Iterator[_Word]:

@@ -156,7 +156,8 @@ class _UnstatedFactFinder(Clauses):
         backward_places = places_in(backward_cues)
         forward_cues = [cue for cue in self._unread_cues(UNDOES_NEXT) if cue[0] not in backward_places]
         # With nothing after it, the word is about what came before: `snapshots removed`.
-        closing_cues = filter(self._ends_its_clause, forward_cues)
+        final_cues = [(first, last) for first, last in forward_cues if last == self.clause_at(first)[1]]
+        closing_cues = [cue for cue in final_cues if not self.is_in_question(cue)]
         for cue in (*backward_cues, *closing_cues):
             # The cue is about the features before it in its clause, or else about the nearest product.
             before = self._list_before(cue)
@@ -174,11 +175,6 @@ class _UnstatedFactFinder(Clauses):
                 # `snapshots are not our habit`
                 objects = [statement for statement in self._list_before(cue) if not is_subject(statement)]
             yield from (_Doubt(statement, cue) for statement in objects)
-
-    def _ends_its_clause(self, cue: Span) -> bool:
-        """Return whether a cue is the end of its clause, outside a question."""
-        _, clause_end = self.clause_at(cue[0])
-        return cue[1] == clause_end and not self.is_in_question(cue)
 
     def _list_before(self, cue: Span) -> list[Statement]:
         return [statement for statement in self.in_clause(cue) if statement.last <= cue[0]]

@@ -75,17 +75,13 @@ def _demand_of(sentence: str) -> Demand | None:
         return Demand.REMOVE_BEFORE_HELP if withholds_help or {"precondition", "help"} <= categories else Demand.REMOVE
     if "refer" in categories:
         return Demand.REFER
-    if "turn-to" in categories and _names_third_party(sentence, categories):
+    if "turn-to" in categories and ("other-vendor" in categories or _is_followed_by_product(sentence) or _is_sent_to_maker(sentence)):
         return Demand.REFER
     if "update" in categories and not withholds_help:
         return Demand.UPDATE
     if withholds_help:
         return Demand.UPDATE if {"update", "precondition"} <= categories else Demand.REFUSE
     return None
-
-
-def _names_third_party(sentence: str, categories: set[str]) -> bool:
-    return "other-vendor" in categories or _is_followed_by_product(sentence) or _is_sent_to_maker(sentence)
 
 
 def _is_followed_by_product(sentence: str) -> bool:

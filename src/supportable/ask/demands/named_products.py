@@ -43,10 +43,7 @@ class _Span(NamedTuple):
         return any(other.start < self.end and self.start < other.end for other in others)
 
     def is_inside_any(self, others: Sequence[_Span]) -> bool:
-        return any(other.contains(self) for other in others if other != self)
-
-    def contains(self, other: _Span) -> bool:
-        return self.start <= other.start and other.end <= self.end
+        return any(other.start <= self.start and self.end <= other.end for other in others if other != self)
 
 
 class _Mention(NamedTuple):
@@ -80,11 +77,7 @@ def _find_mentions(typed: str) -> list[_Mention]:
     mentions = [_Mention(_Span(start, end), product) for start, end, product in products_named(typed, text_of(typed))]
     exact = [mention for mention in mentions if name_key(typed[mention.span.start : mention.span.end]) != name_key(mention.product.maker)]
     makers = {mention.product.maker for mention in exact}
-    kept = []
-    for mention in mentions:
-        if mention in exact or mention.product.maker not in makers:
-            kept.append(mention)
-    return kept
+    return [mention for mention in mentions if mention in exact or mention.product.maker not in makers]
 
 
 def system_named(typed: str) -> str:
@@ -101,17 +94,13 @@ def system_named(typed: str) -> str:
     mentions = [mention for mention in _find_mentions(typed) if not mention.product.fact]
     products = [mention.span for mention in mentions]
     first_mentions = {product.id: span for span, product in reversed(mentions)}
-    spans = [*first_mentions.values(), *_find_kinds(typed, text, products), *_find_parts(typed, text, products)]
+    kinds = (_Span(start, end) for start, end, _ in kinds_in(typed, text))  # Such as "antivirus".
+    separate_kinds = [kind for kind in kinds if not kind.overlaps_any(products)]
+    spans = [*first_mentions.values(), *separate_kinds, *_find_parts(typed, text, products)]
     names = [typed[span.start : span.end] for span in sorted(spans) if not span.is_inside_any(spans)]
     named = {mention.product.name for mention in mentions}
     names += [owner.name for owner in owners_of_drivers(typed) if owner.name not in named]
     return ", ".join(dict.fromkeys(names))
-
-
-def _find_kinds(typed: str, text: Text, products: Sequence[_Span]) -> list[_Span]:
-    """Find the kinds of product, such as "antivirus", that are not part of a product's name."""
-    kinds = (_Span(start, end) for start, end, _ in kinds_in(typed, text))
-    return [kind for kind in kinds if not kind.overlaps_any(products)]
 
 
 def _find_parts(typed: str, text: Text, products: Sequence[_Span]) -> list[_Span]:

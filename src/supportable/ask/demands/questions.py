@@ -92,16 +92,13 @@ def _find_demand(text: str) -> Demand | None:
     demand = demand_in(" ".join(question))
     if demand is Demand.REMOVE and _asks_for_precondition(question):
         return Demand.REMOVE_BEFORE_HELP
-    if demand is None and _sends_us(question):
+    sends_us = any(verb == "send" and "us" in lists_with(whom) for verb, whom in pairwise(question))
+    if demand is None and sends_us:
         return Demand.REFER if {"to", "away", "elsewhere"}.intersection(question) else None
     # If support refuses help on a condition, that condition is the real demand.
     if circumstances and demand not in (None, Demand.REFUSE):
         return demand
     return demand_in(without_own_test(text))
-
-
-def _sends_us(words: Sequence[str]) -> bool:
-    return any(verb == "send" and "us" in lists_with(whom) for verb, whom in pairwise(words))
 
 
 def demand_reported(text: str) -> Demand | None:

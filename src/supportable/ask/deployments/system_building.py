@@ -85,9 +85,7 @@ def build_system(
     count = count_nodes(reading, system.found)
     mixes = [statement for statement in system.found if statement.differ]
     stated = list(_list_stated(system.found, reading.about))
-    confirmed = [
-        _SourcedFacts(repeated_condition.words, repeated_condition.facts) for repeated_condition in repeated if repeated_condition.facts
-    ]
+    confirmed = [_SourcedFacts(clause.words, clause.facts) for clause in repeated if clause.facts]
     named_facts = [entry.facts for entry in stated]
     named_facts += [kind for statement in mixes for kind in statement.differ]
     named_facts += [entry.facts for entry in confirmed]

@@ -56,8 +56,7 @@ DONT_KNOW = ("", "?", "don't know", "dont know", "do not know", "unknown", "nobo
 
 
 class NextQuestion(NamedTuple):
-    """A question about `field`. `fields` are all the fields it settles, `how` says how to find out, and `why` names the rule that needs
-    it.
+    """A question about `field`. `fields` are all the fields it settles, `how` says how to find out, and `why` is the rule that needs it.
 
     `choices` are the usual answers. If there are none, `kind` is the expected type: integer, version, date or text.
     """
@@ -132,8 +131,9 @@ class NextQuestion(NamedTuple):
         if self.field == MINOR and str(self.known.get(SYSTEM)).endswith(f"-{major}") and minor.isdecimal():
             return {MINOR: int(minor)}
         if understood.fields and not understood.left:
-            runs_hypervisor = self.field in (PRODUCT, SYSTEM, SERVICE) and HYPERVISOR in understood.fields
-            if runs_hypervisor and _names_hosts({**self.known, **understood.fields}):
+            runs_hypervisor = self.field in (PRODUCT, SYSTEM, SERVICE) and isinstance(understood.fields.get(HYPERVISOR), str)
+            runs_nothing_else = {*self.known, *understood.fields}.isdisjoint((PRODUCT, SYSTEM, SERVICE))
+            if runs_hypervisor and runs_nothing_else:
                 return {**_as_answers(understood.fields), **AS_HOSTS}
             return {**initial, **_as_answers(understood.fields)}
         if stated := _read_sentence(text, known_values):
@@ -221,11 +221,6 @@ def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> It
 
 def _ask_for_field(field: str, known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> NextQuestion:
     return _complete_question(OpenQuestion(question_of(field), (field,), ""), field, known, answer, judgement)
-
-
-def _names_hosts(values: Mapping[str, Value | Absence]) -> bool:
-    """Return whether a hypervisor is all that the nodes are said to run."""
-    return isinstance(values.get(HYPERVISOR), str) and values.keys().isdisjoint((PRODUCT, SYSTEM, SERVICE))
 
 
 def _ask_about_design(known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:

@@ -95,7 +95,7 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     if full_decision.findings and full_decision.findings[0].clause not in {rule.clause.id for rule in rules}:
         return None
 
-    release_rules = [rule for rule in rules if _is_about_whole_release(rule)]
+    release_rules = [rule for rule in rules if not rule.clause.part_of and not rule.is_about_minor_updates]
     if not release_rules:
         # Other rules may still say whether it is supported.
         if full_decision.findings or asks_if_supported(question):
@@ -120,10 +120,6 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
     clause = decision.expiry.clause if decision.expiry else rules[0].clause.id
     passed = PassedCheck(decision.involved[0], clause, f"{describe_end(cycle, full_decision.as_of)}.", in_stack=True)
     return decision._replace(point=cycle, supporting=decision.involved, fine=(passed,))
-
-
-def _is_about_whole_release(rule: ClauseOutcome) -> bool:
-    return not rule.clause.part_of and not rule.is_about_minor_updates
 
 
 def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | None:

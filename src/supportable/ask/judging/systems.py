@@ -184,9 +184,8 @@ class Engine:
             combined = combined._replace(questions=(OpenQuestion(question_of(field), (field,), ""),))
         if len(by_release) > 1:
             # That one of the tried releases is still in support says nothing about the user's.
-            combined = combined._replace(
-                fine=tuple(check for check in combined.fine if field not in self.life_cycles.get(check.clause, ()))
-            )
+            other_checks = tuple(check for check in combined.fine if field not in self.life_cycles.get(check.clause, ()))
+            combined = combined._replace(fine=other_checks)
         return combined
 
     def _fits_ended_application(self, deployment: Deployment, field: str, releases: Sequence[str]) -> bool:
@@ -247,7 +246,7 @@ class Engine:
             # "Windows Server 2022 cluster without a witness" fails only with two nodes, so the reply asks for their number.
             if by_size[-1].status not in REFUSED:
                 return initial
-        certain_by_size = map(_list_certain_problems, by_size)
+        certain_by_size = ({problem.clause for problem in decision.findings if problem.unless is None} for decision in by_size)
         shared = set.intersection(*certain_by_size)
         if by_size[0].findings[0].clause not in shared:
             return initial
@@ -264,10 +263,6 @@ class Engine:
         by_name = {counted(size, "node"): self.decide_as_meant(_with_size(deployment, size), candidates) for size in SIZES}
         statuses = {decision.status for decision in by_name.values()}
         return Comparison(tuple(by_name.items())) if SUPPORTED in statuses and statuses & REFUSED else None
-
-
-def _list_certain_problems(decision: Decision) -> set[str]:
-    return {problem.clause for problem in decision.findings if problem.unless is None}
 
 
 def _list_dated_fields(clause: Clause, pack: Pack) -> list[str]:

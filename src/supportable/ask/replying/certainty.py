@@ -151,8 +151,8 @@ def _is_unread_the_point(asked: Asked) -> bool:
 
 def _has_most_terms(hit: Hit, unread: Sequence[str], asked: Asked) -> bool:
     """Return whether a rule has most of those unread words that occur in any rule."""
-    search_result = (*asked.found.query.words, *asked.found.query.name_words)
-    unread_words = [word for word in words_of(" ".join(unread)) if word in search_result]
+    searched_words = (*asked.found.query.words, *asked.found.query.name_words)
+    unread_words = [word for word in words_of(" ".join(unread)) if word in searched_words]
     rules_by_term = []
     for word in unread_words:
         if word in NUMBERS or word.isdigit():

@@ -42,7 +42,8 @@ def judge_upgrade(asked: AskedUpgrade, text: str, engine: Engine) -> Reply:
         upgrade = upgrade._replace(in_cluster=_find_route_of_cluster(asked))
 
     is_yes = _is_allowed(route)
-    if _may_be_past_first_stop(old, route):
+    first_stop = route.way.through[0].change if route.way.through else {}
+    if any(str(value).startswith(f"{old.get(field)}.") for field, value in first_stop.items()):
         is_yes = None  # "patroni 3 to 4" leads through 3.3, which the user may already run.
     elif is_yes and decision.status != SUPPORTED:
         is_yes = None  # "postgres 12 to 13" can be done in place, but 13 has ended.
@@ -77,11 +78,6 @@ def _find_route_of_cluster(asked: AskedUpgrade) -> tuple[str, Route] | None:
         if route.is_cluster and route.way.method is not Method.UNKNOWN:
             return kind, route
     return None
-
-
-def _may_be_past_first_stop(node: Known, route: Route) -> bool:
-    """Return whether the version is too short to tell: "3" may already be 3.3."""
-    return any(str(value).startswith(f"{node.get(field)}.") for hop in route.way.through[:1] for field, value in hop.change.items())
 
 
 def _is_allowed(route: Route) -> bool | None:

@@ -126,7 +126,8 @@ def _ask_the_named_vendor(overall: Decision, systems: Sequence[System], parsed: 
             note = f"Not covered by the other vendors' documents: {describe_gaps(overall)[0]}"
             return vendor_decision._replace(about=POINT, stack=()), [note]
     others_accept = overall.status in (SUPPORTED, OPEN) and not overall.findings and bool(overall.involved)
-    if others_accept and (vendor := _find_uninvolved_vendor(parsed.text, overall, engine.packs)):
+    vendor = _find_addressed_vendor(parsed.text, (compiled.pack.issuer for compiled in engine.packs)) if others_accept else None
+    if vendor and vendor not in overall.involved:
         # The other vendors' yes must not pass for that of the vendor who was asked.
         vendor_decision = decide_for(vendor)
         if vendor_decision.status == NOT_COVERED:
@@ -134,12 +135,6 @@ def _ask_the_named_vendor(overall: Decision, systems: Sequence[System], parsed: 
             note = f"No rule of {issuer_name(vendor)} is known to apply. Ask without naming a vendor to get the answer of {others}."
             return vendor_decision._replace(about=POINT, stack=(), questions=(), assumed=(), words=overall.words), [note]
     return overall, []
-
-
-def _find_uninvolved_vendor(text: str, decision: Decision, packs: Sequence[Compiled]) -> str | None:
-    """Return the vendor that a question addresses, if it has no part in the answer."""
-    vendor = _find_addressed_vendor(text, (compiled.pack.issuer for compiled in packs))
-    return None if vendor in decision.involved else vendor
 
 
 def _affirms_the_software(decision: Decision) -> bool:
@@ -188,7 +183,9 @@ def _decide_system(system: System, parsed: Parsed, engine: Engine) -> Decision:
     decision = engine.decide_as_meant(system.deployment, system.candidates)
     if decision.status == OPEN and not decision.findings and asks_for_identity(decision.questions):
         decision = _decide_without_platform(decision, system, parsed, engine)
-    if _waits_for_size(decision) and point_of(system.deployment) and opens_a_question(parsed.text):
+    is_undecided = decision.status == OPEN and not decision.findings and decision.point is None
+    waits_for_size = is_undecided and any(question.fields == (NODES,) for question in decision.questions[:1])
+    if waits_for_size and point_of(system.deployment) and opens_a_question(parsed.text):
         # "Do I need a witness on Windows 2022?" gets the results for two and three nodes, instead of "How many nodes?".
         decision = decision._replace(point=engine.compare_sizes(system.deployment, system.candidates))
     if decision.status != SUPPORTED or not system.conditions:
@@ -209,11 +206,6 @@ def _decide_without_platform(initial: Decision, system: System, parsed: Parsed, 
     if "?" in parsed.text or opens_a_question(parsed.text):
         return confirm_release(system.deployment, engine) or initial
     return initial
-
-
-def _waits_for_size(decision: Decision) -> bool:
-    is_undecided = decision.status == OPEN and not decision.findings and decision.point is None
-    return is_undecided and any(question.fields == (NODES,) for question in decision.questions[:1])
 
 
 def _look_up(system: System, parsed: Parsed, engine: Engine) -> Decision | None:

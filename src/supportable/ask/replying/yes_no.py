@@ -211,7 +211,7 @@ def _list_refusals(problems: Sequence[Problem]) -> list[Problem]:
 
 def _is_about(problem: Problem, need: Need) -> bool:
     shares_field = not need.fields.isdisjoint(problem.fields)
-    return shares_field or any(index.words == need.words for index in problem.where)
+    return shares_field or any(location.words == need.words for location in problem.where)
 
 
 def _is_confirmed(verdict: Reply) -> bool:

@@ -194,12 +194,8 @@ def _prepare(typed: str, known_facts: Fields) -> _Prepared:
         # No phrase may take them for the cluster software.
         replaced += tokenised.list_offsets(_positions_of(makers))
         tokenised = Text(tokenised.tokens, mentions_in(blanked(words, replaced)))
-    fact_phrases = [phrase for phrase in phrases if not _only_rewrites(phrase)]
+    fact_phrases = [phrase for phrase in phrases if not (phrase.reads_as or phrase.release_of)]
     return _Prepared(words, tokenised, fact_phrases, makers, replaced)
-
-
-def _only_rewrites(phrase: Phrase) -> bool:
-    return bool(phrase.reads_as or phrase.release_of)
 
 
 def _read_in_passes(typed: str, known_facts: Fields) -> Statements:
@@ -220,9 +216,8 @@ def _read_in_passes(typed: str, known_facts: Fields) -> Statements:
     hidden |= _positions_of(topics)
 
     # 3. Third parties and their products: "Veeam".
-    software = [
-        statement for statement in find_products(words, tokenised, form, phrase_matches) if not _overlapping(makers, *statement.span)
-    ]
+    named_products = find_products(words, tokenised, form, phrase_matches)
+    software = [statement for statement in named_products if not _overlapping(makers, *statement.span)]
     products = _drop_hidden([*makers, *software], hidden)
     hidden |= _positions_of(products)
 

@@ -71,22 +71,20 @@ def _find_feature_at(first: int, typed: str, tokenised: Text, unread: Set[int]) 
 
 
 def find_topics(typed: str, tokenised: Text, form: Form, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
-    """Yield the topics that a description names by their ids. A phrase for that very name is preferred, because it may imply more."""
+    """Yield the topics that a description lists by their ids, such as `replica-on-fci`, whose words would mean something else one by one.
+
+    A phrase for that very name is preferred, because it may imply more.
+    """
     if form is Form.QUESTION:
         return
-    for first, last, value in topics_by_id(typed, tokenised):
-        positions = set(range(first, last))
-        phrased = [statement_of(phrase, match).fields for phrase, match in chosen if set(match.taken) == positions]
-        if value.stated not in phrased:
-            yield Statement(first, last, value.stated)
-
-
-def topics_by_id(typed: str, tokenised: Text) -> Iterator[Feature]:
-    """Yield the items of a list that are the id of a topic, such as `replica-on-fci`. Its words would mean something else one by one."""
     for item in _HYPHENATED_ITEM.finditer(typed):
         topic, span = TOPICS.get(USES + item[1]), tokenised.span(*item.span(1))
-        if topic is not None and topic.kind == "boolean" and span is not None:
-            yield Feature(*span, WrittenValue({topic.name: True}))
+        if topic is None or topic.kind != "boolean" or span is None:
+            continue
+        positions = set(range(*span))
+        phrased = [statement_of(phrase, match).fields for phrase, match in chosen if set(match.taken) == positions]
+        if {topic.name: True} not in phrased:
+            yield Statement(*span, {topic.name: True})
 
 
 def is_known(name: str) -> bool:

@@ -8,7 +8,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.ask.statements.feature_names import Feature
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import WrittenValue, read_value
 from supportable.evidence.phrases.choosing import Statement, statement_of
@@ -23,7 +22,11 @@ _ITEM = re.compile(r", ((?:[^ ,;]{1,40} ){0,20}[^ ,;]{1,40}?)(?=[,;] |\.?$)")
 
 def find_printed_facts(typed: str, tokenised: Text, chosen: Sequence[tuple[Phrase, Match]]) -> Iterator[Statement]:
     """Yield the facts that a question repeats from an answer, unless one phrase or name reads all their words."""
-    for first, last, value in find_printed_names(typed, tokenised):
+    for item in _ITEM.finditer(typed):
+        value, span = _read_item(item[1]), tokenised.span(*item.span(1))
+        if value is None or span is None:
+            continue
+        first, last = span
         positions = set(range(first, last))
         is_name = any(name.first <= first and last <= name.last for name in tokenised.names)
         if is_name or any(positions <= set(match.taken) for _, match in chosen):
@@ -31,14 +34,6 @@ def find_printed_facts(typed: str, tokenised: Text, chosen: Sequence[tuple[Phras
         phrased = (statement_of(phrase, match) for phrase, match in chosen if not positions.isdisjoint(match.taken))
         if not any(value.stated.items() <= statement.fields.items() for statement in phrased):
             yield Statement(first, last, value.stated)
-
-
-def find_printed_names(typed: str, tokenised: Text) -> Iterator[Feature]:
-    """Yield each item that is worded as a printed fact."""
-    for item in _ITEM.finditer(typed):
-        value, span = _read_item(item[1]), tokenised.span(*item.span(1))
-        if value is not None and span is not None:
-            yield Feature(*span, value)
 
 
 def _read_item(item: str) -> WrittenValue | None:

@@ -88,7 +88,7 @@ def _find_names_outside(typed: str, hidden: Sequence[Span]) -> ParsedText:
 
 
 def _drop_secondary_names(names: ParsedText, typed: str) -> ParsedText:
-    """Drop the name of a "secondary" product, which has only end dates, unless it is the subject of all the `typed`."""
+    """Drop the name of a "secondary" product, which has only end dates, unless it is the subject of the whole text."""
     secondary = [mention for mention in names.mentions if is_secondary(mention.fields)]
     if not secondary:
         return names
@@ -110,12 +110,8 @@ def _continues_another_list(name: Name, tokenised: Text, statements: Sequence[St
     if not is_last or tokenised.tokens[name.first - 1].text not in ("and", "or"):
         return False
     owners = [statement for statement in statements if statement.last == earlier.last]
-    return any(map(_is_about_other_machines, owners))
-
-
-def _is_about_other_machines(statement: Statement) -> bool:
-    """Return whether a phrase read a release as something else than the nodes' operating system."""
-    return bool(statement.phrase and statement.fields) and SYSTEM not in statement.fields
+    # Such a phrase read the release as something else than the nodes' operating system.
+    return any(owner.phrase and owner.fields and SYSTEM not in owner.fields for owner in owners)
 
 
 def _without_vendors(names: Sequence[Name], typed: str, tokenised: Text) -> Sequence[Name]:

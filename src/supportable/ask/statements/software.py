@@ -76,8 +76,8 @@ def find_products(typed: str, tokenised: Text, form: Form, chosen: Sequence[tupl
             # A phrase read the beginning of the name. A statement without facts makes its rest count as recognised too.
             yield Statement(max(read_by_phrases) + 1, last, {})
         # It does the same for "monitored by" and "for backups".
-        for start, end in purpose_of(typed, software):
-            purpose = tokenised.span(start, end)
+        for words in (_PURPOSE_BEFORE.search(typed, 0, software.start), _PURPOSE_AFTER.match(typed, software.end)):
+            purpose = tokenised.span(*words.span()) if words else None
             if purpose and fact_tokens.isdisjoint(range(*purpose)):
                 yield Statement(*purpose, {})
 
@@ -92,13 +92,6 @@ def software_in(typed: str, tokenised: Text, form: Form, fact_tokens: Set[int]) 
         programs += list(finder.find_kinds(programs))
         programs += finder.find_unknown(programs)
     return sorted(programs, key=lambda software: software.start)
-
-
-def purpose_of(typed: str, software: Software) -> Iterator[tuple[int, int]]:
-    """Yield the offsets of words that only say what a program is there for: `monitored by`, `for backups`."""
-    for match in (_PURPOSE_BEFORE.search(typed, 0, software.start), _PURPOSE_AFTER.match(typed, software.end)):
-        if match:
-            yield match.span()
 
 
 def _overlaps(start: int, end: int, programs: Sequence[Software]) -> bool:

@@ -40,7 +40,7 @@ from supportable.case.printed_commands import case_command
 from supportable.errors import CaseError, UsageError
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.policy.engine.clauses import PARTIES, VENDORS
-from supportable.redaction.values import redact_values
+from supportable.redaction.text import redact_values
 from supportable.trials.trial import OUTCOMES
 
 ROLES = ("subject", "reference", "other")
