@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from stacks import DAY
 from supportable import Advisor, Deployment
-from supportable.answer.targets import moved
+from supportable.answer.moved_deployment import moved
 from supportable.facts.deployment import derive
 from supportable.facts.fact import fact_for
 from supportable.facts.field_names import HYPERVISOR_VERSION, IN_PROGRESS, RELEASE, ROLLING, SYSTEM

@@ -17,7 +17,8 @@ from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge
-from supportable.verdict.spans import EACH_DAY, DateScope, state_of, timeline
+from supportable.verdict.pack_history import EACH_DAY, PackDays
+from supportable.verdict.spans import DateScope, state_of, timeline_by
 from supportable.verdict.waivers import status_of
 
 NEAR = [add_days(day, days) for day in DAYS for days in (-1, 0, 1)]
@@ -25,6 +26,12 @@ KNOWN = st.sampled_from([EACH_DAY, EACH_DAY, *NEAR])
 BOUNDS = st.tuples(st.sampled_from([None, *NEAR]), st.sampled_from([None, *NEAR])).filter(
     lambda found: found[0] is None or found[1] is None or found[0] <= found[1]
 )
+
+
+def timeline(deployment, packs, scope, waivers):
+    known = scope.known_on(scope.as_of)
+    dated_packs = [PackDays(pack, compile_pack(select(pack, (), scope.as_of, known)), deployment, scope.known) for pack in packs]
+    return timeline_by(deployment, dated_packs, scope, waivers)
 
 
 @st.composite

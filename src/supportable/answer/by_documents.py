@@ -13,14 +13,12 @@ from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_
 from supportable.answer.caveats import Caveats
 from supportable.answer.deciding_documents import find_objection, find_table
 from supportable.answer.decision import Decision
-from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.judgement import Judgement
 from supportable.answer.notes.hints import open_question
 from supportable.answer.output.notes import describe_doubts, describe_losses
 from supportable.answer.output.partial_words import describe_documents_result, describe_ends
 from supportable.answer.partial_result import Cited, PartialResult
-from supportable.answer.parts import OpenQuestion
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import failing, failures
 from supportable.answer.problems.order import problems_in_order
@@ -46,7 +44,8 @@ def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_ass
 
     with_defaults = apply_defaults(context, strict_outcomes=strict_outcomes)
     assumed = tuple(assumptions(context, with_defaults, strict_outcomes, failed=failing(strict_outcomes), answered=set()))
-    questions = _list_questions(with_defaults, context)
+    missing_fields = dict.fromkeys(read.field for _, missing in with_defaults.undecided() for read in missing)
+    questions = tuple(open_question(question_of(field), (field,), context.known) for field in missing_fields)
     typed_words = sort_typed_words(full_assessment.stated)
     result = PartialResult(
         status=_choose_status(
@@ -82,11 +81,6 @@ def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_ass
     )
     headline = describe_documents_result(result, list(cited_documents.values()))
     return put_into_words(decision, Frame(headline, notes=(*describe_losses(decision), *describe_doubts(decision), describe_ends(ends))))
-
-
-def _list_questions(with_defaults: WithDefaults, context: Context) -> tuple[OpenQuestion, ...]:
-    fields = dict.fromkeys(read.field for _, missing in with_defaults.undecided() for read in missing)
-    return tuple(open_question(question_of(field), (field,), context.known) for field in fields)
 
 
 def _choose_status(problems: Sequence[Problem], with_defaults: WithDefaults, *, lacks_facts: bool) -> Status:

@@ -145,7 +145,7 @@ def _unite_rows(decisions: Sequence[Decision]) -> tuple[StackRow, ...]:
     for decision in decisions:
         for row in decision.stack:
             by_product.setdefault((row.layer, row.product, row.nodes), []).append(row)
-    rows = [min(product_rows, key=_rank_row) for product_rows in by_product.values()]
+    rows = [min(same, key=lambda row: (_WORST_ROW_FIRST.index(row.status), row.until or NO_DATE)) for same in by_product.values()]
     return tuple(sorted(rows, key=lambda row: list(Layer).index(row.layer)))
 
 
@@ -155,10 +155,6 @@ def _unite_assumptions(decisions: Sequence[Decision]) -> tuple[Assumption, ...]:
     for assumption in chain.from_iterable(decision.assumed for decision in decisions):
         assumptions.setdefault(assumption._replace(example=None), assumption)
     return tuple(assumptions.values())
-
-
-def _rank_row(row: StackRow) -> tuple[int, str]:
-    return _WORST_ROW_FIRST.index(row.status), row.until or NO_DATE
 
 
 def _join(decisions: Sequence[Decision]) -> Decision:

@@ -14,7 +14,7 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.notes.evidence import evidence_notes
-from supportable.answer.notes.not_judged import collected_files, find_confirmations, not_judged, reads_of, written_by_the_user
+from supportable.answer.notes.not_judged import find_confirmations, not_judged, reads_of, written_by_the_user
 from supportable.answer.notes.precedence import find_contradictions
 from supportable.answer.notes.third_party import component_notes
 from supportable.answer.notes.update_level import update_level
@@ -47,6 +47,8 @@ def add_details(decision: Decision, assessment: Assessment, judgement: Judgement
         note = try_as_cluster_software(assessment.stated, assessment.normalised.context_for)
         details = details._replace(if_cluster_software=note)
     states = tuple(find_cluster_states(assessment.stated)) if decision.status == SUPPORTED else ()
+    refused = [status for status in judgement.waivers if not status.counts]
+    invalid_waivers = dict.fromkeys(InvalidWaiver(status.waiver.issuer, status.waiver.reference, status.reason) for status in refused)
     deadlines = assessment.list_deadlines(decision.as_of)
     stack = decision.stack
     if decision.status == SUPPORTED and deadlines:
@@ -55,7 +57,7 @@ def add_details(decision: Decision, assessment: Assessment, judgement: Judgement
         stack=stack,
         fine=passed_checks,
         ends=tuple(end.as_end() for end in deadlines),
-        caveats=decision.caveats._replace(invalid_waivers=_list_invalid_waivers(judgement), states=states),
+        caveats=decision.caveats._replace(invalid_waivers=tuple(invalid_waivers), states=states),
         evidence=evidence_notes(decision, judgement.deployment, judgement.unread, judgement.silent),
         details=details,
     )
@@ -78,11 +80,6 @@ def _show_expiry(stack: tuple[StackRow, ...], expiry: EndDate) -> tuple[StackRow
     return tuple(rows)
 
 
-def _list_invalid_waivers(judgement: Judgement) -> tuple[InvalidWaiver, ...]:
-    invalid = [status for status in judgement.waivers if not status.counts]
-    return tuple(dict.fromkeys(InvalidWaiver(status.waiver.issuer, status.waiver.reference, status.reason) for status in invalid))
-
-
 def _count_installed(assessment: Assessment) -> InstalledPrograms:
     undated = [program for program in assessment.sorted_programs.undated if program.presence is Presence.INSTALLED]
     dated = sum(judged_program.program.presence is Presence.INSTALLED for judged_program in assessment.programs)
@@ -99,7 +96,8 @@ def _find_details(assessment: Assessment, judgement: Judgement, decision: Decisi
     status = decision.status
     context, known = assessment.context, assessment.context.known
     evaluated, review = assessment.evaluated, assessment.assumed.review
-    collected = collected_files(judgement.read)
+    # The files that a machine produced.
+    collected = {file for file, readers in judgement.read if readers not in ("deployment-file", "waiver-file")}
     details = Details(
         update_level=update_level(known, judgement.as_of), from_evidence=bool(collected), installed=_count_installed(assessment)
     )
@@ -158,10 +156,8 @@ def find_cluster_states(stated: Deployment) -> Iterator[ClusterState]:
     values = stated.values
     if values.get("cluster.maintenance_mode") is True:
         yield ClusterState.IN_MAINTENANCE
-    keeps_quorum_otherwise = values.get("cluster.no_quorum_policy") == "ignore" or values.get("cluster.quorum_devices", 0) not in (
-        0,
-        ABSENT,
-    )
+    has_quorum_device = values.get("cluster.quorum_devices", 0) not in (0, ABSENT)
+    keeps_quorum_otherwise = has_quorum_device or values.get("cluster.no_quorum_policy") == "ignore"
     # Cluster software without a messaging stack has no such option.
     lacks_option = values.get("cluster.stack", ABSENT) is not ABSENT and values.get("cluster.two_node") is ABSENT
     if lacks_option and len(stated.nodes) == 2 and not keeps_quorum_otherwise:

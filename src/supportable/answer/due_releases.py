@@ -87,7 +87,7 @@ def find_next_steps(
     return tuple(sorted((*steps, *_find_steps_of_programs(decision, assessment, waivers)), key=_order_step))
 
 
-def _find_steps_of_programs(decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus] = ()) -> Iterator[NextStep]:
+def _find_steps_of_programs(decision: Decision, assessment: Assessment, waivers: Sequence[WaiverStatus]) -> Iterator[NextStep]:
     """Yield the step for each program whose release is due. A program is upgraded by itself, not as part of the cluster."""
     for program in assessment.ruled_programs:
         own_decision = decision._replace(findings=decision.problems_of(program.name))
@@ -172,7 +172,11 @@ def _find_moves(
     if among_many:
         steps = {product: step for product, step in steps.items() if _is_shown_in_fleet(step, as_of)}
     _add_targets(steps, due_releases, target_chooser, as_of)
-    return [(product.field, _name_vendor(step, product.issuer)) for product, step in (*finishing.items(), *steps.items())]
+    moves = []
+    for product, step in (*finishing.items(), *steps.items()):
+        targets = tuple(target._replace(vendor=issuer_name(product.issuer)) for target in step.targets)
+        moves.append((product.field, step._replace(targets=targets)))
+    return moves
 
 
 def _rank_product(product: _Product) -> tuple[bool, bool]:
@@ -215,10 +219,6 @@ def _choose_first(due_releases: Iterable[_DueRelease]) -> dict[_Product, _DueRel
 
 def _is_shown_in_fleet(step: NextStep, as_of: str) -> bool:
     return not step.on_hosts or step.ended or is_soon(step.day, as_of)
-
-
-def _name_vendor(step: NextStep, issuer: str) -> NextStep:
-    return step._replace(targets=tuple(target._replace(vendor=issuer_name(issuer)) for target in step.targets))
 
 
 def _describe_due(due: _DueRelease, assessment: Assessment, as_of: str) -> NextStep:

@@ -22,7 +22,7 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.notes.hints import open_question
 from supportable.answer.notes.not_judged import Reads, reads_of
 from supportable.answer.parts import OpenQuestion
-from supportable.answer.problems.findings import Failure, failures, problem_of
+from supportable.answer.problems.findings import Failure, failing, failures, problem_of
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.errors import UsageError, nearest
@@ -106,8 +106,25 @@ class Inspection:
         return reads_of(self._context, [*failed, *others])
 
     def later_sources(self) -> tuple[str, ...]:
-        """Return the documents that the answer rests on and that were published after its date."""
-        return later_sources(self._answer, [outcome for outcome, _ in self._reads], self._judgement.as_of)
+        """Return the title and date of each document that decides the status and was published after the answer's date, the latest first.
+
+        The rule of that day may have been another.
+        """
+        if self._answer.findings:
+            failed = {problem.clause for problem in self._answer.findings}
+            deciding = [outcome for outcome, _ in self._reads if outcome.clause.id in failed]
+        elif self._answer.status == SUPPORTED:
+            deciding = [outcome for outcome, _ in self._reads if outcome.code == CODE_TRUE and outcome.clause.kind == "requirement"]
+        else:
+            return ()
+        later_documents = set()
+        for outcome in deciding:
+            document = outcome.document
+            published = document.published or document.not_before or ""
+            # A life cycle states its own dates, so a later text tells what held before.
+            if published > self._judgement.as_of and not outcome.clause.life_cycle:
+                later_documents.add((published, document.title))
+        return tuple(f"{title} ({published})" for published, title in sorted(later_documents, reverse=True))
 
     def focus(self, names: Sequence[str]) -> Focus:
         """Return the verdict on fields, groups of fields, topics and rules; raise `UsageError` for any other name."""
@@ -242,9 +259,7 @@ class Inspection:
 
     def _find_failure(self, outcome: ClauseOutcome) -> Failure | None:
         outcomes = self._with_defaults.judged
-        failed = [other for other in outcomes if other.code == CODE_FALSE]
-        failed_requirements = [other for other in failed if other.can_lower_status]
-        for failure in failures(self._context.known, failed_requirements, outcomes):
+        for failure in failures(self._context.known, failing(outcomes), outcomes):
             if failure.judged is outcome:
                 return failure
         return None
@@ -271,25 +286,3 @@ def _decide_status(rules: Sequence[FocusedRule], *, is_open: bool, is_covered: b
     if not is_covered or any(rule.outcome == UNDECIDED for rule in rules):
         return NOT_COVERED
     return SUPPORTED
-
-
-def later_sources(answer: Answer, outcomes: Sequence[ClauseOutcome], as_of: str) -> tuple[str, ...]:
-    """Return the title and date of each document that decides the status and was published after `as_of`, the latest first.
-
-    The rule of that day may have been another.
-    """
-    if answer.findings:
-        failed = {problem.clause for problem in answer.findings}
-        deciding = [outcome for outcome in outcomes if outcome.clause.id in failed]
-    elif answer.status == SUPPORTED:
-        deciding = [outcome for outcome in outcomes if outcome.code == CODE_TRUE and outcome.clause.kind == "requirement"]
-    else:
-        return ()
-    later_documents = set()
-    for outcome in deciding:
-        document = outcome.document
-        published = document.published or document.not_before or ""
-        # A life cycle states its own dates, so a later text tells what held before.
-        if published > as_of and not outcome.clause.life_cycle:
-            later_documents.add((published, document.title))
-    return tuple(f"{title} ({published})" for published, title in sorted(later_documents, reverse=True))

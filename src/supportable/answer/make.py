@@ -13,7 +13,6 @@ from supportable.answer.decision import Decision
 from supportable.answer.details import add_details
 from supportable.answer.due_releases import find_next_steps
 from supportable.answer.evaluation.context import ContextFor, on_day
-from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.groups import URGENT
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.status import Status
@@ -86,9 +85,9 @@ def add_outlook(decision: Decision, assessment: Assessment, judgement: Judgement
     return decision._replace(apart_from_end=decide_apart_from_end(assessment))
 
 
-def answer_of(judgement: Judgement, cache: SharedCache | None = None) -> Answer:
+def answer_of(judgement: Judgement) -> Answer:
     """Return the answer with its details, but without the slow outlook. Timelines, plans and cases need many of these."""
-    assessment = assessment_of(judgement, cache)
+    assessment = assessment_of(judgement)
     decision = decide(assessment, as_of=judgement.as_of)
     decision = add_details(decision, assessment, judgement)
     return put_into_words(decision)

@@ -16,8 +16,8 @@ from supportable.facts.updating import derive_again
 from supportable.facts.vocabulary import per_catalogue, table
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.engine.evaluate import evaluate
-from supportable.policy.tables.moves import COMPATIBILITY
-from supportable.upgrades.outdated import chosen_with, outdated_by_upgrade
+from supportable.policy.tables.moves import COMPATIBILITY, fields_reset_by
+from supportable.upgrades.outdated import carries_over, outdated_by_upgrade
 
 _PROPOSED = Source("the proposed release")
 
@@ -29,7 +29,8 @@ def moved(deployment: Deployment, facts: Known) -> Deployment:
         outdated_fields.update(outdated_by_upgrade(node, facts))
     for field in facts:
         # A target is not ruled out by an architecture or a mode that its setup chooses.
-        outdated_fields.update(setup_field for setup_field in chosen_with(field) if not setup_field.endswith(".edition"))
+        setup_fields = [reset for reset in fields_reset_by(field) if carries_over(reset, field)]
+        outdated_fields.update(setup_field for setup_field in setup_fields if not setup_field.endswith(".edition"))
     # The application may have been derived from a build that is now gone.
     kept_values = {field: deployment.values[field] for field in (PRODUCT, RELEASE) if field in deployment.values}
     if RELEASE not in kept_values:

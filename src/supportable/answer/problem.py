@@ -68,7 +68,6 @@ class Problem(NamedTuple):
     """How many of the following problems must be fixed first. This one is listed above them only because it is worse."""
 
     def with_fix(self, fix: Fix) -> "Problem":
-        """Return the problem with another fix."""
         return self._replace(fix=fix.describe(), remedy=None if fix.effects == NOT_STATED else fix)
 
     def with_move(self, move: str) -> "Problem":

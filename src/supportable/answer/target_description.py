@@ -15,7 +15,6 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.next_step import BY_EFFORT, Leg, Target
 from supportable.answer.problems.findings import Failure, problem_of
 from supportable.answer.target_trials import IN_PLACE, PRODUCT_FIELDS, Move, Proposal, Trial, Trials, facts_of, find_way
-from supportable.evidence.names import name_of
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, NODES, PRODUCT, RELEASE, SERVICE, SYSTEM
@@ -23,7 +22,7 @@ from supportable.facts.scopes import Known
 from supportable.upgrades.catching_up import list_levels
 from supportable.upgrades.pairs import Pair, look_up_pair
 from supportable.upgrades.parts import Method, State, Way
-from supportable.upgrades.releases import UPDATES_OF, release_name
+from supportable.upgrades.releases import UPDATES_OF, name_level
 from supportable.upgrades.way import is_way_confirmed, view_after
 
 _RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *UPDATES_OF, "workload.version", PRODUCT, SERVICE, NODES, HYPERVISOR, CLOUD})
@@ -123,7 +122,7 @@ def _list_legs(path: Way, node: Known) -> list[Leg]:
         changed_field = list(hop.change)[-1]
         field = UPDATES_OF.get(changed_field, changed_field)
         facts = tuple((level, node[level]) for level in list_levels(field) if level in node)
-        legs.append(Leg(release_name(changed_field, node) or name_of(changed_field, node[changed_field]), field, facts, hop.method))
+        legs.append(Leg(name_level(changed_field, node), field, facts, hop.method))
     return legs
 
 

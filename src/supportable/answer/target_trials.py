@@ -63,7 +63,6 @@ class Proposal(NamedTuple):
         return facts_of(self.moves)
 
     def with_companion(self, move: Move) -> "Proposal":
-        """Return the proposal with the move of one more product."""
         return Proposal(self.main, (*self.companions, move))
 
 
@@ -145,7 +144,8 @@ class Trials:
             return len(_find_silent_rules(after, proposal) - _find_silent_rules(self.start, proposal)), ()
         gaps = _list_gaps(assumed)
         # An old gap counts too if moving what is due anyway may close it.
-        counts_old_gaps = self._leaves_half_of_pair(proposal) and _is_unlisted_pair(assumed)
+        is_unlisted_pair = any(SYSTEM in rule.fields and RELEASE in rule.fields for rule in assumed.review.completeness.silent)
+        counts_old_gaps = is_unlisted_pair and self._leaves_half_of_pair(proposal)
         if not counts_old_gaps:
             gaps -= _list_gaps(self.start.assumed)
         if not gaps:
@@ -235,9 +235,3 @@ def _find_silent_rules(assessment: Assessment, proposal: Proposal) -> set[str]:
 
 def _list_gaps(assumed: Assumed) -> set[str]:
     return {gap.text for gap in assumed.review.completeness.gaps} if assumed.review else set()
-
-
-def _is_unlisted_pair(assumed: Assumed) -> bool:
-    """Return whether a table is silent on the application's release with that of the operating system."""
-    silent = assumed.review.completeness.silent if assumed.review else ()
-    return any(SYSTEM in rule.fields and RELEASE in rule.fields for rule in silent)

@@ -13,7 +13,7 @@ from collections.abc import Collection, Sequence
 
 from supportable.answer.assessment import Assessment, assess
 from supportable.answer.evaluation.context import ContextFor
-from supportable.answer.moved_deployment import discontinued_editions, moved
+from supportable.answer.moved_deployment import moved
 from supportable.answer.next_step import Target
 from supportable.answer.target_description import describe_target
 from supportable.answer.target_search import Search
@@ -23,8 +23,6 @@ from supportable.facts.field_names import RELEASE, SYSTEM
 from supportable.facts.scopes import Known
 from supportable.upgrades.successors import Successor
 from supportable.upgrades.way import view_after, way_between
-
-__all__ = ["Targets", "discontinued_editions", "moved"]
 
 
 class Targets:

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes, missing_nodes
-from supportable.answer.targets import discontinued_editions
+from supportable.answer.moved_deployment import discontinued_editions
 from supportable.change.parts import Change, Facts
 from supportable.errors import UsageError
 from supportable.facts.assembly import assemble

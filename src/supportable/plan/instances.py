@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from supportable.answer.targets import moved
+from supportable.answer.moved_deployment import moved
 from supportable.checking import check_reading
 from supportable.evidence.read import Reading
 from supportable.facts.field_names import RELEASE, SYSTEM

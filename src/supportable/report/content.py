@@ -37,7 +37,6 @@ from supportable.report.content_parts import (
     Waived,
 )
 from supportable.verdict.judge import Finding, Verdict
-from supportable.verdict.missing_contracts import missing_contracts
 from supportable.verdict.waivers import WaiverStatus
 from supportable.verdict.words import (
     CONFIDENCE_WORDS,
@@ -45,6 +44,7 @@ from supportable.verdict.words import (
     dated,
     describe_status,
     duties,
+    missing_contracts,
     named,
     relevant_findings,
     rows_beside,

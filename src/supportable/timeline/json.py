@@ -13,7 +13,7 @@ from supportable.timeline.answers import OverTime, Period
 from supportable.verdict.dated_events import Event
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import Cause
-from supportable.verdict.spans import Course, Span, Turn
+from supportable.verdict.spans import Course, Span
 
 SCHEMA = "supportable/timeline/1"
 
@@ -53,7 +53,7 @@ def _course(course: Course) -> dict[str, Any]:
         "clauses": course.clauses,
         "documents": course.documents,
         "spans": [_span(span) for span in course.spans],
-        "turns": [_turn(turn) for turn in course.turns],
+        "turns": [{"day": turn.day, "causes": [_cause(cause) for cause in turn.causes]} for turn in course.turns],
     }
 
 
@@ -72,10 +72,6 @@ def _levels(verdict: Verdict) -> dict[str, Any]:
     names = {"level": verdict.level, "worst": verdict.worst, "best": verdict.best}
     words = {name: level.word if level is not None else None for name, level in names.items()}
     return {"applies": verdict.applies, **words, "label": verdict.label}
-
-
-def _turn(turn: Turn) -> dict[str, Any]:
-    return {"day": turn.day, "causes": [_cause(cause) for cause in turn.causes]}
 
 
 def _cause(cause: Cause) -> dict[str, Any]:

@@ -10,13 +10,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.headline import verdict_on
+from supportable.answer.output.headline import join_vendors, verdict_on
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.pages.status import FILLS, LABELS, shown_status
-from supportable.pages.words import day_in_words, days_in_words, joined, printable
+from supportable.pages.words import day_in_words, days_in_words, printable
 from supportable.policy.tables.products import minor_release_rules
 from supportable.policy.tables.release_dates import GRACE_DAYS
 from supportable.timeline.answers import OverTime, Period
@@ -103,19 +102,15 @@ def _describe_status(answer: Answer) -> str:
         verdict = verdict_on([problem for problem in deciding if problem.basis == deciding[0].basis])
         label = verdict[0].lower() + verdict[1:]
     elif issuers:
-        label = f"{_STATUS[answer.status]} by {_join_vendors(issuers)}"
+        label = f"{_STATUS[answer.status]} by {join_vendors(issuers)}"
     else:
         label = _STATUS[answer.status]
     if answer.status == LIMITED:
         # A problem can be worse than the status if a purchase would avert it.
         worse = [problem.issuer for problem in answer.findings if problem.status == NOT_SUPPORTED]
         if worse:
-            return f"{label}; support by {_join_vendors(worse)} depends on your support contract"
+            return f"{label}; support by {join_vendors(worse)} depends on your support contract"
     return f"{label}, with conditions" if answer.conditions else label
-
-
-def _join_vendors(issuers: Sequence[str]) -> str:
-    return joined([issuer_name(issuer) for issuer in dict.fromkeys(issuers)])
 
 
 def _deciding_problems(answer: Answer) -> list[Problem]:
@@ -146,7 +141,8 @@ def _list_news(period: Period, before: Answer | None, today: str) -> Iterator[_N
         yield from new + unchanged
     else:
         yield from unchanged + new
-    yield from _describe_new_waivers(period.answer, before)
+    passed_before = before.fine if before is not None else ()
+    yield from (_News(check.text) for check in period.answer.fine if check.by_waiver and check not in passed_before)
     yield from _describe_ended_problems(period, old_by_text, today)
     yield from _describe_open_points(period.answer)
 
@@ -187,13 +183,6 @@ def _describe_new_problems(period: Period, old_by_text: Mapping[str, Problem], t
             yield _News(shown, problem.document)
         elif was_avertable and not is_avertable and (problem.issuer, problem.where) not in new_ends:
             yield _News(f"Extended support no longer covers this: {shown}", problem.document)
-
-
-def _describe_new_waivers(answer: Answer, before: Answer | None) -> list[_News]:
-    """Return the checks that pass by a waiver, and did not in the period before."""
-    passed_before = before.fine if before is not None else ()
-    waived = [check for check in answer.fine if check.by_waiver]
-    return [_News(check.text) for check in waived if check not in passed_before]
 
 
 def _describe_ended_problems(period: Period, old_by_text: Mapping[str, Problem], today: str) -> list[_News]:

@@ -11,13 +11,11 @@ from typing import NamedTuple
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.pages.words import day_in_words, printable
-from supportable.policy.engine.clauses import Citation
-from supportable.policy.engine.documents import Document
 from supportable.verdict.dated_events import Event
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import Cause
 from supportable.verdict.spans import EACH_DAY, Course, Span, Timeline, Turn
-from supportable.verdict.words import CONFIDENCE_WORDS, Cited, answer, answer_for_programs, cited, dated
+from supportable.verdict.words import CONFIDENCE_WORDS, Cited, answer, answer_for_programs, cited, dated, describe_citation
 
 MAY_CHANGE = "the status may still change"
 
@@ -118,14 +116,8 @@ def _change_text(events: Sequence[Event], causes: Sequence[Cause], day: str) -> 
 def _find_table_citation(events: Sequence[Event]) -> Cited | None:
     for event in events:
         if event.citation is not None and event.document is not None:
-            return _cited(event.citation, event.document)
+            return describe_citation(event.citation, event.document, event.document.confidence)
     return None
-
-
-def _cited(citation: Citation, document: Document) -> Cited:
-    confidence = CONFIDENCE_WORDS[document.confidence]
-    place = f"{document.id}, {citation.section} ({dated(document)}{'; ' + confidence if confidence else ''})"
-    return Cited("" if citation.words.startswith("[") else citation.words, place)
 
 
 def happened(event: Event, day: str) -> str:

@@ -38,11 +38,6 @@ def carries_over(reset: str, changed: str) -> bool:
     return changed in (RELEASE, SYSTEM) and FIELDS[reset].kind == "name" and reset != NODE_RELEASE
 
 
-def chosen_with(changed: str) -> list[str]:
-    """Return the fields that carry over to a new release."""
-    return [reset for reset in fields_reset_by(changed) if carries_over(reset, changed)]
-
-
 @per_catalogue
 def _belonging_to(field: str) -> frozenset[str]:
     belonging = set(DEPENDENT_FIELDS.get(field, ()))

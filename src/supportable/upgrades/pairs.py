@@ -16,8 +16,6 @@ from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import Pack, matrices_read
 from supportable.policy.engine.compile import Compiled
 
-_QUESTION = "product-on-system"
-
 
 class Pair(Enum):
     """What the tables say about an application's release on an operating system."""
@@ -62,6 +60,6 @@ def _list_os_tables(pack: Pack) -> list[tuple[Condition, Matrix]]:
         if clause.kind != "requirement" or clause.life_cycle:
             continue
         for name in matrices_read(clause):
-            if name in os_tables and (RELEASE in os_tables[name].columns or _QUESTION in clause.answers):
+            if name in os_tables and (RELEASE in os_tables[name].columns or "product-on-system" in clause.answers):
                 tables.append((clause.applies, os_tables[name]))
     return tables

@@ -121,6 +121,11 @@ def _values_between(field: str, values: tuple[Value, ...], old: Value | Absence,
     return tuple(value for value in after_old if is_later(field, value, new))
 
 
+def name_level(field: str, known: Known) -> str:
+    """Return the name of a release or update, with that of its product if it needs one."""
+    return release_name(field, known) or name_of(field, known[field])
+
+
 def release_name(field: str, known: Known) -> str:
     """Return the value of a field with the name of its product; empty where the value needs none.
 

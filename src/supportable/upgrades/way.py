@@ -150,17 +150,14 @@ def _route_for_all(nodes: Sequence[Known], change: Known, goal: Known, *, new_cl
 def _updates_only_for_a_way_in_place(route: Sequence[Hop], node: Known, goal: Known) -> bool:
     """Return whether a route ends on a new cluster, and its stops are updates that only an upgrade in place would need."""
     stops = route[:-1]
-    if not stops or not all(map(_is_update_needed_only_in_place, stops)):
+    updates = [stop for stop in stops if stop.path is not None and not stop.path.beside and changed_field(stop.change) in UPDATES_OF]
+    if not stops or len(updates) < len(stops):
         return False
     for hop in stops:
         node = view_after(node, hop.change)
     change = route[-1].change
     procedure = _find_procedure(changed_field(change), node, {**node, **goal, **change}, new_cluster=False)
     return procedure is not None and procedure.beside
-
-
-def _is_update_needed_only_in_place(stop: Hop) -> bool:
-    return stop.path is not None and not stop.path.beside and changed_field(stop.change) in UPDATES_OF
 
 
 def _with_stops_in_place(route: Sequence[Hop], node: Known) -> list[Hop]:

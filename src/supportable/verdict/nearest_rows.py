@@ -57,8 +57,6 @@ def _find_near_rows(condition: Condition, matrices: dict[str, Matrix], deploymen
         case InMatrix(name):
             if evaluate(condition, deployment, matrices, item).truth is FALSE:
                 yield from _find_nearest_in_table(matrices[name], deployment, matrices, item)
-        case _:
-            pass
 
 
 def _find_nearest_in_table(matrix: Matrix, deployment: Deployment, matrices: dict[str, Matrix], item: Item | None) -> list[NearRow]:
@@ -70,7 +68,8 @@ def _find_nearest_in_table(matrix: Matrix, deployment: Deployment, matrices: dic
         if row.over or not row.listed or not mismatches:
             continue
         (cell,) = mismatches
-        near = NearRow(matrix.id, row.id, cell, _fact_of(cell, deployment, item), item.name if item is not None else None)
+        holder = deployment if item is None or FIELDS[cell.field].listing is None else item
+        near = NearRow(matrix.id, row.id, cell, holder.fact(cell.field), item.name if item is not None else None)
         distance = _distance(near)
         if distance <= 1 - _SIMILARITY_MIN or FIELDS[near.field].kind != "text":
             by_distance.append((distance, near))
@@ -84,12 +83,6 @@ def _find_single_mismatch(row: Row, deployment: Deployment, matrices: dict[str, 
     if len(mismatches) > 1 or len(mismatches) == len(truths) or any(truth not in (TRUE, FALSE) for _, truth in truths):
         return None
     return mismatches
-
-
-def _fact_of(cell: _Cell, deployment: Deployment, item: Item | None) -> Fact:
-    if item is not None and FIELDS[cell.field].listing is not None:
-        return item.fact(cell.field)
-    return deployment.fact(cell.field)
 
 
 def _distance(near: NearRow) -> float:

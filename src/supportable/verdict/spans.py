@@ -18,8 +18,8 @@ from supportable.facts.contracts import CONTRACTS, list_expiry_days, with_active
 from supportable.facts.dates import NO_DATE, add_days, next_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unread
-from supportable.policy.engine.clauses import Clause, Pack, select
-from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, compile_pack, listings_of
+from supportable.policy.engine.clauses import Clause
+from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, listings_of
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import Cause, causes
@@ -111,18 +111,8 @@ class Timeline(NamedTuple):
     waivers: tuple[Waiver, ...] = ()
 
 
-def timeline(deployment: Deployment, packs: Sequence[Pack], scope: DateScope, waivers: Sequence[Waiver] = ()) -> Timeline:
-    """Return the verdicts on a deployment over time, one history per issuer, in pack order."""
-    known = scope.known_on(scope.as_of)
-    dated_packs = []
-    for pack in packs:
-        compiled_for_now = compile_pack(select(pack, (), scope.as_of, known))
-        dated_packs.append(PackDays(pack, compiled_for_now, deployment, scope.known))
-    return timeline_by(deployment, dated_packs, scope, waivers)
-
-
 def timeline_by(deployment: Deployment, packs: Sequence[PackDays], scope: DateScope, waivers: Sequence[Waiver]) -> Timeline:
-    """Return the verdicts on a deployment over time, using packs that are already compiled."""
+    """Return the verdicts on a deployment over time, one history per issuer, in pack order."""
     packs_by_issuer: dict[str, list[PackDays]] = {}
     for pack in packs:
         packs_by_issuer.setdefault(pack.whole.issuer, []).append(pack)

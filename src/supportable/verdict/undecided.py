@@ -16,7 +16,7 @@ from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.compile import CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Compiled, Listings, Outcomes, compile_pack, listings_of
 from supportable.verdict.ambiguity import ambiguous_facts_of, read_both_ways
 from supportable.verdict.bounds import Bounds, is_decided, merged_ends
-from supportable.verdict.deciding import Assignment, DecidingFacts, FactRef, assigned, domains
+from supportable.verdict.deciding import Assignment, FactRef, assigned, domains
 from supportable.verdict.deciding_search import Probe, Search
 from supportable.verdict.explain import Explainer
 
@@ -125,11 +125,6 @@ def _find_remainder(compiled: Compiled, deployment: Deployment, cache: Remainder
     )
 
 
-def deciding_facts(deployment: Deployment, packs: list[Compiled]) -> DecidingFacts:
-    """Return a smallest set of facts that decides the verdict by the packs of one issuer."""
-    return search_for(deployment, packs).run()
-
-
 def search_for(deployment: Deployment, packs: list[Compiled], cache: Remainders | None = None) -> Search:
     """Return the search for the deciding facts, using the packs of one issuer.
 
@@ -152,7 +147,9 @@ def search_for(deployment: Deployment, packs: list[Compiled], cache: Remainders 
         return frozenset(clauses_by_field.get(field, ()))
 
     search = Search(missing, domains(undecided, padded), probe, find_clauses_reading, ambiguous)
-    search.tests_at_most = _scale_limit(search.tests_at_most, padded)
+    # With many items, each probe costs more.
+    items = sum(len(listing.items) for listing in padded.listings.values())
+    search.tests_at_most = max(TESTS_MIN, search.tests_at_most * ITEMS_FREE // max(items, ITEMS_FREE))
     return search
 
 
@@ -175,12 +172,6 @@ def _index_clauses_by_field(remainders: Sequence[_Remainder]) -> dict[str, set[i
         for field in fields_read(clause, matrices):
             by_field.setdefault(field, set()).add(number)
     return by_field
-
-
-def _scale_limit(probes: int, deployment: Deployment) -> int:
-    """Return a lower limit of probes for a deployment with many items, because each probe then costs more."""
-    items = sum(len(listing.items) for listing in deployment.listings.values())
-    return max(TESTS_MIN, probes * ITEMS_FREE // max(items, ITEMS_FREE))
 
 
 def _judge_runs(remainders: Sequence[_Remainder], runs: Sequence[_Run], *, has_two_readings: bool) -> Probe:

@@ -57,7 +57,8 @@ def _check_waiver(
     if waiver.granted > min(question.as_of, question.known):
         reason = f"it is valid only from {day_in_words(waiver.granted)}"
         return _refuse(waiver, f"it was granted on {waiver.granted}", reason)
-    if _has_expired(waiver, question):
+    has_expired = question.now >= waiver.ending.over_at if question.now else question.as_of > waiver.ending.last_day
+    if has_expired:
         reason = f"it expired on {day_in_words(waiver.ending.last_day)}"
         return _refuse(waiver, f"it expired: {waiver.until}", reason)
     tiers = [tier.id for tier in pack.tiers]
@@ -73,12 +74,6 @@ def _check_waiver(
 
 def _refuse(waiver: Waiver, why: str, reason: str = "") -> WaiverStatus:
     return WaiverStatus(waiver, counts=False, why=why, reason=reason or why)
-
-
-def _has_expired(waiver: Waiver, question: PolicyQuery) -> bool:
-    if question.now:
-        return question.now >= waiver.ending.over_at
-    return question.as_of > waiver.ending.last_day
 
 
 def accepted_digests(clause: Clause, pack: Pack) -> tuple[str, ...]:

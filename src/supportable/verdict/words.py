@@ -7,11 +7,13 @@ from typing import NamedTuple
 
 from supportable.evidence.output.formatting import shown
 from supportable.facts.component import CLUSTER_SERVICE
+from supportable.facts.conditions import All, Any, Condition, Is, Some, walk
 from supportable.facts.fact import Known
 from supportable.facts.fields import LISTINGS
 from supportable.facts.third_party import components_of
+from supportable.facts.truth import FALSE
 from supportable.pages.words import counted, printable
-from supportable.policy.engine.clauses import Basis, Clause, Pack, Tier
+from supportable.policy.engine.clauses import Basis, Citation, Clause, Pack, Tier
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.evaluate import Read
@@ -20,6 +22,7 @@ from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.nearest_rows import NearRow, near_rows
 from supportable.verdict.waivers import WaiverStatus
 
+_PARTY = "contracts.party"
 MAY_NOT_APPLY = "UNDECIDED, and the documents may not apply"
 
 
@@ -57,11 +60,14 @@ class Cited(NamedTuple):
 
 def cited(clause: Clause, pack: Pack) -> Cited:
     """Return the citation of a clause."""
-    document = pack.document(clause.citation.document)
-    words = clause.citation.words
-    confidence = CONFIDENCE_WORDS[clause.confidence]
-    place = f"{document.id}, {clause.citation.section} ({dated(document)}{'; ' + confidence if confidence else ''})"
-    return Cited("" if words.startswith("[") else words, place)
+    return describe_citation(clause.citation, pack.document(clause.citation.document), clause.confidence)
+
+
+def describe_citation(citation: Citation, document: Document, confidence: str) -> Cited:
+    """Return the citation of a clause or a table, with how far its document was read."""
+    extent = CONFIDENCE_WORDS[confidence]
+    place = f"{document.id}, {citation.section} ({dated(document)}{'; ' + extent if extent else ''})"
+    return Cited("" if citation.words.startswith("[") else citation.words, place)
 
 
 def rows_beside(finding: Finding, *, if_it_applies: bool = False) -> tuple[str, ...]:
@@ -188,3 +194,28 @@ def tally(verdict: Verdict) -> Tally:
     outcomes = [finding.outcome for finding in verdict.opened_findings]
     counts = Tally(*(outcomes.count(outcome) for outcome in ("true", "false", "unknown", "not-applicable")))
     return counts._replace(not_applicable=counts.not_applicable + sum(pack.clauses for pack in verdict.skipped_packs))
+
+
+def missing_contracts(finding: Finding) -> Iterator[str]:
+    """Yield a phrase for each party whose required contract is missing or has ended.
+
+    A contract is not reported if the part of the condition that mentions it passes anyway, as with Microsoft's own cluster service.
+    """
+    ended = finding.explainer.deployment.listing("contracts").ended
+    for party in dict.fromkeys(_list_missing_parties(finding.clause.requires, finding)):
+        days = [str(contract.values["contracts.until"]) for contract in ended if contract.values.get(_PARTY) == party]
+        whom = f"the {party.replace('-', ' ')}"
+        yield f"the contract with {whom} ended on {max(days)}" if days else f"no contract with {whom}"
+
+
+def _list_missing_parties(condition: Condition | None, finding: Finding) -> Iterator[str]:
+    if condition is None or finding.explainer.evaluate(condition).truth is not FALSE:
+        return
+    if isinstance(condition, All | Any):
+        for part in condition.parts:
+            yield from _list_missing_parties(part, finding)
+    elif isinstance(condition, Some):
+        parties = [str(value) for test in walk(condition) if isinstance(test, Is) and test.field == _PARTY for value in test.values]
+        # An existing contract fails for another reason, which the finding's facts already show.
+        contracted = {contract.values.get(_PARTY) for contract in finding.explainer.deployment.listing("contracts").items}
+        yield from (party for party in parties if party not in contracted)

@@ -10,7 +10,7 @@ import pytest
 from arrow_tables import row_of
 from prerequisites import INPUTS
 from supportable import Advisor, deployment_from, read_files
-from supportable.answer.targets import moved
+from supportable.answer.moved_deployment import moved
 from supportable.facts import snapshot
 from supportable.facts.conditions import InMatrix, Is, Matrix, Not, Row
 from supportable.facts.deployment import deployment_of, derive

@@ -118,7 +118,6 @@ def _list_waiting(outcomes: Iterable[ClauseOutcome], evaluator: Evaluator) -> It
 
 
 def _list_missing_facts(outcome: ClauseOutcome, evaluator: Evaluator) -> tuple[Read, ...]:
-    """Return the facts that a clause waits for."""
     applies, requires = evaluator.at(outcome)
     return tuple(dict.fromkeys(read for read in (*applies.reads, *requires.reads) if isinstance(read.fact, Unknown)))
 

@@ -14,7 +14,7 @@ from supportable.policy.tables.defaults import TRAPS_MAX, Trap, traps
 
 
 def find_traps(
-    known: Deployment, with_defaults: Deployment, assumed: Sequence[Assumption], in_doubt: Sequence[str] = ()
+    known: Deployment, with_defaults: Deployment, assumed: Sequence[Assumption], in_doubt: Sequence[str]
 ) -> dict[str, Choice | None]:
     """Return each trap's sentence with its fault, the likeliest first. Those that the answer asks to confirm are left out."""
     stated_views = known.node_views()

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.answer.assuming.consistent_defaults import WithDefaults, assumed_fields
 from supportable.answer.assuming.unreleased import unknown_versions, unreleased
 from supportable.answer.coverage.fence_agents import FENCE_AGENT, question_foreign_agent
-from supportable.answer.coverage.passed_checks import is_about_products, passed_checks
+from supportable.answer.coverage.passed_checks import passed_checks
 from supportable.answer.coverage.products import OTHER, products_of, shipped_with_system
 from supportable.answer.coverage.topics import topic_results
 from supportable.answer.evaluation.context import Context
@@ -21,6 +21,7 @@ from supportable.answer.evaluation.required_questions import (
     IDENTIFYING_FIELDS,
     Passing,
     compares,
+    fields_asked_about,
     fields_required,
     questions_for,
     would_answer,
@@ -294,7 +295,8 @@ def passed_checks_of(completeness: Completeness, with_defaults: WithDefaults, en
             continue
         if not question.life_cycle:
             # That two products go together stays true, whatever further rules have to assume.
-            deciding = clauses[:1] if is_about_products(question) else clauses
+            is_about_products = fields_asked_about(question).issubset(IDENTIFYING_FIELDS)
+            deciding = clauses[:1] if is_about_products else clauses
             if is_awaited or any(_passes_by_asked_assumption(clause, with_defaults) for clause in deciding):
                 continue
         checks += passed_checks(question, clauses, with_defaults.deployment, end_dates)
@@ -367,7 +369,7 @@ def _list_missing_fields(question: RequiredQuestion, deployment: Deployment) -> 
 
 def fields_of(question: RequiredQuestion) -> set[str]:
     """Return the fields that a question is about."""
-    return {*_triggering_fields(question), *question.requires, *question.reads, *question.requires_any, *question.reads_any}
+    return _triggering_fields(question) | fields_asked_about(question)
 
 
 def _triggering_fields(question: RequiredQuestion) -> set[str]:

@@ -3,14 +3,13 @@
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import is_derived
-from supportable.facts.field_names import HYPERVISOR
+from supportable.facts.field_names import FENCED, HYPERVISOR
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, truth_for
 from supportable.facts.truth import FALSE
 from supportable.policy.tables.platform_values import PlatformValue, platform_values
 
 FENCE_AGENT = "cluster.fence_agent"
-_CAN_BE_FENCED = "nodes.fencing_device"
 
 
 def question_foreign_agent(known: Deployment) -> str:
@@ -18,23 +17,21 @@ def question_foreign_agent(known: Deployment) -> str:
     agent = known.values.get(FENCE_AGENT)
     if not isinstance(agent, str):
         return ""
-    if all(_CAN_BE_FENCED in node.values and not is_derived(_CAN_BE_FENCED, node.fact(_CAN_BE_FENCED)) for node in known.nodes):
+    if all(FENCED in node.values and not is_derived(FENCED, node.fact(FENCED)) for node in known.nodes):
         return ""  # The input says of each node if it can be fenced, as it may be by an emulated or a second device.
-    agent_platforms = [
-        platform_value for platform_value in platform_values() if (platform_value.field, platform_value.value) == (FENCE_AGENT, agent)
-    ]
-    if not agent_platforms or any(_may_work_on(platform_value, node) for platform_value in agent_platforms for node in known.node_views()):
+    agent_platforms = [platform for platform in platform_values() if (platform.field, platform.value) == (FENCE_AGENT, agent)]
+    if not agent_platforms or any(_may_work_on(platform, node) for platform in agent_platforms for node in known.node_views()):
         return ""
     return (
         f"Can the nodes be fenced? Their agent ({name_of(FENCE_AGENT, agent)}) is made for another platform. "
-        f"Replace it, or state `{_CAN_BE_FENCED}: yes` after a test."
+        f"Replace it, or state `{FENCED}: yes` after a test."
     )
 
 
-def _may_work_on(platform_value: PlatformValue, node: Known) -> bool:
+def _may_work_on(platform: PlatformValue, node: Known) -> bool:
     hypervisor = node.get(HYPERVISOR)
     if hypervisor == "other":
         return True
     # A guest may see only the hypervisor that its platform is built on.
-    built_on_it = [{**node, HYPERVISOR: platform} for platform, base in FIELDS[HYPERVISOR].built_on if base == hypervisor]
-    return any(truth_for(platform_value.when, values) is not FALSE for values in (node, *built_on_it))
+    built_on_it = [{**node, HYPERVISOR: name} for name, base in FIELDS[HYPERVISOR].built_on if base == hypervisor]
+    return any(truth_for(platform.when, values) is not FALSE for values in (node, *built_on_it))

@@ -58,13 +58,11 @@ def what_runs(known: Deployment, stated: Deployment) -> str:
     service, version = name_first_known("cluster.service"), known.values.get("cluster.version")
     if service and isinstance(version, str):
         service += f" {version}"
-    parts = [
-        part for part in (name_first_known("workload.release", "workload.product"), name_first_known("workload.topology"), service) if part
-    ]
+    application, topology = name_first_known("workload.release", "workload.product"), name_first_known("workload.topology")
+    products = ", ".join(filter(None, (application, topology, service)))
     nodes = [node.name for node in stated.nodes] if stated.node_list.complete else []
-    if not parts:
+    if not products:
         return ""
-    products = ", ".join(parts)
     return f"{products}; nodes {joined(nodes)}." if nodes else f"{products}."
 
 

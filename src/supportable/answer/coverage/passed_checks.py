@@ -8,7 +8,7 @@ from functools import partial
 from supportable.answer.assuming.oldest_node import has_own_version
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.node_groups import node_groups
-from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
+from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, fields_asked_about
 from supportable.answer.life_cycle.end_dates import EndDate, first_end
 from supportable.answer.parts import PassedCheck
 from supportable.answer.problems.findings import matrices_of
@@ -29,7 +29,9 @@ def passed_checks(
     relevant_answers = sorted((answer for answer in answers if _is_about_question(question, answer)), key=partial(_rank_answer, question))
     groups = node_groups(deployment, question.fine)
     for group in groups:
-        group_answers = relevant_answers if len(groups) == 1 else [answer for answer in relevant_answers if _applies(answer, group)]
+        group_answers = relevant_answers
+        if len(groups) > 1:
+            group_answers = [rule for rule in group_answers if evaluate(rule.clause.applies, group, matrices_of(rule)).truth is not FALSE]
         if not group_answers:
             continue
         # A sentence on the deployment's release must not take the date of a node that has another.
@@ -41,28 +43,15 @@ def passed_checks(
             yield PassedCheck(source.pack.issuer, source.clause.id, text, in_stack=True)
 
 
-def is_about_products(question: RequiredQuestion) -> bool:
-    """Return whether a question asks only which products run, and not how they are set up."""
-    return _fields_asked_about(question).issubset(IDENTIFYING_FIELDS)
-
-
-def _fields_asked_about(question: RequiredQuestion) -> set[str]:
-    return {*question.requires, *question.requires_any, *question.reads, *question.reads_any}
-
-
 def _is_about_question(question: RequiredQuestion, answer: ClauseOutcome) -> bool:
     """Return whether a clause is about the question. One that only has the question's subject in its scope is not."""
     if question.life_cycle or question.id in answer.clause.answers:
         return True
-    return not _fields_asked_about(question).isdisjoint(answer.required)
+    return not fields_asked_about(question).isdisjoint(answer.required)
 
 
 def _rank_answer(question: RequiredQuestion, answer: ClauseOutcome) -> tuple[bool, bool, int]:
     """Rank a clause: does it name the question, require nothing else, and read what the sentence names?"""
-    other_subjects = answer.required.difference(_fields_asked_about(question), IDENTIFYING_FIELDS, LISTINGS)
+    other_subjects = answer.required.difference(fields_asked_about(question), IDENTIFYING_FIELDS, LISTINGS)
     unread_placeholders = set(placeholders_of(question.fine)).difference(answer.fields)
     return question.id not in answer.clause.answers, bool(other_subjects), len(unread_placeholders)
-
-
-def _applies(answer: ClauseOutcome, group: Deployment) -> bool:
-    return evaluate(answer.clause.applies, group, matrices_of(answer)).truth is not FALSE

@@ -6,9 +6,9 @@ fail together, and only the rule on the field is kept. A topic rule is told from
 
 from collections.abc import Sequence
 
-from supportable.answer.coverage.topics import topics_read
 from supportable.answer.problems.findings import Failure, matrices_of
 from supportable.facts.deployment import Deployment
+from supportable.facts.fields import topics_in
 from supportable.facts.topic_spellings import fields_saying, fields_showing
 from supportable.facts.truth import Truth
 from supportable.policy.engine.evaluate import evaluate
@@ -41,7 +41,7 @@ def _repeats(topic_failure: Failure, field_failure: Failure, known: Deployment) 
         # "Pacemaker, RHEL 8, clvmd, 1 node" has two problems: a second node fixes the rule on single nodes, but not that on clvmd.
         return False
 
-    topics = topics_of(known).intersection(topics_read(topic_rule))
+    topics = topics_of(known).intersection(topics_in(topic_rule.fields))
     fields_of_topics = {field for topic in topics for field in (*fields_saying(topic, known), *fields_showing(topic, known))}
     requires = field_rule.clause.requires
     if not fields_of_topics or requires is None:

@@ -89,7 +89,6 @@ class Stack:
         self._os_indexes = [index for index, product in enumerate(products) if product.layer is Layer.OPERATING_SYSTEM]
 
     def rows(self) -> tuple[StackRow, ...]:
-        """Return a row for each product."""
         return tuple(self._make_row(index) for index in range(len(self._products)))
 
     def _make_row(self, index: int) -> StackRow:

@@ -61,7 +61,7 @@ def topic_results(with_defaults: WithDefaults, known: Deployment, *, read: Colle
     decided_topics: set[str] = set()
     for outcome in topic_rules:
         if outcome.code in (CODE_TRUE, CODE_FALSE):
-            decided_topics.update(topics_read(outcome))
+            decided_topics.update(topics_in(outcome.fields))
     undecided_topics = {topic for topic in stated_topics - decided_topics if not _is_left_to_fields(topic, known, read)}
     fields_by_topic = _find_needed_fields(undecided_topics, topic_rules, with_defaults, known)
     failed = failing(with_defaults.judged)
@@ -102,7 +102,7 @@ def _find_needed_fields(
     fields_by_topic: dict[str, list[str]] = {}
     for outcome in topic_rules:
         if missing := _list_missing_fields(outcome, with_defaults):
-            for topic in undecided_topics.intersection(topics_read(outcome)):
+            for topic in undecided_topics.intersection(topics_in(outcome.fields)):
                 fields_by_topic[topic] = missing
     for topic in undecided_topics:
         if disputed_fields := _contradicting_fields(topic, known):
@@ -155,7 +155,7 @@ def _is_refuted(topic_rule: ClauseOutcome, failed: Sequence[ClauseOutcome], know
 
     Proxmox allows Ceph provided that "Ceph has at least three hosts". With two hosts that is a problem, and no longer a condition.
     """
-    topics = set(topics_read(topic_rule))
+    topics = set(topics_in(topic_rule.fields))
     failed_on_topic = [outcome for outcome in failed if topics.intersection(outcome.fields)]
     failed_of_same_sentence = [outcome for outcome in failed if outcome.clause.part_of == topic_rule.clause.part_of]
     is_forbidden_by_same_sentence = any(outcome in failed_on_topic for outcome in failed_of_same_sentence)
@@ -182,11 +182,6 @@ def _checks_of(outcome: ClauseOutcome) -> list[Clause]:
         if clause.checks is not None and clause.checks.rule == outcome.clause.id:
             checks.append(clause)
     return checks
-
-
-def topics_read(outcome: ClauseOutcome) -> list[str]:
-    """Return the topics that a clause is about."""
-    return topics_in(outcome.fields)
 
 
 def passed_check_of(outcome: ClauseOutcome, *, provided: str = "") -> PassedCheck:

@@ -17,15 +17,13 @@ _REMEDY = f"State the kind, such as {joined(_KINDS, 'or')}."
 def doubt_storage(deployment: Deployment) -> Deployment:
     """Return the deployment with a record for each kind that its unread storage might be."""
     unread = [record for record in list_unread_values(deployment) if record.field in _STORAGE_FIELDS]
-    if not unread or _shows_kind(deployment):
+    if not unread:
+        return deployment
+    values = map(deployment.node_views()[0].get, _FIELDS_SHOWING_KIND)
+    if any(value is True or isinstance(value, str) for value in values):
         return deployment
     records = dict.fromkeys(deployment.unsettled)
     for kind in _KINDS:
         possible_values = tuple(read_value(kind, _STORAGE).stated.items())
         records[Unsettled((unread[0].field,), _REASON, unread[0].source, possible_values, unread[0].words, _REMEDY)] = None
     return deployment._replace(unsettled=tuple(records))
-
-
-def _shows_kind(deployment: Deployment) -> bool:
-    values = deployment.node_views()[0]
-    return any(value is True or isinstance(value, str) for value in map(values.get, _FIELDS_SHOWING_KIND))

@@ -99,7 +99,8 @@ class Context(NamedTuple):
         return codes
 
     def _run_pack(self, compiled: Compiled, deployment: Deployment, listings: Listings) -> Sequence[int]:
-        codes = _run_for_codes(compiled, deployment, listings)
+        result, _ = run_pack(compiled, deployment, listings)
+        codes = result.outcomes
         if not self.ignores_ends and not self.ignored:
             return codes
         index_by_id = compiled.derived(_index_clauses)
@@ -131,16 +132,7 @@ def _index_clauses(pack: Pack) -> dict[str, int]:
 
 
 def _indexes_of_life_cycles(pack: Pack) -> list[int]:
-    indexes = []
-    for index, clause in enumerate(pack.clauses):
-        if clause.life_cycle and clause.kind == "requirement":
-            indexes.append(index)
-    return indexes
-
-
-def _run_for_codes(compiled: Compiled, deployment: Deployment, listings: Listings) -> Sequence[int]:
-    outcomes, _ = run_pack(compiled, deployment, listings)
-    return outcomes.outcomes
+    return [index for index, clause in enumerate(pack.clauses) if clause.life_cycle and clause.kind == "requirement"]
 
 
 def context_of(judgement: Judgement) -> Context:
@@ -302,8 +294,8 @@ def _find_topic_packs_of_others(packs: Sequence[Compiled], involved: Collection[
         if not clauses:
             continue
         narrowed = compiled if is_about_topics(compiled.pack) else only_topics(compiled.pack, clauses)
-        codes = _run_for_codes(narrowed, known, collapsed_listings(known))
-        if CODE_TRUE in codes or CODE_FALSE in codes:
+        result, _ = run_pack(narrowed, known, collapsed_listings(known))
+        if CODE_TRUE in result.outcomes or CODE_FALSE in result.outcomes:
             applying.append(narrowed)
     return applying
 

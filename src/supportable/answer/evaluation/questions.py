@@ -51,20 +51,16 @@ def lacking_identity(known: Deployment) -> list[Identity]:
     return [identity for identity in IDENTITY if not is_known(identity.field, known)]
 
 
-def _is_part_of_unknown_application(known: Deployment) -> bool:
-    """Return whether the cluster software follows from the topology alone, so that only the application's vendor can support it."""
-    if TOPOLOGY not in known.values or PRODUCT in known.facts or RELEASE in known.facts:
-        return False
-    return known.values.get(SERVICE) == "other" and is_derived(SERVICE, known.fact(SERVICE))
-
-
 def release_first(known: Deployment, lacking: Sequence[Identity], unknown_product_fields: Collection[str]) -> list[Identity]:
     """Return the question for the application's release, if it should come before the one for the operating system.
 
     It should if only the operating system is `lacking`, and none ships the cluster software. It is also asked if nothing is lacking, but
     the cluster software belongs to an application that nobody named. `unknown_product_fields` have values that no pack knows.
     """
-    if not lacking and PRODUCT not in unknown_product_fields and _is_part_of_unknown_application(known):
+    names_application = PRODUCT in known.facts or RELEASE in known.facts or PRODUCT in unknown_product_fields
+    # Only the application's vendor can support cluster software that follows from the topology alone.
+    follows_from_topology = TOPOLOGY in known.values and known.values.get(SERVICE) == "other" and is_derived(SERVICE, known.fact(SERVICE))
+    if not lacking and not names_application and follows_from_topology:
         topology = name_of(TOPOLOGY, known.values[TOPOLOGY])
         return [Identity(RELEASE, f"Which database or other application runs this {topology}, and which release?")]
     if list(lacking) != [IDENTITY[0]] or RELEASE in known.facts or SERVICE not in known.values or PRODUCT in unknown_product_fields:

@@ -54,6 +54,11 @@ def product_on_system() -> RequiredQuestion:
     return next(question for question in required_questions() if question.id == "product-on-system")
 
 
+def fields_asked_about(question: RequiredQuestion) -> set[str]:
+    """Return the fields by which a clause answers a question."""
+    return {*question.requires, *question.requires_any, *question.reads, *question.reads_any}
+
+
 def can_answer(question: RequiredQuestion, clause: Clause, pack: Pack) -> bool:
     """Return whether a clause, where it applies and holds, answers a question."""
     return would_answer(question, ClauseOutcome(clause, pack, CODE_TRUE))
@@ -99,7 +104,7 @@ class Passing:
     def find_answers(self, question: RequiredQuestion) -> list[ClauseOutcome]:
         """Return those that answer a question, starting with those that name it in `answers`."""
         candidates = self._outcomes
-        if question_fields := (*question.requires, *question.requires_any, *question.reads, *question.reads_any):
+        if question_fields := fields_asked_about(question):
             indexes = self._indexes_with_answers.union(*[self.readers.get(field, ()) for field in question_fields])
             candidates = [self._outcomes[index] for index in sorted(indexes)]
         answers = []

@@ -25,7 +25,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.updating import DEPENDENT_FIELDS
 from supportable.pages.words import joined
-from supportable.upgrades.releases import is_later, release_name
+from supportable.upgrades.releases import is_later, name_level
 
 
 def settle_ended_disputes(deployment: Deployment, context_for: ContextFor) -> Deployment:
@@ -36,17 +36,10 @@ def settle_ended_disputes(deployment: Deployment, context_for: ContextFor) -> De
             # A life cycle that fails without any of the values says nothing about them.
             ended_anyway = _find_ended_life_cycles(deployment, names, context_for)
             if all(_find_ended_life_cycles(supposed, names, context_for) - ended_anyway for supposed in deployment_by_value.values()):
-                newest = _find_newest(field, values)
+                newest = next(value for value in values if not any(is_later(field, value, other) for other in values))
                 warning = _make_warning(field, values, newest, dispute, _select_disputed_part(deployment, names))
                 deployment = deployment_by_value[newest].with_words((*deployment.words, warning))
     return deployment
-
-
-def _find_newest(field: str, values: Sequence[Value]) -> Value:
-    def has_successor(value: Value) -> bool:
-        return any(is_later(field, value, other) for other in values)
-
-    return next(value for value in values if not has_successor(value))
 
 
 def name_disputed_systems(deployment: Deployment) -> tuple[str, ...]:
@@ -111,7 +104,7 @@ def _find_ended_life_cycles(deployment: Deployment, names: Collection[str], cont
 
 def _make_warning(field: str, values: Sequence[Value], newest: Value, dispute: Fact, disputed_part: Deployment) -> Interpretation:
     view = disputed_part.node_views()[0]
-    names = {value: release_name(field, {**view, field: value}) or name_of(field, value) for value in values}
+    names = {value: name_level(field, {**view, field: value}) for value in values}
     choices = joined(list(names.values()), "or")
     warning = f"sources disagree whether it is {choices}, and each has ended"
     return Interpretation(choices, names[newest], ((field, newest),), dispute.sources[0], warning=warning)

@@ -71,7 +71,7 @@ class EndDate(NamedTuple):
     @property
     def address(self) -> str:
         """The page that gives the day."""
-        return self.page or self.rule.pack.document(self.rule.clause.citation.document).address
+        return self.page or self.rule.document.address
 
     def as_end(self) -> End:
         """Return the end without its rule object, as a `Decision` stores it."""
@@ -183,11 +183,10 @@ def _end_of(rule: ClauseOutcome, evaluator: Evaluator, known: Deployment) -> End
         product += _minor_suffix(known, last_listed.item)
     if rule.clause.life_cycle and product:
         page = find_release_page(rule, known, [last_listed.item])
-        if is_topic_rule and _follows_planned_end(last_listed.day, rule.pack):
-            return EndDate(
-                last_listed.day, EndKind.STREAM, rule, describe_margin(product), field, product, assumed, page=page, is_margin=True
-            )
-        return EndDate(last_listed.day, EndKind.LIFE_CYCLE, rule, end_of_support(product), field, product, assumed, page=page)
+        end = EndDate(last_listed.day, EndKind.LIFE_CYCLE, rule, end_of_support(product), field, product, assumed, page=page)
+        rows = (row for matrix in rule.pack.matrices for row in matrix.rows)
+        follows_planned_end = is_topic_rule and any(row.planned_end and row.dates.until == end.day for row in rows)
+        return end._replace(kind=EndKind.STREAM, text=describe_margin(product), is_margin=True) if follows_planned_end else end
     if assumed:
         return None
     return EndDate(last_listed.day, EndKind.RULE, rule, f"this rule stops being met: {rule.clause.says.rstrip('.')}", field, product)
@@ -204,12 +203,6 @@ def _minor_suffix(known: Deployment, node_name: str | None) -> str:
 def describe_margin(release: str) -> str:
     """Say what happens when a planned end counts as reached. The vendor does not give that day, so it is not called an end of support."""
     return f"{TIME_TO_UPDATE} {release} runs out"
-
-
-def _follows_planned_end(day: str, pack: Pack) -> bool:
-    """Return whether a day is the last of the margin after an end that the vendor has only planned."""
-    rows = (row for matrix in pack.matrices for row in matrix.rows)
-    return any(row.planned_end and row.dates.until == day for row in rows)
 
 
 def _find_last_day(rule: ClauseOutcome, evaluator: Evaluator) -> ListedUntil | None:

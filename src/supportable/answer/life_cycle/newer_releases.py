@@ -16,14 +16,14 @@ from supportable.facts.builds import NODE_BUILD
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import USER_INPUT
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE_PACK, SYSTEM, SYSTEM_SERVICE_PACK
 from supportable.facts.scopes import fits
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.procedures import NumberedReleases, all_numbered_releases, numbered_releases
 from supportable.policy.tables.release_dates import dated_releases, numbers_in, source_dates
 from supportable.policy.tables.versions import unknown_releases
 
-_VERSION, _SERVICE_PACK = "workload.version", "workload.service_pack"
+_VERSION = "workload.version"
 
 
 def newer_releases(known: Deployment) -> tuple[NewerRelease, ...]:
@@ -82,14 +82,14 @@ def _find_system_service_pack(values: Values) -> Iterator[NewerRelease]:
 
 def _find_application_service_pack(values: Values) -> Iterator[NewerRelease]:
     """Yield a service pack that follows those with a life cycle of their own."""
-    service_pack = values.get(_SERVICE_PACK)
+    service_pack = values.get(SERVICE_PACK)
     if not isinstance(service_pack, int):
         return
-    for product in numbered_releases(_SERVICE_PACK):
+    for product in numbered_releases(SERVICE_PACK):
         if not product.releases or not fits(product.when, values):
             continue
         newest = product.releases[-1]
-        if is_ahead(numbers_in(str(service_pack)), numbers_in(str(newest.value))) and (_SERVICE_PACK, newest.value) in _list_dated():
+        if is_ahead(numbers_in(str(service_pack)), numbers_in(str(newest.value))) and (SERVICE_PACK, newest.value) in _list_dated():
             # The number keeps the leading zero that the known ones have.
             prefix = newest.name.rstrip("0123456789")
             name = prefix + str(service_pack).zfill(len(newest.name) - len(prefix))

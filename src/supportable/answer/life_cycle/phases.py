@@ -17,7 +17,6 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import MINOR, SYSTEM_EXTENDED_SUPPORT
 from supportable.facts.scopes import Known
 from supportable.facts.truth import FALSE
-from supportable.policy.engine.clauses import Clause
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import release_of, releases_for
@@ -66,7 +65,8 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
     yield Phase(regular_phase.replace("-", " "), last_day)
     if last_day and last_day < (days.get(_MAINSTREAM) or ""):
         del days[_MAINSTREAM]  # Only a later service pack had it for so long.
-    offer_clause = _find_offer_clause(rule)
+    lifting_clauses = (clause for clause in rule.pack.clauses if clause.offer and rule.clause.id in clause.offer.lifts)
+    offer_clause = next(lifting_clauses, None)
     for name, day in days.items():
         if not day:
             continue
@@ -75,14 +75,6 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
                 yield Phase(offer_clause.offer.name, day, is_paid=True)
         else:
             yield Phase(_NAMES.get(name, name.replace("-", " ")), day)
-
-
-def _find_offer_clause(rule: ClauseOutcome) -> Clause | None:
-    """Return the first clause whose offer, such as extended support, lifts a rule."""
-    for clause in rule.pack.clauses:
-        if clause.offer and rule.clause.id in clause.offer.lifts:
-            return clause
-    return None
 
 
 def list_streams(streams: Streams) -> Iterator[Phase]:

@@ -205,7 +205,4 @@ def without_outlasted(failed: Sequence[Failure], context: Context) -> list[Failu
         return list(failed)
     roadmaps = {streams.pack.id for streams in node_streams}
 
-    def is_outlasted(rule: ClauseOutcome) -> bool:
-        return bool(rule.clause.part_of) and rule.pack.id in roadmaps
-
-    return [failure for failure in failed if not is_outlasted(failure.judged)]
+    return [failure for failure in failed if not (failure.judged.clause.part_of and failure.judged.pack.id in roadmaps)]

@@ -20,12 +20,14 @@ _TYPED_INPUTS = (PASTED_TEXT, TYPED_TEXT)
 """These are no files, and the pages that take them say what became of them."""
 
 
-def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[Unread], empty_files: Sequence[str] = ()) -> EvidenceNotes:
+def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[Unread], empty_files: Sequence[str]) -> EvidenceNotes:
     """Return the notes on the evidence. `deployment` is the deployment before its missing nodes were filled."""
     reports = [report for report in deployment.collected if report.use.is_current]
     # Nobody misses the files of a report that is not current.
     replaced_reports = [report for report in deployment.collected if not report.use.is_current]
-    unread = [unread_file for unread_file in unread if not _belongs_to_any(unread_file.file, replaced_reports)]
+    for replaced in replaced_reports:
+        gap_files = {gap.file for gap in replaced.gaps}
+        unread = [unread_file for unread_file in unread if not replaced.holds(unread_file.file) and unread_file.file not in gap_files]
     gaps = [gap for report in reports for gap in report.gaps]
     # What a damaged archive lacks may well have been collected.
     damaged_folders = tuple(f"{loss.what}/" for report in reports for loss in report.losses)
@@ -46,6 +48,8 @@ def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[
     other_unread = _name_unread(unread, set(other_files).difference(without_facts))
     nodes_without_report = missing_nodes(deployment) if reports else ()
     set_aside = tuple(report for report in deployment.collected if report.use is not ReportUse.WHOLE)
+    shown_with_doubts = {doubt.remedy for doubt in decision.doubts}
+    remedies = [remedy for report in reports for remedy in report.remedies if remedy not in shown_with_doubts]
     return EvidenceNotes(
         collected_on=tuple(sorted(_find_dates(reports))),
         missing=_distinct(_name_gaps(gaps, FileProblem.MISSING) + _name_unread(unread, uncollected)),
@@ -55,26 +59,12 @@ def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[
         other_unread_names=_distinct(other_unread),
         missing_nodes=tuple(node.name for node in nodes_without_report if node.is_named),
         needs_login=bool(needing_login) and any(question.fields[0].startswith("workload.") for question in decision.questions),
-        remedies=_list_remedies(decision, reports),
+        remedies=_distinct(remedies),
         set_aside=set_aside,
         spare_copies=_distinct(_name_unread(unread, spare_copies)),
         without_facts=without_facts,
         problems_from=_find_doubtful_sources(decision, deployment.collected),
     )
-
-
-def _belongs_to_any(file: str, reports: Sequence[Collected]) -> bool:
-    for report in reports:
-        if report.holds(file) or any(gap.file == file for gap in report.gaps):
-            return True
-    return False
-
-
-def _list_remedies(decision: Decision, reports: Sequence[Collected]) -> tuple[str, ...]:
-    """Return the remedies for the items that collectors did not get, except those that the answer shows with a doubt."""
-    shown_remedies = {doubt.remedy for doubt in decision.doubts}
-    remedies = [remedy for report in reports for remedy in report.remedies]
-    return _distinct([remedy for remedy in remedies if remedy not in shown_remedies])
 
 
 def _find_dates(reports: Sequence[Collected]) -> set[str]:
@@ -110,7 +100,6 @@ def _find_files_with_unknown_os(deployment: Deployment) -> set[str]:
 
 
 def _name_gaps(gaps: Sequence[FileGap], problem: FileProblem) -> list[str]:
-    """Return the short names of the support archives' files that have this problem."""
     return [gap.name for gap in gaps if gap.problem is problem]
 
 

@@ -13,12 +13,10 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.parts import Passage
 from supportable.facts.deployment import Deployment
+from supportable.facts.field_names import SYSTEM
 from supportable.facts.truth import TRUE
 from supportable.policy.engine.documents import LookedFor
 from supportable.policy.engine.evaluate import evaluate
-
-_OS_FIELD = "nodes.os.release"
-"""Most documents are for one operating system, so this field does not indicate their subject."""
 
 
 def find_missing_documents(
@@ -58,7 +56,8 @@ def _would_answer(document: LookedFor, fields: Collection[str], *, clauses: set[
         return not clauses.isdisjoint(document.clauses)
     if document.differs:
         return document.differs in fields
-    subject_fields = {name for name, _ in document.about if name != _OS_FIELD}
+    # Most documents are for one operating system, so that field does not indicate their subject.
+    subject_fields = {name for name, _ in document.about if name != SYSTEM}
     if not subject_fields:
-        return _OS_FIELD in fields
+        return SYSTEM in fields
     return not subject_fields.isdisjoint(fields)

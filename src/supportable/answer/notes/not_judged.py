@@ -134,11 +134,6 @@ def find_confirmations(known: Deployment) -> set[str]:
     return fields
 
 
-def collected_files(read_fields: Sequence[tuple[str, str]]) -> set[str]:
-    """Return the files that a machine produced, given each file with its readers."""
-    return {file for file, readers in read_fields if readers not in ("deployment-file", "waiver-file")}
-
-
 def written_by_the_user(fields: Sequence[str], deployment: Deployment, collected: set[str]) -> tuple[str, ...]:
     """Return the fields that do not come from collected files alone. Such files hold many facts that nobody meant to ask about."""
     if not collected:

@@ -5,7 +5,7 @@ An older revision of the same document is not a conflict. A statement conflicts 
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults, assumed_fields
 from supportable.answer.evaluation.context import Context
@@ -26,20 +26,11 @@ def find_contradictions(
     """Return the conflicts between documents that affect these problems and passed checks."""
     failed_clauses = {problem.clause for problem in problems}
     cited_clauses = failed_clauses | {check.clause for check in passed}
-    by_text = {
-        conflict.text: conflict
-        for conflict in _list_conflicts(context, with_defaults, failed_clauses=failed_clauses, cited_clauses=cited_clauses)
-    }
-    return tuple(by_text.values())
-
-
-def _list_conflicts(
-    context: Context, with_defaults: WithDefaults, *, failed_clauses: set[str], cited_clauses: set[str]
-) -> Iterator[Precedence]:
     decided = {outcome.clause.id: outcome for outcome in with_defaults.judged if outcome.code in (CODE_TRUE, CODE_FALSE)}
     yielding: list[Clause] = []
     for compiled in context.packs:
         yielding += [clause for clause in compiled.pack.clauses if clause.yields_to and not clause.part_of]
+    by_text: dict[str, Precedence] = {}
     for clause in yielding:
         for rule in clause.yields_to:
             prevailing = decided.get(rule.clause)
@@ -51,7 +42,9 @@ def _list_conflicts(
                 if rule.clause not in relevant:
                     continue
             if _says_otherwise(clause, prevailing, with_defaults=with_defaults, has_problem=rule.clause in failed_clauses):
-                yield _describe_conflict(clause, prevailing, rule=rule)
+                conflict = _describe_conflict(clause, prevailing, rule=rule)
+                by_text[conflict.text] = conflict
+    return tuple(by_text.values())
 
 
 def _says_otherwise(clause: Clause, prevailing: ClauseOutcome, *, with_defaults: WithDefaults, has_problem: bool) -> bool:

@@ -20,11 +20,8 @@ def component_notes(
 
     Where `fatal` requirements leave the system unsupported, a promise of help would mislead: only a clause about their cause counts.
     """
-    with_note = [
-        outcome
-        for outcome in outcomes
-        if outcome.clause.brief and outcome.code == CODE_TRUE and all(_is_about_cause_of(outcome, failed) for failed in fatal)
-    ]
+    applying = [outcome for outcome in outcomes if outcome.clause.brief and outcome.code == CODE_TRUE]
+    with_note = [outcome for outcome in applying if all(_is_about_cause_of(outcome, failed) for failed in fatal)]
     if not with_note:
         return ()
     # Imported here because many deployments meet no such clause, and the command must start fast.

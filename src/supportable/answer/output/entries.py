@@ -267,7 +267,7 @@ def list_doubtful(answer: Answer) -> list[Assumption]:
 
 def confirm_entry(answer: Answer) -> Entry:
     """Return what support requires and was assumed, with a command to check it."""
-    commands = {question.fields: question.how for question in answer.questions if _has_code(question.how)}
+    commands = {question.fields: question.how for question in answer.questions if any(piece.code for piece in pieces(question.how))}
     requirements: dict[str, str] = {}
     for assumption in list_doubtful(answer):
         if assumption.if_so:
@@ -280,10 +280,6 @@ def confirm_entry(answer: Answer) -> Entry:
         elif not is_in_headline:
             points.append(f"that {text}.")
     return Entry("Confirm", points, tone="open", form=Form.INSTRUCTIONS)
-
-
-def _has_code(text: str) -> bool:
-    return any(piece.code for piece in pieces(text))
 
 
 def assumed_entry(answer: Answer) -> Entry:

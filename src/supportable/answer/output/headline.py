@@ -183,7 +183,7 @@ def warning_of(answer: Answer | Decision) -> str:
 
 
 def _say_who_forbids(problems: Sequence[Problem], setting: str = "this") -> str:
-    vendors = _name_vendors(problem.issuer for problem in problems)
+    vendors = join_vendors(problem.issuer for problem in problems)
     forbid = "forbids" if len(problems) == 1 else "forbid"
     fix = next((f" Fix: {problem.fix}" for problem in problems if problem.fix), "")
     where = f"in its guide for {problems[0].guide_for}" if problems[0].guide_for else "on other systems"
@@ -253,7 +253,7 @@ def verdict_on(problems: Sequence[Problem]) -> str:
     if _is_unmet(problems[0]):
         vendors = [f"{issuer_name(issuer)}'s" for issuer in dict.fromkeys(issuers)]
         return f"Does not meet {joined(vendors)} requirements"
-    return f"{label_of(problems[0].status, problems)} by {_name_vendors(issuers)}"
+    return f"{label_of(problems[0].status, problems)} by {join_vendors(issuers)}"
 
 
 def _is_unmet(problem: Problem) -> bool:
@@ -397,7 +397,7 @@ def _say_until(decision: Decision, *, is_last: bool) -> str:
 
 
 def _say_who_supports(decision: Decision, *, is_last: bool) -> str:
-    status = f"Supported by {_name_vendors(decision.supporting)}" if decision.supporting else "Supported"
+    status = f"Supported by {join_vendors(decision.supporting)}" if decision.supporting else "Supported"
     if decision.caveats.bought:
         status += f" only through {joined(decision.caveats.bought)}"
     by_waiver = any(check.by_waiver for check in decision.fine)
@@ -453,5 +453,6 @@ def _list_quoted(typed: TypedWords) -> tuple[str, ...]:
     return tuple(text for text in without_remark if find_clauses([text], typed.quoted)[0] in shown)
 
 
-def _name_vendors(issuers: Iterable[str]) -> str:
+def join_vendors(issuers: Iterable[str]) -> str:
+    """Return the names of some issuers as a list in words, each once."""
     return joined([issuer_name(issuer) for issuer in dict.fromkeys(issuers)])

@@ -10,14 +10,12 @@ from typing import Any
 
 from supportable.answer.answer import Answer
 from supportable.answer.locations import Location
-from supportable.answer.next_step import Extension, NextStep, Target
+from supportable.answer.next_step import NextStep, Target
 from supportable.answer.parts import (
     Assumption,
     ComponentNote,
     EvidenceNotes,
     Passage,
-    PassedCheck,
-    Precedence,
     Rule,
     Understood,
     Update,
@@ -41,7 +39,9 @@ def plain_of(answer: Answer) -> dict[str, Any]:
         "apart_from_end": {"status": str(apart.status), "headline": apart.headline} if apart else None,
         "involved": list(answer.involved),
         "findings": [plain_problem(finding) for finding in answer.findings],
-        "fine": [_passed_check(check) for check in answer.fine],
+        "fine": [
+            {"issuer": check.issuer, "clause": check.clause, "text": check.text, "by_waiver": check.by_waiver} for check in answer.fine
+        ],
         "stack": plain_stack(answer),
         "not_judged": list(answer.not_judged),
         "understood": [_understood(part) for part in answer.understood],
@@ -82,14 +82,13 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
         "unsigned": list(answer.policy_data.unsigned),
         "looked_for": list(answer.looked_for),
         "about": str(answer.about) if answer.about != ONE_SYSTEM else None,
-        "contradictions": [_contradiction(contradiction) for contradiction in answer.contradictions],
+        "contradictions": [
+            {"issuer": pair.issuer, "prevailing": pair.prevailing, "yielding": pair.yielding, "rule": pair.rule, "text": pair.text}
+            for pair in answer.contradictions
+        ],
         "third_party": [{"component": note.component.plain(), **_quotation(note)} for note in answer.third_party],
     }
     return {key: value for key, value in optional.items() if value}
-
-
-def _passed_check(check: PassedCheck) -> dict[str, Any]:
-    return {"issuer": check.issuer, "clause": check.clause, "text": check.text, "by_waiver": check.by_waiver}
 
 
 def _understood(part: Understood) -> dict[str, Any]:
@@ -104,10 +103,6 @@ def _update_level(level: UpdateLevel) -> dict[str, Any]:
 
 def _update(update: Update) -> dict[str, Any]:
     return {"name": update.name, "build": update.build, "released": update.released}
-
-
-def _contradiction(pair: Precedence) -> dict[str, Any]:
-    return {"issuer": pair.issuer, "prevailing": pair.prevailing, "yielding": pair.yielding, "rule": pair.rule, "text": pair.text}
 
 
 def plain_rule(rule: Rule) -> dict[str, Any]:
@@ -157,19 +152,16 @@ def _row(row: StackRow) -> dict[str, Any]:
 
 
 def _next_step(step: NextStep) -> dict[str, Any]:
+    offer = step.extension
     return {
         "product": step.product,
         "day": step.day,
         "ended": step.ended,
         "targets": [_target(target) for target in step.targets],
         "recommended": _target(step.recommended) if step.recommended else None,
-        "extension": _extension(step.extension) if step.extension else None,
-        "extend_first": step.is_time_short and step.extension is not None,
+        "extension": {"name": offer.name, "until": offer.until, "field": offer.field, "value": offer.value} if offer else None,
+        "extend_first": step.is_time_short and offer is not None,
     }
-
-
-def _extension(extension: Extension) -> dict[str, Any]:
-    return {"name": extension.name, "until": extension.until, "field": extension.field, "value": extension.value}
 
 
 def _target(target: Target) -> dict[str, Any]:

@@ -5,13 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.answer import Answer
-from supportable.answer.output.command_lines import set_commands_apart
 from supportable.answer.output.entries import Entry, Form, deadline, more_in_full
 from supportable.answer.output.problem_words import list_problems, problem_entries
 from supportable.answer.output.rule_text import Paint
 from supportable.answer.output.stack_text import COLOURS
 from supportable.answer.status import ONE_SYSTEM, VERDICT
-from supportable.pages.words import day_in_words, printable, unbroken_code, wrap_lines
+from supportable.pages.words import Piece, day_in_words, pieces, printable, unbroken_code, wrap_lines
 
 PROBLEMS_MAX = 4
 _INDENT = 13
@@ -53,7 +52,7 @@ def _break_into_lines(text: str, form: Form, width: int) -> list[str]:
 
 def _break_instructions(text: str, width: int) -> list[str]:
     lines = []
-    for piece in set_commands_apart(text, longest=(width - _INDENT) * 2 // 3):
+    for piece in _set_commands_apart(text, longest=(width - _INDENT) * 2 // 3):
         if piece.code:
             lines.append(f"{' ' * _INDENT}  {piece.text}")
         else:
@@ -86,3 +85,42 @@ def separated(sections: Sequence[Iterable[str]]) -> list[str]:
         if body := list(section):
             lines += ["", *body]
     return lines[1:]
+
+
+def _set_commands_apart(text: str, *, longest: int) -> list[Piece]:
+    """Split a text at each command that is longer than `longest`, and at its alternatives. Other code stays in the prose.
+
+    >>> [piece.text for piece in _set_commands_apart("On `a`, run `acme stop --all`, or `acme go`. Wait.", longest=10)]
+    ['On `a`, run', 'acme stop --all', 'or', 'acme go', 'Wait.']
+    """
+    parts = pieces(text)
+    command_indexes = _choose_commands(parts, longest)
+    split: list[Piece] = []
+    prose = ""
+    for index, part in enumerate(parts):
+        if index in command_indexes:
+            split += [Piece(prose.strip(), code=False), part]
+            prose = ""
+        elif part.code:
+            prose += f"`{part.text}`"
+        else:
+            # The end of the command's line stands for its punctuation.
+            prose += part.text.lstrip(".,;:") if index - 1 in command_indexes else part.text
+    return [piece for piece in (*split, Piece(prose.strip(), code=False)) if piece.text]
+
+
+def _choose_commands(parts: Sequence[Piece], longest: int) -> set[int]:
+    """Return the indexes of the long commands and their alternatives. A command in brackets stays in the prose."""
+    alternatives: list[list[int]] = []
+    open_brackets = 0
+    for index, part in enumerate(parts):
+        if not part.code:
+            open_brackets += part.text.count("(") - part.text.count(")")
+        elif open_brackets > 0 or " " not in part.text:
+            continue
+        elif alternatives and alternatives[-1][-1] == index - 2 and parts[index - 1].text in (" or ", ", or "):
+            alternatives[-1].append(index)
+        else:
+            alternatives.append([index])
+    long_groups = [indexes for indexes in alternatives if any(len(parts[index].text) > longest for index in indexes)]
+    return {index for indexes in long_groups for index in indexes}

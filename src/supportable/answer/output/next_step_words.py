@@ -87,7 +87,7 @@ def describe_due(answer: Answer, *, below_headline: bool = False) -> list[str]:
 def _is_only_day_above(step: NextStep, answer: Answer) -> bool:
     """Return whether the headline gives the day of a step, and no note or entry with another day stands between them."""
     is_in_headline = answer.in_headline.until and step.day == answer.until
-    return is_in_headline and not answer.notes and not _list_urgent_extensions(answer)
+    return is_in_headline and not answer.notes and not list_urgent_extensions(answer)
 
 
 def _describe_due_move(move: Move, *, is_day_said: bool) -> str:
@@ -146,12 +146,12 @@ def list_purchases(answer: Answer) -> list[OpenPoint]:
 
 def list_extensions(answer: Answer) -> list[Extension]:
     """Return the extensions that would help, the urgent ones first."""
-    return [extension for _, extension in (*_list_urgent_extensions(answer), *_list_other_extensions(answer))]
+    return [extension for _, extension in (*list_urgent_extensions(answer), *_list_other_extensions(answer))]
 
 
 def describe_urgent_extensions(answer: Answer) -> str:
     """Say which extensions to arrange first, if an end is too near for the move."""
-    urgent = _list_urgent_extensions(answer)
+    urgent = list_urgent_extensions(answer)
     if not urgent:
         return ""
     too_near = [step for step, _ in urgent if step.is_time_short]
@@ -163,11 +163,6 @@ def describe_urgent_extensions(answer: Answer) -> str:
     return f"Arrange {offers}. A move is unlikely to be finished by {day_in_words(day)}."
 
 
-def list_urgently_extended(answer: Answer) -> set[str]:
-    """Return the fields of the releases whose extensions are to be arranged first."""
-    return {extension.release_field for _, extension in _list_urgent_extensions(answer)}
-
-
 def describe_extensions(answer: Answer) -> str:
     """Say which extensions can take the place of a move, and how long each is available."""
     periods: dict[str, list[str]] = {}
@@ -177,7 +172,7 @@ def describe_extensions(answer: Answer) -> str:
     return " ".join(f"{name}, available {joined(available)}." for name, available in periods.items())
 
 
-def _list_urgent_extensions(answer: Answer) -> list[tuple[NextStep, Extension]]:
+def list_urgent_extensions(answer: Answer) -> list[tuple[NextStep, Extension]]:
     """Return the extensions that cover the time of the move, if one is sold for an end that is too near."""
     if not any(map(needs_extension_first, answer.next_steps)):
         return []
@@ -190,7 +185,7 @@ def _list_urgent_extensions(answer: Answer) -> list[tuple[NextStep, Extension]]:
 
 def _list_other_extensions(answer: Answer) -> Iterator[tuple[NextStep, Extension]]:
     """Yield the extensions that can take the place of a move, because nothing else forces their release out."""
-    urgent = dict(_list_urgent_extensions(answer))
+    urgent = dict(list_urgent_extensions(answer))
     for step in answer.next_steps:
         if step.extension is None or step in urgent:
             continue

@@ -109,7 +109,9 @@ def list_row_warnings(decision: Decision) -> tuple[str, ...]:
     # What an offer covers is too long for a row.
     texts += describe_caveats(decision._replace(caveats=caveats._replace(offer_scope="")))
     texts += decision.words.warnings
-    texts += map(_warn_of_outsiders, caveats.outsiders)
+    for outsiders in caveats.outsiders:
+        on_servers = f" on {joined(shortened(outsiders.servers, _OUTSIDERS_MAX))}" if outsiders.servers else ""
+        texts.append(f"support has ended for {outsiders.release}{on_servers}")
     if unread_items := decision.evidence.without_facts:
         texts.append(f"not read: {joined(shortened(unread_items, _LOSSES_MAX))}")
     return tuple(dict.fromkeys(texts))
@@ -222,11 +224,6 @@ def _describe_outsiders(outsiders: Outsiders) -> str:
     runs = "runs" if len(servers) == 1 else "run"
     where = "Outside this cluster" if are_outside else "According to the evidence"
     return f"{where}, {names} {runs} {release}. {problem.text_with_unless}."
-
-
-def _warn_of_outsiders(outsiders: Outsiders) -> str:
-    on_servers = f" on {joined(shortened(outsiders.servers, _OUTSIDERS_MAX))}" if outsiders.servers else ""
-    return f"support has ended for {outsiders.release}{on_servers}"
 
 
 def describe_disputed_systems(decision: Decision) -> str:

@@ -22,7 +22,11 @@ def order_problems(decision: Decision) -> Decision:
         return decision
 
     def weigh(group: Alike) -> tuple[bool, ...]:
-        return group[0].text not in decision.leading_problems, *_rank(group[0])
+        """Sort the worst first. Of two with one status, that which a purchase may lift is the milder."""
+        first = group[0]
+        is_leading = first.text in decision.leading_problems
+        has_limited_hosts = first.is_end_of_hosts and first.status == LIMITED
+        return not is_leading, first.is_on_every_system, has_limited_hosts, first.status != NOT_SUPPORTED, first.unless is not None
 
     # Among equals, an end of support comes first, because no other fix helps against it.
     by_weight = sorted(group_alike(decision.findings), key=lambda group: (weigh(group), not group[0].last_day))
@@ -37,12 +41,6 @@ def order_problems(decision: Decision) -> Decision:
     problems = tuple(problem for group in ordered for problem in group)
     steps = sorted(decision.next_steps, key=lambda step: _find_index(step, problems))
     return decision._replace(findings=problems, next_steps=tuple(steps))
-
-
-def _rank(problem: Problem) -> tuple[bool, ...]:
-    """Return a key that sorts the worst first. Of two with one status, that which a purchase may lift is the milder."""
-    has_limited_hosts = problem.is_end_of_hosts and problem.status == LIMITED
-    return problem.is_on_every_system, has_limited_hosts, problem.status != NOT_SUPPORTED, problem.unless is not None
 
 
 def _put_prerequisites_first(problems: Sequence[Alike]) -> list[Alike]:

@@ -31,13 +31,8 @@ def list_open_points(answer: Answer) -> list[OpenPoint]:
     points += _list_unasked(answer)
     asked_fields = {point.fields[0] for point in points if point.fields}
     asked_fields.update(question.fields[0] for question in answer.questions if question.fields)
-    return [point for point in points if not _must_wait(point, asked_fields)]
-
-
-def _must_wait(point: OpenPoint, asked_fields: set[str]) -> bool:
-    if not point.fields:
-        return False
-    return not asked_fields.isdisjoint(_COMES_AFTER.get(point.fields[0], ()))
+    waiting_fields = {field for field, earlier in _COMES_AFTER.items() if not asked_fields.isdisjoint(earlier)}
+    return [point for point in points if waiting_fields.isdisjoint(point.fields[:1])]
 
 
 def _list_unasked(answer: Answer) -> list[OpenPoint]:

@@ -12,11 +12,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.answer.next_step import Leg, NextStep, Target, describe_finishing
-from supportable.answer.output.moves_in_turn import continue_after, is_reached, list_legs
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.answer.next_step import BY_EFFORT, Leg, NextStep, Target, describe_finishing
+from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
 from supportable.pages.words import day_in_words, joined
-from supportable.upgrades.catching_up import describe_replacing
+from supportable.upgrades.catching_up import describe_replacing, find_lag, list_levels
 from supportable.upgrades.parts import Method
 
 METHODS = {
@@ -48,7 +47,6 @@ class Move(NamedTuple):
         return any(target.needs_newer_hosts for target in (self.target, *on_the_route))
 
     def with_steps(self, steps: Sequence[NextStep]) -> Move:
-        """Return the move as one that settles further steps too."""
         return self._replace(steps=(*self.steps, *steps))
 
 
@@ -65,7 +63,9 @@ def list_moves(steps: Sequence[NextStep]) -> list[Move]:
             continue
         alternatives = {_target_key(target): target for target in _list_targets(move) if _target_key(target) not in used_keys}
         used_keys.update(alternatives)
-        moves.append(_continue_after_moves(moves, move, list(alternatives.values())))
+        done_legs = _list_done_legs(moves, move.first.application)
+        second_route = [_continue_after(done_legs, target) for target in _choose_second_route(move, list(alternatives.values()))]
+        moves.append(Move(_continue_after(done_legs, move.target), move.steps, instead=tuple(second_route)))
     return moves
 
 
@@ -81,18 +81,11 @@ def _group_by_target(steps: Sequence[NextStep]) -> list[Move]:
     return list(by_target.values())
 
 
-def _continue_after_moves(earlier: Sequence[Move], move: Move, alternatives: Sequence[Target]) -> Move:
-    """Return a move with its second route, both without the upgrades that the earlier moves have made."""
-    done_legs = _list_done_legs(earlier, move.first.application)
-    second_route = [continue_after(done_legs, target) for target in _choose_second_route(move, alternatives)]
-    return Move(continue_after(done_legs, move.target), move.steps, instead=tuple(second_route))
-
-
 def _find_move_that_includes(move: Move, earlier: Sequence[Move]) -> int | None:
     """Return the index of an earlier move that leaves nothing to do, as "SLES 15 SP7 with SPS 08" does for "SPS 08"."""
     for index, other in enumerate(earlier):
         done_legs = _list_done_legs([other], move.first.application)
-        if all(is_reached(field, move.target, done_legs) for field in move.target.fields):
+        if all(_is_reached(field, move.target, done_legs) for field in move.target.fields):
             return index
     return None
 
@@ -101,7 +94,7 @@ def _list_done_legs(moves: Sequence[Move], application: str) -> list[Leg]:
     """Return the upgrades of some moves. Each application has its own release, in the same field."""
     done_legs = []
     for move in moves:
-        legs = list_legs(move.target)
+        legs = _list_legs(move.target)
         if move.first.application == application:
             done_legs += legs
         else:
@@ -197,18 +190,13 @@ def _list_provisos(targets: Sequence[Target], step: NextStep) -> list[str]:
 
 def _describe_targets(targets: Sequence[Target], step: NextStep) -> str:
     if targets[0].method is Method.NEW_CLUSTER:
-        return _describe_migration(targets[0], step)
+        machines = "a new cluster" if step.is_cluster else "a new server"
+        return f"migrate to {'new hosts' if step.on_hosts else machines}: {_describe_target(targets[0], step)}."
     hosts = "the hosts " if step.on_hosts else ""
     remarks = {_list_remarks(target, step) for target in targets}
     if len(remarks) > 1:
         return f"move {hosts}to {', then to '.join(_describe_target(target, step) for target in targets)}."
     return f"move {hosts}to {_with_remarks(', then '.join(map(_name_releases, targets)), remarks.pop())}."
-
-
-def _describe_migration(target: Target, step: NextStep) -> str:
-    machines = "a new cluster" if step.is_cluster else "a new server"
-    releases = _with_remarks(_name_releases(target), _list_remarks(target, step))
-    return f"migrate to {'new hosts' if step.on_hosts else machines}: {releases}."
 
 
 def _describe_target(target: Target, step: NextStep) -> str:
@@ -246,3 +234,47 @@ def _describe_method(target: Target, step: NextStep) -> str:
 
 def _with_remarks(releases: str, remarks: Sequence[str]) -> str:
     return f"{releases} ({', '.join(remarks)})" if remarks else releases
+
+
+def _continue_after(done_legs: Sequence[Leg], target: Target) -> Target:
+    """Return a target without the stops and the other products' releases that earlier upgrades (legs) have reached.
+
+    Each target is found from today's system, but several fixes are followed from the top. From SLES 15 SP3, the path to
+    SAP HANA 2.0 SPS 08 leads via SP5; after a move to SP6 it does not.
+    """
+    if not done_legs:
+        return target
+    is_new_cluster = target.method is Method.NEW_CLUSTER
+    # A new cluster is installed with its own application and operating system, but on the same hosts.
+    # New hosts take the guests as they are.
+    installs_guests = is_new_cluster and target.main_field != HYPERVISOR_VERSION
+    kept_fields = {target.main_field, RELEASE, SYSTEM} if installs_guests else {target.main_field}
+    needed_fields = {field for field in target.fields if field in kept_fields or not _is_reached(field, target, done_legs)}
+
+    remaining_legs = [leg for leg in target.legs if not _is_passed(leg, done_legs)]
+    passed_names = {leg.name for leg in target.legs if leg not in remaining_legs}
+    target = target.with_only(needed_fields)._replace(through=tuple(name for name in target.through if name not in passed_names))
+    if is_new_cluster or not passed_names or not remaining_legs:
+        return target
+    return target._replace(method=max((leg.method for leg in remaining_legs), key=BY_EFFORT.index))
+
+
+def _is_reached(field: str, target: Target, done_legs: Sequence[Leg]) -> bool:
+    """Return whether some upgrades lead to the target's release in a field, or beyond it."""
+    return all(_is_passed(leg, done_legs) for leg in _list_legs(target) if leg.field == field)
+
+
+def _list_legs(target: Target) -> list[Leg]:
+    """Return the upgrades that a target takes. A release that joined the move to a new cluster has no path, and counts as one leg."""
+    legs = list(target.legs)
+    for field, name in target.names.items():
+        if all(leg.field != field for leg in legs):
+            facts = tuple((level, value) for level, value in target.facts if level in list_levels(field))
+            legs.append(Leg(name, field, facts, target.method))
+    return legs
+
+
+def _is_passed(leg: Leg, done_legs: Sequence[Leg]) -> bool:
+    wanted_facts = dict(leg.facts)
+    reached_facts = [dict(earlier.facts) for earlier in done_legs if earlier.field == leg.field]
+    return any(wanted_facts.items() <= facts.items() or find_lag(wanted_facts, facts, leg.field) for facts in reached_facts)

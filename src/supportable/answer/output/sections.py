@@ -111,8 +111,9 @@ def build_sections(
     sections.append(DatesSection(entries.describe_dates(answer)))
     if not interactive:
         sections += [_list_related_rules(answer), _list_questions(answer, follow_up)]
+    advice = [Item(passage.text, f"{issuer_name(passage.issuer)}: {passage.document}") for passage in answer.other_advice]
     sections += [
-        _list_advice(answer),
+        ListSection("Recommendations not followed", advice),
         list_texts("Conflicting documents", (conflict.text for conflict in answer.contradictions)),
         _list_components(answer),
         _list_checks(answer, with_stack=not interactive),
@@ -188,11 +189,6 @@ def _list_questions(answer: Answer, follow_up: FollowUp) -> ListSection:
         items.append(Item(question.with_rule, f"{how} {reply}".strip() if question.has_method else reply or how))
     noun = "Question" if len(items) == 1 else "Questions"
     return ListSection(f"{noun} that could change the result", items, numbered=True)
-
-
-def _list_advice(answer: Answer) -> ListSection:
-    items = [Item(advice.text, f"{issuer_name(advice.issuer)}: {advice.document}") for advice in answer.other_advice]
-    return ListSection("Recommendations not followed", items)
 
 
 def _list_components(answer: Answer) -> ListSection:

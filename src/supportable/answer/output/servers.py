@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
-from supportable.facts.deployment import Deployment, Item
+from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import SYSTEM
 from supportable.facts.fields import FIELDS
 
@@ -25,7 +24,9 @@ def servers_of(deployment: Deployment) -> Servers | None:
     """Return the table of servers, `None` where no fact is known to differ."""
     nodes = deployment.nodes
     stated_fields = dict.fromkeys(field for node in nodes for field in node.values)
-    differing_fields = [field for field in stated_fields if _differs(field, nodes)]
+    # "Not known" counts as a value, and free text does not count.
+    comparable_fields = [field for field in stated_fields if FIELDS[field].kind != "text"]
+    differing_fields = [field for field in comparable_fields if len({node.values.get(field) for node in nodes}) > 1]
     if not differing_fields:
         return None
     # The operating system comes first, even if all nodes have the same.
@@ -37,8 +38,3 @@ def servers_of(deployment: Deployment) -> Servers | None:
         cells = tuple(name_of(field, node.values[field]) if field in node.values else "not known" for field in columns)
         rows.append((node.name, cells))
     return Servers(tuple(map(label, columns)), tuple(rows))
-
-
-def _differs(field: str, nodes: Sequence[Item]) -> bool:
-    """Return whether the nodes have several values, of which "not known" is one. Free text does not count."""
-    return FIELDS[field].kind != "text" and len({node.values.get(field) for node in nodes}) > 1

@@ -66,10 +66,8 @@ def _describe_row(row: StackRow, answer: Answer) -> RowText:
                 _name_layer(row), product, row.vendor or "", "only during the upgrade", _choose_tone(row), _describe_where_found(row)
             )
         rows_during_upgrade = answer.half_upgraded.rows_meanwhile
-        row = next(
-            (other for other in rows_during_upgrade if (other.layer, other.product, other.nodes) == (row.layer, row.product, row.nodes)),
-            row,
-        )
+        same = (other for other in rows_during_upgrade if (other.layer, other.product, other.nodes) == (row.layer, row.product, row.nodes))
+        row = next(same, row)
     return RowText(
         _name_layer(row),
         product,

@@ -9,7 +9,7 @@ from supportable.answer.output import entries
 from supportable.answer.output.follow_up import NO_FOLLOW_UP, FollowUp
 from supportable.answer.output.headline import as_sentence
 from supportable.answer.output.layout import entry_lines, heading_lines, indented, problem_lines, separated
-from supportable.answer.output.next_step_words import describe_due, list_urgently_extended
+from supportable.answer.output.next_step_words import describe_due, list_urgent_extensions
 from supportable.answer.output.reply_entries import list_open_points, offer_shorter_question, reply_entries
 from supportable.answer.output.reply_text import release_lines, reply_lines, verdict_rule_lines
 from supportable.answer.output.rule_text import Paint, painter
@@ -62,7 +62,7 @@ def _is_now_about_the_problem(answer: Answer) -> bool:
         return False
     if not describe_due(answer):
         return True  # The fix replaces the extended release too.
-    extended_fields = list_urgently_extended(answer)
+    extended_fields = {extension.release_field for _, extension in list_urgent_extensions(answer)}
     # A rule on the hosts may read the guest's release too.
     problem_fields = {field for problem in answer.findings if not problem.is_end_of_hosts for field in problem.fields}
     return not extended_fields.isdisjoint(problem_fields)

@@ -37,13 +37,11 @@ def application_in_doubt(context: Context, *, is_named: bool) -> list[Identity]:
         return []
     if fact.disputed and not is_named:
         return [Identity(PRODUCT, _WHICH_APPLICATION)]
-    with_ordinary_application = try_value(context.known, PRODUCT, ANY_APPLICATION, context.with_deployment)
-    for failure in failures(
-        with_ordinary_application.context.known, failing(with_ordinary_application.strict), with_ordinary_application.strict
-    ):
+    ordinary = try_value(context.known, PRODUCT, ANY_APPLICATION, context.with_deployment)
+    for failure in failures(ordinary.context.known, failing(ordinary.strict), ordinary.strict):
         # No application changes the dates of a minor release.
         if failure.is_certain and not (failure.judged.pack.life_cycle and MINOR in failure.judged.required):
-            problem = describe_failure(failure.judged.clause, failure.judged.pack, with_ordinary_application.context.known)
+            problem = describe_failure(failure.judged.clause, failure.judged.pack, ordinary.context.known)
             return [Identity(PRODUCT, f"{_WHICH_APPLICATION} Unless it has its own support rules, this is a problem: {problem}")]
     return []
 
@@ -78,7 +76,7 @@ def _is_end_of_os(failure: Failure) -> bool:
 
 
 def _failing_for_all(context: Context, reported_clauses: set[str]) -> Sequence[Failure]:
-    """Return the failures common to all values of an unknown field, except the clauses already `reported_clauses`."""
+    """Return the failures common to all values of an unknown field, except the clauses that are reported already."""
     known = context.known
     if PRODUCT not in known.values:
         return _common_to_applications(_try_values(context, PRODUCT, _candidates_for(PRODUCT, known), reported_clauses))
@@ -113,7 +111,7 @@ def _candidates_for(field: str, known: Deployment) -> list[str]:
 
 
 def _try_values(context: Context, field: str, values: Sequence[str], reported_clauses: set[str]) -> Iterator[list[Failure]]:
-    """Yield the failures for each value, except the clauses already `reported_clauses`."""
+    """Yield the failures for each value, except the clauses that are reported already."""
     for value in values:
         tried = try_value(context.known, field, value, context.with_deployment)
         new_failures = [

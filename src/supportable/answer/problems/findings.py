@@ -13,7 +13,7 @@ from supportable.answer.assuming.defaults import ASSUMED
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.required_questions import can_answer
-from supportable.answer.locations import Location, location_of
+from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem
 from supportable.answer.problems.ended_extension import EndedExtension, find_ended_extension
 from supportable.answer.problems.failure_wording import Wording, wordings_of
@@ -270,6 +270,8 @@ def _make_problem(failure: Failure, wording: Wording, unless: str | None, deploy
     last_day = wording.ended if wording.ended and is_dated else ""
     without_nodes = wording.without_nodes if wording.without_nodes != wording.text else ""
     page = find_release_page(failure.judged, deployment, {read.item for read in wording.reads})
+    sources = dict.fromkeys(source for read in wording.reads for source in read.fact.sources)
+    locations = dict.fromkeys(location_of(source) for source in sources if source != ASSUMED)
     problem = Problem(
         issuer=pack.issuer,
         clause=clause.id,
@@ -283,7 +285,7 @@ def _make_problem(failure: Failure, wording: Wording, unless: str | None, deploy
         address=page or document.address,
         links_to_release=bool(page),
         author=document.author,
-        where=tuple(_list_locations(wording.reads)),
+        where=tuple(locations),
         part_of=clause.part_of,
         last_day=last_day,
         basis=basis,
@@ -306,9 +308,3 @@ def describe_failure(clause: Clause, pack: Pack, deployment: Deployment) -> str:
 
 def _not_met(clause: Clause) -> str:
     return f"Not met: {clause.says}"
-
-
-def _list_locations(reads: Iterable[Read]) -> list[Location]:
-    sources = dict.fromkeys(source for read in reads for source in read.fact.sources)
-    locations = [location_of(source) for source in sources if source != ASSUMED]
-    return list(dict.fromkeys(locations))

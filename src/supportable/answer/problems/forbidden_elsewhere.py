@@ -26,8 +26,6 @@ from supportable.policy.engine.fixes import Fix
 from supportable.policy.tables.causes import find_cause, shows_cause
 from supportable.policy.tables.defaults import Default, defaults
 
-_CLUSTER_PREFIX = "cluster."
-
 
 def forbidden_elsewhere(stated: Deployment, context: Context, strict_outcomes: Sequence[ClauseOutcome]) -> tuple[tuple[Problem, ...], ...]:
     """Return, for each dangerous setting, the problems that it would be on other vendors' operating systems."""
@@ -132,7 +130,7 @@ def _describes_the_cluster(field: str, _fact: Fact) -> bool:
     """Whether a fact would be the same on another system. Releases and versions would not, and could fail there by themselves."""
     if FIELDS[field].listing:
         return FIELDS[field].kind == "boolean" or field == FENCING_OBSTACLE
-    return field.startswith(_CLUSTER_PREFIX) and FIELDS[field].kind != "version"
+    return field.startswith("cluster.") and FIELDS[field].kind != "version"
 
 
 def _context_with_loaded_packs(deployment: Deployment, packs: Sequence[Compiled]) -> Context:

@@ -5,14 +5,13 @@ from typing import NamedTuple
 
 from supportable.answer.problems.sentences import cell_in_words
 from supportable.facts.conditions import Is, Order, Present, Row, holds
-from supportable.facts.field_names import RELEASE, SYSTEM, SYSTEM_EDITION
+from supportable.facts.field_names import RELEASE, SERVICE_PACK, SYSTEM, SYSTEM_EDITION
 from supportable.facts.scopes import Known
 from supportable.facts.truth import FALSE
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 
-_SERVICE_PACK = "workload.service_pack"
-_APPLICATION_FIELDS = (RELEASE, "workload.edition", _SERVICE_PACK)
+_APPLICATION_FIELDS = (RELEASE, "workload.edition", SERVICE_PACK)
 _OS_FIELDS = (SYSTEM, SYSTEM_EDITION)
 
 _Cells = dict[str, Is | Order | Present]
@@ -94,7 +93,7 @@ def _cells(row: Row, fields: tuple[str, ...]) -> _Cells:
 
 def _named_cells(pair: Pair) -> _Cells:
     # As in vendors' tables, the original release goes by its name alone.
-    original = Is(_SERVICE_PACK, (0,))
+    original = Is(SERVICE_PACK, (0,))
     return {field: cell for field, cell in pair.application.items() if cell != original}
 
 

@@ -78,7 +78,6 @@ class Placeholders:
         )
 
     def value(self, placeholder: str) -> str | None:
-        """Return the text for a placeholder."""
         if placeholder == "issuer":
             return issuer_name(self.issuer)
         if placeholder == "listed":
@@ -105,8 +104,8 @@ class Placeholders:
             return own_name
         if field in (SYSTEM, SYSTEM_SERVICE_PACK) and SYSTEM_SERVICE_PACK in self.ended_by:
             # The name of a point release fills the system's placeholder, and includes the service pack.
-            names = self._point_releases()
-            if names:
+            names = list(dict.fromkeys(point_release_name(node.values) for node in self.deployment.nodes))
+            if names and all(names):
                 return joined(names) if field == SYSTEM else None
         facts = [read.fact for read in self.reads if read.field == field]
         values: list[Value | Absence] = [fact.value for fact in facts if isinstance(fact, Known)]
@@ -126,11 +125,6 @@ class Placeholders:
         nodes = [node.values for node in self.deployment.nodes if {SYSTEM, MINOR} <= node.values.keys()]
         names = dict.fromkeys(f"{name_of(SYSTEM, node[SYSTEM])}.{node[MINOR]}" for node in nodes)
         return text.replace(_WITH_MINOR, joined(list(names))) if names else text
-
-    def _point_releases(self) -> list[str]:
-        """Return the names of the nodes' systems if each has its service pack in its name, as SLES 16.0 does."""
-        names = [point_release_name(node.values) for node in self.deployment.nodes]
-        return list(dict.fromkeys(names)) if all(names) else []
 
 
 def point_release_name(node: Values) -> str:

@@ -81,7 +81,6 @@ class DatedProgram(JudgedProgram):
 
     @cached_property
     def row(self) -> StackRow:
-        """Its row of the stack."""
         layer = Layer.OPERATING_SYSTEM if self.product.is_appliance else Layer.APPLICATION
         row = StackRow(layer, self.support.release, self.end.maintainer, nodes=self.nodes, clauses=(self._rule.clause.id,))
         row = row._replace(where=self._where, program=self.program, dates_page=self.end.source)

@@ -67,17 +67,14 @@ class RuledProgram(JudgedProgram, Generic[_Assessment]):
 
     @cached_property
     def failures(self) -> tuple[Failure, ...]:
-        """Its life cycles that have ended, and the rules that do not allow it on this operating system."""
         return tuple(failure for failure in self.assessment.evaluated.counting if is_own_rule(failure.judged, self.field))
 
     @cached_property
     def end_dates(self) -> tuple[EndDate, ...]:
-        """Its ends that lie ahead, the earliest first."""
         return tuple(end for end in self.assessment.end_dates if is_own_rule(end.rule, self.field))
 
     @cached_property
     def row(self) -> StackRow:
-        """Its row of the stack."""
         layer = Layer.APPLICATION if self.field == RELEASE else Layer.OPERATING_SYSTEM
         row = next(row for row in self.assessment.statuses.stack if row.layer is layer)
         waived_until = next((end.day for end in self.end_dates if end.kind is EndKind.WAIVER), None)

@@ -70,11 +70,8 @@ def _take_listed_product(deployment: Deployment) -> Deployment:
     without_product = deployment.without((PRODUCT, RELEASE)).with_words(other_phrases)
     with_program = _take_appliance(without_product, phrase) if field == RELEASE else _take_application(without_product, phrase)
     # If the shipped table has no date for the release either, the answer says to add it to the list.
-    return (
-        with_program
-        if with_program is not without_product and (field == RELEASE or _has_shipped_date(with_program.programs[-1]))
-        else deployment
-    )
+    is_dated = with_program is not without_product and (field == RELEASE or _has_shipped_date(with_program.programs[-1]))
+    return with_program if is_dated else deployment
 
 
 def _has_shipped_date(program: Program) -> bool:
@@ -100,11 +97,6 @@ def _take_appliance(deployment: Deployment, phrase: Interpretation) -> Deploymen
     # An appliance has no operating system, application or cluster software beside its own.
     unstated = [field for field in (PRODUCT, SERVICE) if field not in deployment.facts]
     return supposing(deployment, dict.fromkeys((SYSTEM, *unstated), ABSENT), source=phrase.source)
-
-
-def without_system_rules(context_for: ContextFor) -> ContextFor:
-    """Return the contexts for an appliance, whose date no pack needs to give."""
-    return lambda deployment: context_for(deployment)._replace(os_elsewhere=True)
 
 
 def date_main_package(stated: Deployment, as_of: str) -> Dating | None:

@@ -142,7 +142,8 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
     questions = list_questions(assessment, status, caveats.editions, guess)
     caveats = caveats._replace(unfinished_upgrade=_find_half_upgraded(assessment, problems, questions))
 
-    skips_own_rows = not needs_rows and status is Status.NOT_SUPPORTED and _has_ended_release(assessment)
+    may_skip_rows = not needs_rows and status is Status.NOT_SUPPORTED
+    skips_own_rows = may_skip_rows and any(failure.judged.gives_end_date for failure in assessment.evaluated_with_programs.counting)
     stack = _list_rows(() if skips_own_rows else assessment.statuses.stack, assessment, problems, mentions)
     gaps = assessment.statuses.gaps if status is Status.NOT_COVERED else ()
     deadlines = () if needs_action(status, problems) else assessment.list_deadlines(as_of)
@@ -187,10 +188,6 @@ def decide(assessment: Assessment, *, as_of: str, needs_rows: bool = True) -> De
         words=typed_words,
         is_otherwise_supported=not mentions and _is_supported_apart_from(typed_words.undated_software, assessment, as_of=as_of),
     )
-
-
-def _has_ended_release(assessment: Assessment) -> bool:
-    return any(failure.judged.gives_end_date for failure in assessment.evaluated_with_programs.counting)
 
 
 def _list_doubtful_programs(assessment: Assessment) -> tuple[DoubtfulProgram, ...]:

@@ -13,16 +13,14 @@ from supportable.answer.caveats import HalfUpgraded, Lag
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.problems.trying import supposing
-from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import IN_PROGRESS, OF_CLUSTER, RELEASE, ROLLING, SYSTEM
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, choose_value, list_differing_layers
-from supportable.facts.scopes import Known
 from supportable.policy.engine.compile import CODE_TRUE
 from supportable.upgrades.catching_up import find_catch_up, list_members
 from supportable.upgrades.checklist import list_needed_parts, make_checklist
 from supportable.upgrades.parts import Way
-from supportable.upgrades.releases import release_name
+from supportable.upgrades.releases import name_level
 from supportable.upgrades.unfinished import differ_in, find_unfinished_upgrade
 
 
@@ -90,7 +88,7 @@ def _find_lags(stated: Deployment) -> Iterator[Lag]:
         nodes_by_release: dict[str, list[str]] = {}
         for name in (*catch_up.behind, *catch_up.done):
             if changed_field in members[name]:
-                nodes_by_release.setdefault(_name_release(changed_field, members[name]), []).append(name)
+                nodes_by_release.setdefault(name_level(changed_field, members[name]), []).append(name)
         # The nodes of a question have no names of their own.
         shown_nodes = {release: () if stated.from_question else tuple(names) for release, names in nodes_by_release.items()}
         behind = () if stated.from_question else catch_up.behind
@@ -98,7 +96,7 @@ def _find_lags(stated: Deployment) -> Iterator[Lag]:
             field=field,
             releases=tuple(shown_nodes.items()),
             behind=behind,
-            target=_name_release(changed_field, {**members[catch_up.done[0]], **catch_up.change}),
+            target=name_level(changed_field, {**members[catch_up.done[0]], **catch_up.change}),
             checklist=make_checklist(
                 upgrade_path.procedure, upgrade_path.prerequisites, list_needed_parts(upgrade_path.procedure, is_cluster=True)
             ),
@@ -106,7 +104,3 @@ def _find_lags(stated: Deployment) -> Iterator[Lag]:
             stops_cluster=any(hop.stops_cluster for hop in upgrade_path.hops),
             is_major=changed_field == field,
         )
-
-
-def _name_release(changed_field: str, node: Known) -> str:
-    return release_name(changed_field, node) or name_of(changed_field, node[changed_field])

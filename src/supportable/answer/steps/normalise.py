@@ -121,9 +121,10 @@ def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context
     if not is_packaged and not may_be_appliance:
         return context_for, None
     # Imported lazily for fast startup: few systems are either.
-    from supportable.answer.programs.main_program import find_main_package, is_appliance, without_system_rules, without_vendors_end
+    from supportable.answer.programs.main_program import find_main_package, is_appliance, without_vendors_end
 
     if may_be_appliance and any(is_appliance(program.full_name) for program in programs):
-        return without_system_rules(context_for), None
+        # No pack needs to give the date of an appliance.
+        return (lambda deployment: context_for(deployment)._replace(os_elsewhere=True)), None
     main_package = find_main_package(stated, context_for)
     return without_vendors_end(context_for) if main_package else context_for, main_package

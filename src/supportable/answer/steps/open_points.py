@@ -55,13 +55,9 @@ def list_assumptions(
         # The edition is asked for instead.
         assumptions = [assumption for assumption in assumptions if assumption.fields != (SYSTEM_EDITION,)]
     if no_cluster_found(assessment.context.known):
-        of_the_machine = [assumption for assumption in assumptions if not _is_about_a_cluster(assumption)]
-        return (_NO_CLUSTER, *of_the_machine)
+        of_the_machine = [assumption for assumption in assumptions if not any(map(implies_cluster, assumption.fields))]
+        return (_NO_CLUSTER, *(assumption for assumption in of_the_machine if assumption.fields != (NODES,)))
     return tuple(assumptions)
-
-
-def _is_about_a_cluster(assumption: Assumption) -> bool:
-    return assumption.fields == (NODES,) or any(map(implies_cluster, assumption.fields))
 
 
 def list_questions(

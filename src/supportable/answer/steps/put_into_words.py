@@ -62,7 +62,12 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
     return Answer(
         status=decision.status,
         decided_group=decision.group,
-        certainty=_assess_certainty(decision),
+        certainty=Certainty(
+            has_doubt=not decision.is_confirmed,
+            may_lack_fixes=decision.caveats.may_lack_fixes,
+            is_unknown_only_for_software=decision.is_unknown_only_for_software,
+            blind_spots=_list_blind_spots(decision),
+        ),
         as_of=decision.as_of,
         about=decision.about,
         involved=decision.involved,
@@ -73,7 +78,11 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
         in_headline=headline.says,
         notes=(*notes.list_notes(decision, headline.notes), *frame.notes),
         remarks=_collect_remarks(decision, headline, frame),
-        list_remarks=_collect_list_remarks(decision),
+        list_remarks=ListRemarks(
+            warnings=notes.list_row_warnings(decision),
+            os_dispute=notes.describe_disputed_systems(decision),
+            life_cycle_gap=notes.describe_machine_gap(decision),
+        ),
         apart_from_end=ApartFromEnd(apart.status, describe_apart_from_end(apart) or UNDECIDED) if apart else None,
         apart_from_limits=put_into_words(decision.apart_from_limits) if decision.apart_from_limits else None,
         no_cluster_found=decision.no_cluster_found,
@@ -120,15 +129,6 @@ def put_into_words(decision: Decision, frame: Frame = NO_FRAME) -> Answer:
     )
 
 
-def _assess_certainty(decision: Decision) -> Certainty:
-    return Certainty(
-        has_doubt=not decision.is_confirmed,
-        may_lack_fixes=decision.caveats.may_lack_fixes,
-        is_unknown_only_for_software=decision.is_unknown_only_for_software,
-        blind_spots=_list_blind_spots(decision),
-    )
-
-
 def _collect_remarks(decision: Decision, headline: Headline, frame: Frame) -> Remarks:
     apart = decision.apart_from_end
     is_no_news = apart and not apart.is_news(is_asked=frame.is_question, has_advice=bool(decision.details.advice))
@@ -142,14 +142,6 @@ def _collect_remarks(decision: Decision, headline: Headline, frame: Frame) -> Re
         side_notes=notes.note_apart_from_end(decision) if is_no_news else (),
         command_notes=frame.command_notes,
         machine_life_cycle=notes.describe_machine(decision),
-    )
-
-
-def _collect_list_remarks(decision: Decision) -> ListRemarks:
-    return ListRemarks(
-        warnings=notes.list_row_warnings(decision),
-        os_dispute=notes.describe_disputed_systems(decision),
-        life_cycle_gap=notes.describe_machine_gap(decision),
     )
 
 

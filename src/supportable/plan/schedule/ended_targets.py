@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.answer.life_cycle.general_fixes import dated_field
-from supportable.answer.targets import moved
+from supportable.answer.moved_deployment import moved
 from supportable.facts.field_names import HYPERVISOR, RELEASE, SYSTEM
 from supportable.facts.scopes import Known
 from supportable.plan.model.option_values import Allowed

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.evaluation.evaluator import Evaluator
+from supportable.answer.moved_deployment import moved
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure, problem_of
 from supportable.answer.status import OPEN
-from supportable.answer.targets import moved
 from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT, fact_for

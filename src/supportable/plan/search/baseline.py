@@ -19,8 +19,8 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.evaluation.questions import IDENTITY
 from supportable.answer.judgement import Judgement
 from supportable.answer.locations import UNNAMED
+from supportable.answer.moved_deployment import moved
 from supportable.answer.problems.findings import Failure, Found, failing, failures
-from supportable.answer.targets import moved
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import rules
