@@ -12,6 +12,7 @@ rules, of which the "duties" say what each party must or may do. `ruling_on` dec
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from typing import NamedTuple
 
 from supportable.answer.output.unchecked_words import find_clauses
@@ -101,7 +102,10 @@ def find_subject(
 ) -> Subject:
     """Select the vendor, the product and their duties."""
     reading, component, doubts = settle_maker(reading, component, doubts)
-    reading = with_components(_recognise_name_of(component, reading), [component] if component else [])
+    if not isinstance(component, str):
+        # The name of a component that the user described no longer counts as unrecognised.
+        reading = reading._replace(deployment=reading.deployment.without_unknown_words(partial(is_called, component)))
+    reading = with_components(reading, [component] if component else [])
     situation = situation_of(reading, question, packs, component=component, issuer=issuer)
     catalogue_component = situation.component
     situation = _with_users_name(situation, reading, component)
@@ -186,13 +190,6 @@ def _ask_to_choose(choices: tuple[Choice, ...], advice: DemandAdvice) -> DemandA
     candidates = (advice.component, *advice.other_components) if advice.component else ()
     bare_advice = advice._replace(rules=(), related=(), expect=(), alternatives=(), reply="", component=None, other_components=candidates)
     return bare_advice._replace(allowed=Allowed.UNKNOWN, headline=question_for(choices), choices=choices)
-
-
-def _recognise_name_of(component: Component | str, reading: Reading) -> Reading:
-    """Return a reading in which the name of a component that the user described no longer counts as unrecognised."""
-    if isinstance(component, str):
-        return reading
-    return reading._replace(deployment=reading.deployment.without_unknown_words(lambda typed: is_called(component, typed)))
 
 
 def _with_users_name(situation: Situation, reading: Reading, typed_component: Component | str) -> Situation:

@@ -87,9 +87,8 @@ def _list_items(advice: DemandAdvice, width: int, *, full: bool) -> Iterator[_It
     for position, lines in enumerate(rules):
         yield _Item(f"{rules_title(advice)}:", lines, _MAIN_RULE if position == 0 else _FURTHER_RULE)
     for step in advice.alternatives:
-        yield _Item(
-            "What you can offer instead:", [*bullet(f"{step.text[0].upper()}{step.text[1:]}."), f"    {step.address}"], _ALTERNATIVE
-        )
+        offer = bullet(f"{step.text[0].upper()}{step.text[1:]}.")
+        yield _Item("What you can offer instead:", [*offer, f"    {step.address}"], _ALTERNATIVE)
     for position, rule in enumerate(advice.related):
         rank = _MAIN_RULE if position == 0 and not advice.rules else _RELATED_RULE
         yield _Item("Related, but not deciding:", list(rule_lines(rule, width, full=full)), rank)

@@ -31,7 +31,7 @@ def open_case_from(store: CaseStore, advice: DemandAdvice, opening: Opening, at:
 def open_unclear_case(
     store: CaseStore, advice: DemandTable, support_words: str, opening: Opening, at: str, entry_details: EntryDetails
 ) -> CaseFile:
-    """Open a case that notes what support `support_words`, and records no demand. The case's next step then asks which demand it was."""
+    """Open a case that notes what support said, and records no demand. The case's next step then asks which demand it was."""
     opening = _complete_opening(opening, advice, at)._replace(has_unclear_demand=True)
     case = open_case(store, opening, at, entry_details)
     return add(store, case, Record("note", CUSTOMER, opening.when, {"text": support_words}), at, entry_details=entry_details)

@@ -20,7 +20,7 @@ from supportable.facts.unsettled import list_unsettled
 
 
 def settle_maker(reading: Reading, typed_product: Component | str, doubts: Doubts) -> tuple[Reading, Component | str, Doubts]:
-    """Return the arguments with the product that the user has `typed_product` in the place of its maker's placeholder.
+    """Return the arguments with the product that the user has typed in the place of its maker's placeholder.
 
     If the user gave no product, or only the maker again, return "" for it, and doubts that offer the maker's products to choose from.
     """

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple, Protocol
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.answer.coverage.products import products_of
 from supportable.answer.evaluation.context import context_of
-from supportable.answer.judgement import Judgement, make_judgement
+from supportable.answer.judgement import make_judgement
 from supportable.answer.stack_row import Layer
 from supportable.case.duties.actions import PROVIDER, duty_for
 from supportable.case.duties.outcomes import with_outcome
@@ -63,10 +63,6 @@ class Policy(NamedTuple):
     known: str = NO_DATE
     corrected: frozenset[str] = frozenset()
     """The ids of the documents whose duties we have corrected since the case was opened."""
-
-    def judge(self, deployment: Deployment) -> Judgement:
-        """Return the vendor's strict verdict on the dates of the policy."""
-        return make_judgement(deployment, self.compiled, as_of=self.as_of, known=self.known)
 
 
 def select_policy(deployment: Deployment, question: PolicyQuery, issuer: str, compiled: Sequence[Compiled] = ()) -> tuple[Policy, Verdict]:
@@ -153,7 +149,8 @@ def case_vendors(deployment: Deployment, involved: Sequence[str]) -> list[str]:
 
 def by_policy(deployment: Deployment, policy: Policy) -> Verdict:
     """Return the verdict of the issuer of a policy."""
-    return next(verdict for verdict in policy.judge(deployment).verdicts if verdict.issuer == policy.issuer)
+    judgement = make_judgement(deployment, policy.compiled, as_of=policy.as_of, known=policy.known)
+    return next(verdict for verdict in judgement.verdicts if verdict.issuer == policy.issuer)
 
 
 def question_of(opening: Mapping[str, Any], today: PolicyQuery | None = None) -> PolicyQuery:

@@ -201,7 +201,6 @@ def _object_to_missing_step(procedure: Sequence[DutyStatus], act: str, component
 
 
 def _why_not_in_effect(duty: DutyStatus) -> str:
-    """Explain why a clause is not in effect."""
     if duty.ended:
         return "the rule no longer applies at this stage"
     parts = [OPPOSITES[name] for name, truth in duty.lacking if truth is FALSE]

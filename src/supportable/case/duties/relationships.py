@@ -68,7 +68,12 @@ def relationships(deployment: Deployment, verdict: Verdict, as_of: str) -> Relat
     # Every cluster has hardware, even if the evidence does not mention it.
     parties = {*vendors_in(deployment), *ends_by_party, "hardware-vendor"}
     vendors = tuple(_describe_contracts(party, ends_by_party.get(party), is_list_complete, as_of) for party in VENDORS if party in parties)
-    return Relationships(vendors, tuple(finding for finding in verdict.findings if _recommends_contracts(finding)))
+    recommended = []
+    for finding in verdict.findings:
+        fields = (read.field for read in (*finding.facts, *finding.missing))
+        if finding.clause.kind == "recommendation" and any(field.startswith("contracts") for field in fields):
+            recommended.append(finding)
+    return Relationships(vendors, tuple(recommended))
 
 
 def _describe_contracts(party: str, ends: list[str] | None, is_list_complete: bool, as_of: str) -> Relationship:
@@ -84,12 +89,6 @@ def _describe_contracts(party: str, ends: list[str] | None, is_list_complete: bo
     if until and until >= as_of:
         return Relationship(party=party, state="known", until=until, words=f"contract valid until {day_in_words(until)}")
     return Relationship(party=party, state="known", until="", words="a contract exists; its end date is unknown")
-
-
-def _recommends_contracts(finding: Finding) -> bool:
-    return finding.clause.kind == "recommendation" and any(
-        read.field.startswith("contracts") for read in (*finding.facts, *finding.missing)
-    )
 
 
 FOLLOWED = {

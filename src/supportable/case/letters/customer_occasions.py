@@ -37,7 +37,7 @@ class Occasion(NamedTuple):
 
 
 def find_occasions(case: CaseFile, wanted_kind: str) -> list[Occasion]:
-    """Return the letters that the case's next step offers, and the `wanted_kind` kind if it can be written at all."""
+    """Return the letters that the case's next step offers, and the `wanted_kind` if it can be written at all."""
     possible = list(_list_possible_letters(case, case.component_events, wanted_kind))
     step = case.next_step() if possible else None
     offered_kinds = step.letters if step else ()

@@ -58,9 +58,8 @@ def as_mail(letter: Letter) -> str:
     for name, person in (("From", letter.sender), ("To", letter.recipient)):
         if person.address:
             message[name] = _mailbox(person, charset, name)
-    message["Subject"] = (
-        letter.subject if _needs_no_encoding(letter.subject) else Header(letter.subject, charset, header_name="Subject").encode()
-    )
+    subject = letter.subject
+    message["Subject"] = subject if _needs_no_encoding(subject) else Header(subject, charset, header_name="Subject").encode()
     message["X-Unsent"] = "1"
     return message.as_string(policy=compat32.clone(linesep="\r\n"))
 

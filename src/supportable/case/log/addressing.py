@@ -25,13 +25,8 @@ def view_for_command(case: CaseFile, command: Command) -> CaseFile:
     if not isinstance(command, Perform | Reply):
         return case
     # The current component first. Of the others, the cluster service last.
-    candidates = sorted(
-        case.component_duties,
-        key=lambda candidate_duties: (candidate_duties.component.id != case.component.id, candidate_duties.component == CLUSTER_SERVICE),
-    )
-    component = next(
-        (candidate_duties.component for candidate_duties in candidates if _can_be_about(case, command, candidate_duties)), case.component
-    )
+    candidates = sorted(case.component_duties, key=lambda view: (view.component.id != case.component.id, view.component == CLUSTER_SERVICE))
+    component = next((view.component for view in candidates if _can_be_about(case, command, view)), case.component)
     return case if component.id == case.component.id else case.about(component)
 
 
@@ -40,7 +35,7 @@ def _can_be_about(case: CaseFile, command: Perform | Reply, candidate: Component
     party = resolve_party(case, command.party, component)
     if isinstance(command, Reply):
         return party == component.party
-    vendors = {candidate_duties.component.party for candidate_duties in case.component_duties}
+    vendors = {view.component.party for view in case.component_duties}
     if party != component.party and party in vendors:
         return False  # The vendor of another component acts.
     return act_named(command.act, party, duties, component) in acts_of(party, duties, component)

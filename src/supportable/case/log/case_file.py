@@ -33,8 +33,8 @@ from supportable.case.log.contested import find_contested, set_aside
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Ledger
 from supportable.case.log.next_step import Step, next_step
+from supportable.case.log.proposals import warn_of_removal
 from supportable.case.log.state import ledger_of
-from supportable.case.log.step_options import warn_of_removal
 from supportable.case.log.timeline import DatedEvent, effective_events, entries_of, opening_of
 from supportable.case.printed_commands import case_command
 from supportable.errors import UsageError
@@ -136,10 +136,9 @@ class CaseFile(NamedTuple):
         """A sentence which says that the case is not judged by its stored rules, or ""."""
         documents = {duty.clause.citation.document for duty in self.duties if duty.applies is not FALSE}
         corrected_documents = ", ".join(sorted(documents & self.policy.corrected))
-        return (
-            corrected_documents
-            and f"Our rules for {corrected_documents} were corrected after this case was opened; it is judged by the corrected ones."
-        )
+        if not corrected_documents:
+            return ""
+        return f"Our rules for {corrected_documents} were corrected after this case was opened; it is judged by the corrected ones."
 
     @property
     def component_events(self) -> list[DatedEvent]:

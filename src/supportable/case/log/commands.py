@@ -170,7 +170,11 @@ def _make_body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command,
                 raise UsageError("only the customer can withdraw a case", hint=f"a case can end as: {', '.join(ENDS)}")
             return "closed", {"end": command.end, "by": command.by, "when": command.when, "text": command.text}
         case Ask():
-            return "asked", _request_body(command)
+            require_one_of(command.party, PARTIES, "party")
+            require_text({"text": command.text}, "text", "describe what is requested")
+            if command.until:
+                require_date(command.until)
+            return "asked", {"party": command.party, "text": command.text, "until": command.until, "by": command.by, "when": command.when}
         case Arrive():
             request_number = _find_open_request(log, command.event)
             return "arrived", {"event": request_number, "by": command.by, "when": command.when, "text": command.text}
@@ -187,14 +191,6 @@ def _make_body(log: Sequence[Event], duties: tuple[Duty, ...], command: Command,
             return "judged", {**command.found, "by": command.by, "when": command.when}
         case Erase():
             return "removed", {**command.found, "by": command.by, "when": command.when, "text": command.why}
-
-
-def _request_body(command: Ask) -> dict[str, Any]:
-    require_one_of(command.party, PARTIES, "party")
-    require_text({"text": command.text}, "text", "describe what is requested")
-    if command.until:
-        require_date(command.until)
-    return {"party": command.party, "text": command.text, "until": command.until, "by": command.by, "when": command.when}
 
 
 def _find_open_request(log: Sequence[Event], event: int) -> int:

@@ -12,6 +12,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from supportable.case.duties.actions import ACTS, HELP, ONGOING, PROVIDER, act_words, kind_of
+from supportable.case.duties.components import is_about
 from supportable.case.duties.objections import NOT_MET, Objection, is_permission, is_promise
 from supportable.case.duties.rules import Duty, DutyStatus, State, after_act, duty_statuses
 from supportable.case.duties.ruling import Ruling, may_refuse_all_help, ruling_on
@@ -124,9 +125,8 @@ def conduct(
         for objection in _find_objections(duties_then, state, event, component):
             problems.append(ComplianceProblem(event.number, event.when, objection))
     # The builder has now taken the whole log.
-    problems += [
-        ComplianceProblem(number=0, when="", objection=objection) for objection in _find_omissions(log, builder.ledger(), duties, today)
-    ]
+    for objection in _find_omissions(log, builder.ledger(), duties, today):
+        problems.append(ComplianceProblem(number=0, when="", objection=objection))
     return tuple(problem._replace(objection=problem.objection._replace(component=component)) for problem in problems)
 
 
@@ -145,7 +145,7 @@ def _replay_actions(
     log: Sequence[Event], builder: LedgerBuilder, duties: Sequence[Duty], earlier_duties: Earlier
 ) -> Iterator[tuple[DatedEvent, Sequence[Duty], State]]:
     """Feed the log to `builder`, and yield each action and closing with the duties and the state just before it."""
-    events = [event for event in effective_events(log) if builder.is_about(event)]
+    events = [event for event in effective_events(log) if is_about(event.kind, event.body, builder.component)]
     for position, event in enumerate(events):
         if event.kind in ("acted", "closed"):
             duties_then = next((old_duties for superseded_at, old_duties in earlier_duties if event.when < superseded_at), duties)

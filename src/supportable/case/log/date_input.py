@@ -73,10 +73,8 @@ def parse_time(text: str, now: datetime) -> str:
     >>> parse_time("14:30", now), parse_time("yesterday", now)
     ('2026-12-10T14:30:00Z', '2026-12-09T00:00:00Z')
     """
-    try:
+    with suppress(ValueError, OverflowError, OSError):
         return _format_as_utc(datetime.fromisoformat(text.strip()), now)
-    except (ValueError, OverflowError, OSError):
-        pass
     typed = " ".join(text.lower().split())
     if match := _AGO.fullmatch(typed):
         count = int(match[1]) if match[1].isdigit() else 1

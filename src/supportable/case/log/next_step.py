@@ -20,8 +20,16 @@ from supportable.case.duties.rules import Duty, DutyStatus, State, duty_statuses
 from supportable.case.log import cause_steps, vendor_steps
 from supportable.case.log.contested import ContestedDemand
 from supportable.case.log.ledger import Ledger
-from supportable.case.log.proposals import Proposal, ProposedOption, offer_letter, propose_act, propose_attribution, propose_effort
-from supportable.case.log.step_options import add_providers_letters, recall_removals
+from supportable.case.log.proposals import (
+    Proposal,
+    ProposedOption,
+    add_providers_letters,
+    offer_letter,
+    propose_act,
+    propose_attribution,
+    propose_effort,
+    recall_removals,
+)
 from supportable.case.printed_commands import case_command
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.fields import FIELDS

@@ -1,4 +1,5 @@
-"""A proposal: the next step of a support case, before `next_step` adds the case's id to its commands. Also the most common proposals.
+"""A proposal: the next step of a support case, before `next_step` adds the case's id to its commands. Also the most common proposals, and
+the options that a step gains: one that requests a removal, for example, also offers the letter that writes the request.
 
 >>> propose_closing("resolved", "the issue is resolved").command
 ('close', '--end', 'resolved')
@@ -8,9 +9,11 @@ The provider is the vendor whose support handles the case, and a component is a 
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.case.duties.actions import PROVIDER, act_words
+from supportable.case.duties.actions import CUSTOMER, PROVIDER, REFERRAL, act_words, kind_of
+from supportable.case.log.ledger import Ledger
 from supportable.facts.component import Component
 
 TRIAL = ("trial", "LAB", "--outcome", "not-appeared")
@@ -63,3 +66,33 @@ def propose_effort(words: str, name: str = "what was tried") -> Proposal:
 def propose_closing(end: str, why: str) -> Proposal:
     """Propose that the provider closes the case."""
     return Proposal(PROVIDER, f"close the case: {why}", ("close", "--end", end))
+
+
+def add_providers_letters(step: Proposal, component: Component) -> Proposal:
+    """Offer the engineer's letter for each demand that the step suggests."""
+    options = list(step.options)
+    for command in (step.other_command, step.command):
+        if command in (("refer",), ("act", PROVIDER, component.referral)):
+            options += [offer_letter(REFERRAL), ProposedOption("", command)]
+        elif command[:2] == ("act", PROVIDER) and kind_of(command[2]) not in ("", REFERRAL):
+            options += [offer_letter(kind_of(command[2])), ProposedOption("", command)]
+    return step._replace(options=tuple(options))
+
+
+def recall_removals(step: Proposal, ledgers: Sequence[Ledger]) -> Proposal:
+    """Name the components that are still removed, in a step that may close the case."""
+    if ("close",) not in (step.command[:1], step.other_command[:1]):
+        return step
+    for ledger in ledgers:
+        if ledger.state.removal == "done":
+            selection = ("--component", ledger.component.id) if len(ledgers) > 1 else ()
+            restore = ProposedOption("", ("act", CUSTOMER, "restore-component", *selection))
+            step = step._replace(words=f"{step.words}. {warn_of_removal(ledger)}", options=(restore, *step.options))
+    return step
+
+
+def warn_of_removal(ledger: Ledger) -> str:
+    """Return what to do about a component that is still removed."""
+    is_innocent = ledger.state.attribution == "unrelated" or ledger.state.without == "appears"
+    advice = "restore it" if is_innocent else "agree with {maker} how to restore it, or replace it"
+    return ledger.component.fill(f"The system still lacks {{component}} (our advice: {advice})")

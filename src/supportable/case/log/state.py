@@ -23,6 +23,8 @@ from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.trials.decision import Decision, decide
 from supportable.trials.goal import Goal
 
+_BOOKKEEPING_RECORDS = ("note", "issue", "owner", "priority", "ticket")
+
 
 def ledger_of(log: Sequence[Event], component: Component | None = None) -> Ledger:
     """Return the ledger for a component, or for the default one."""
@@ -121,12 +123,8 @@ class LedgerBuilder:
         is_only_reported = self.state.reproduction == "not-reproduced" and by_trials != "reproduced"
         return self.state if is_only_reported else self.state._replace(reproduction=by_trials)
 
-    def is_about(self, event: DatedEvent) -> bool:
-        return is_about(event.kind, event.body, self.component)
-
     def take(self, event: DatedEvent) -> None:
-        """Apply the next event."""
-        if not self.is_about(event):
+        if not is_about(event.kind, event.body, self.component):
             self.moved = max(self.moved, event.when)
             return
         before = self.state
@@ -137,13 +135,7 @@ class LedgerBuilder:
         for key, old, new in zip(STATE_KEYS, before, self.state, strict=True):
             if old != new:
                 self.shown[key] = event.number
-        is_bookkeeping = event.kind in ("corrected", "removed") or event.body.get("what") in (
-            "note",
-            "issue",
-            "owner",
-            "priority",
-            "ticket",
-        )
+        is_bookkeeping = event.kind in ("corrected", "removed") or event.body.get("what") in _BOOKKEEPING_RECORDS
         if not is_bookkeeping:
             self.moved = max(self.moved, event.when)
 

@@ -142,7 +142,7 @@ def _split_at_listed_words(words: Sequence[str], lists: frozenset[str]) -> Itera
 
 def _is_waived(before: Sequence[str], after: Sequence[str]) -> bool:
     """Whether a verb is negated, as in "no need to remove it" and "removing it is not required"."""
-    nearest_first = list(dropwhile(_is_linking, reversed(before)))
+    nearest_first = list(dropwhile(lambda word: word in _LINKING_WORDS or lists_with(word) & _LINKING_LISTS, reversed(before)))
     if nearest_first and _negates(nearest_first[0]):
         # "You have not removed it" is a reminder.
         return {"have", "has", "did"}.isdisjoint(nearest_first[1:2])
@@ -152,10 +152,6 @@ def _is_waived(before: Sequence[str], after: Sequence[str]) -> bool:
     return is_subject and "required" in lists_in(from_negation[1:3]) and {"if", "that", "which"}.isdisjoint(after[: -len(from_negation)])
 
 
-def _is_linking(word: str) -> bool:
-    return word in _LINKING_WORDS or bool(lists_with(word) & _LINKING_LISTS)
-
-
 def _negates(word: str) -> bool:
     return word in ("never", "nothing", "nichts") or "negation" in lists_with(word)
 
@@ -163,14 +159,11 @@ def _negates(word: str) -> bool:
 def _reports_test(words: Sequence[str]) -> bool:
     """Whether support speaks of its own reproduction, as in "we tried to reproduce it" and "it could not be reproduced"."""
     for before, _ in _split_at_listed_words(words, frozenset(("reproduce",))):
-        subject = next(dropwhile(_is_before_own_test, reversed(before)), "")
+        unlisted = (word for word in reversed(before) if not lists_with(word) & {"filler", "negation", "may", "will"})
+        subject = next((word for word in unlisted if word not in _BEFORE_OWN_TEST), "")
         is_passive = "be" in before[-1:] and any(map(_negates, before[-2:]))
         return subject in ("we", "i", "team") or is_passive
     return False
-
-
-def _is_before_own_test(word: str) -> bool:
-    return word in _BEFORE_OWN_TEST or bool(lists_with(word) & {"filler", "negation", "may", "will"})
 
 
 def _sends_to_maker(sentence: str) -> bool:

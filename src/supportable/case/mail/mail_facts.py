@@ -116,7 +116,7 @@ def facts_of(mail: Mail, confirmed_demand: str = "") -> MailFacts:
     """Return the date, ticket, vendor and products of a mail, and the kind of demand that its words suggest.
 
     Products in the subject or in an earlier message of the thread do not count as demanded: that demand may have been met.
-    Once the user has `confirmed_demand` a removal, neither do those in a sentence that refers to another vendor, and vice versa.
+    Once the user has confirmed a removal, neither do those in a sentence that refers to another vendor, and vice versa.
     """
     # Someone other than a vendor forwarded the vendor's mail.
     if mail.forwarded and not _issuer_of(mail.sender):

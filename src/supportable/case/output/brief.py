@@ -28,6 +28,7 @@ from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, component_from
 from supportable.pages.status import LABELS
 from supportable.pages.words import counted, printable, wrap_lines
+from supportable.verdict.judge import Verdict
 from supportable.verdict.words import answer, cited
 
 _DEMANDS_ABOUT_A_COMPONENT = ("remove", "remove-before-help", "reproduce", "refuse")
@@ -39,10 +40,8 @@ def heading(case: CaseFile, width: int) -> Iterator[str]:
     if not case.ledger.state.is_open:
         yield from wrap_lines(f"closed as {case.ledger.state.end}", width, 0, 2)
         yield from removal_lines(case, width)
-    if case.answer is None:
-        yield from wrap_lines(f"{issuer_name(case.verdict.issuer)}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
-    else:
-        yield from answer_lines(case.answer, case.opening["issuer"], width)
+    yield from answer_lines(case.answer, case.verdict, width)
+    if case.answer is not None:
         yield from _fix_lines(case.answer, width)
     yield from component_lines(case, width)
     findings = known_so_far(case)
@@ -64,17 +63,19 @@ def component_lines(case: CaseFile, width: int) -> Iterator[str]:
     for other in case.components:
         if other.id != case.component.id:
             cause = _ATTRIBUTION_SUFFIXES.get(case.about(other).ledger.state.attribution, "")
-            yield from wrap_lines(
-                printable(f"other component: {describe_component(other)}{cause}; use `--component {other.id}` to show it"), width, 0, 2
-            )
+            text = f"other component: {describe_component(other)}{cause}; use `--component {other.id}` to show it"
+            yield from wrap_lines(printable(text), width, 0, 2)
 
 
 _ATTRIBUTION_SUFFIXES = {"unrelated": ", ruled out", "suspected": ", suspected", "shown": ", believed to be the cause"}
 
 
-def answer_lines(stored_answer: Mapping[str, Any], issuer: str, width: int) -> Iterator[str]:
-    """Yield the answer of `check`, and that of the case's vendor if it differs."""
-    for text in (overall_of(stored_answer).headline, vendor_line(stored_answer, issuer)):
+def answer_lines(stored_answer: Mapping[str, Any] | None, verdict: Verdict, width: int) -> Iterator[str]:
+    """Yield the answer of `check`, and that of the case's vendor if it differs. Without a stored answer, yield the strict verdict."""
+    if stored_answer is None:
+        yield from wrap_lines(f"{issuer_name(verdict.issuer)}: {answer(verdict)} ({verdict.label})", width, 0, 2)
+        return
+    for text in (overall_of(stored_answer).headline, vendor_line(stored_answer, verdict.issuer)):
         yield from wrap_lines(printable(text), width, 0, 2)
 
 
@@ -166,15 +167,13 @@ def now_lines(case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str
     yield ""
     for note in filter(None, notes_on_old_texts):
         yield from wrap_lines(f"`--all` lists the rules of an old text: {note}", width, 0, 2)
-    is_help_owed = any(
-        (duty.clause.modality, duty.clause.act) == ("must", HELP) for party_duties in duties_by_party for duty in party_duties.now
-    )
+    in_effect = [duty.clause for party_duties in duties_by_party for duty in party_duties.now]
+    is_help_owed = any((clause.modality, clause.act) == ("must", HELP) for clause in in_effect)
     if case.answer is not None and case.answer["status"] == OPEN and not is_help_owed:
         yield from wrap_lines("until the missing information is provided, nothing shows that help may be refused", width, 0, 2)
     if later_count:
-        yield from wrap_lines(
-            f"{counted(later_count, 'more action')} may be required or allowed later; use `--all` for the conditions", width, 0, 2
-        )
+        hint = f"{counted(later_count, 'more action')} may be required or allowed later; use `--all` for the conditions"
+        yield from wrap_lines(hint, width, 0, 2)
 
 
 def changed(comparison: EvidenceComparison, issuer: str, width: int) -> Iterator[str]:

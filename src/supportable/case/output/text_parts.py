@@ -8,10 +8,9 @@ from supportable.case.log.case_file import CaseFile
 from supportable.case.log.commands import closed_by
 from supportable.case.output import brief
 from supportable.case.words import TimeFormatter
-from supportable.evidence.names import issuer_name
 from supportable.pages.words import printable, wrap_lines
 from supportable.policy.engine.clauses import Clause, Pack
-from supportable.verdict.words import answer, cited
+from supportable.verdict.words import cited
 
 
 def quotation_lines(clause: Clause, packs: Mapping[str, Pack], width: int, indent: int, text: str = "") -> Iterator[str]:
@@ -28,14 +27,10 @@ def full_heading(case: CaseFile, format_time: TimeFormatter, width: int) -> Iter
     opening, state = case.opening, case.ledger.state
     yield from wrap_lines(f"{case.id}: {printable(opening['title'])}", width, 0, 2)
     closing = closed_by(case.log)
-    status = (
-        f"closed as {state.end} on {format_time(closing.body['when'])}"
-        if closing is not None
-        else f"open since {format_time(opening['when'])}"
-    )
-    yield from wrap_lines(f"{status}; {printable(opening['deployment']['name'])}, as of {opening['as_of']}", width, 0, 2)
-    if case.answer is not None:
-        yield from brief.answer_lines(case.answer, opening["issuer"], width)
+    if closing is not None:
+        status = f"closed as {state.end} on {format_time(closing.body['when'])}"
     else:
-        yield from wrap_lines(f"{issuer_name(opening['issuer'])}: {answer(case.verdict)} ({case.verdict.label})", width, 0, 2)
+        status = f"open since {format_time(opening['when'])}"
+    yield from wrap_lines(f"{status}; {printable(opening['deployment']['name'])}, as of {opening['as_of']}", width, 0, 2)
+    yield from brief.answer_lines(case.answer, case.verdict, width)
     yield from brief.component_lines(case, width)

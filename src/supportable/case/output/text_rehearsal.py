@@ -18,24 +18,19 @@ from supportable.case.rehearsal.gaps import GAP_TITLES
 from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.words import duty_sentence, party_name, sources_of
-from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.pages.words import counted, day_in_words, printable, wrap_lines
 from supportable.policy.engine.clauses import Pack
-from supportable.verdict.words import answer
 
 
 def render_rehearsal(report: RehearsalReport, width: int) -> str:
     """Render the possible outcomes of a case."""
-    packs, issuer = sources_of(report.verdict, *report.others), report.verdict.issuer
+    packs = sources_of(report.verdict, *report.others)
     rehearsal = report.rehearsal
     component = rehearsal.exploration.component
     title = f"{printable(report.deployment.name)}: possible outcomes of a support case on {day_in_words(report.as_of)}"
     lines = [*wrap_lines(title, width, 0, 2), *wrap_lines(f"policies known on {day_in_words(report.known)}", width, 0, 2)]
-    if report.answer is not None:
-        lines += brief.answer_lines(report.answer, issuer, width)
-    else:
-        lines += wrap_lines(f"{issuer_name(issuer)}: {answer(report.verdict)} ({report.verdict.label})", width, 0, 2)
+    lines += brief.answer_lines(report.answer, report.verdict, width)
     if component != CLUSTER_SERVICE:
         lines += wrap_lines(printable(f"third party: {describe_component(component)}"), width, 0, 2)
     for other in report.other_components:
@@ -54,7 +49,7 @@ def render_rehearsal(report: RehearsalReport, width: int) -> str:
             lines += quotation_lines(clause, packs, width, 4)
     if not rehearsal.gaps:
         lines.append("  none")
-    lines += ["", "Support contracts", *_contract_lines(report, width)]
+    lines += ["", "Support contracts", *_contract_lines(report, packs, width)]
     return "\n".join(lines) + "\n"
 
 
@@ -91,9 +86,8 @@ def _worst_outcome_lines(worst: WorstOutcome | None, condition: str, component: 
         yield from course_lines(worst.course, width, 2, component)
 
 
-def _contract_lines(report: RehearsalReport, width: int) -> Iterator[str]:
+def _contract_lines(report: RehearsalReport, packs: Mapping[str, Pack], width: int) -> Iterator[str]:
     contracts = relationships(report.deployment, report.verdict, report.as_of)
-    packs = sources_of(report.verdict, *report.others)
     for vendor in contracts.vendors:
         yield from wrap_lines(f"{party_name(vendor.party)}: {vendor.words}", width, 2, 4)
     for finding in contracts.recommended:

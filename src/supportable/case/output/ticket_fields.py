@@ -80,9 +80,8 @@ def _zammad_fields(case: CaseFile, site_values: SiteValues) -> dict[str, Any]:
     open_state = "pending reminder" if waits else "open"
     pending_time = f"{step.until}T08:00:00Z" if step is not None and waits else None
     # `customer` must name a user who exists; with `guess:` Zammad finds or creates the user of an address.
-    customer = (
-        {"customer_id": f"guess:{site_values['customer']}"} if "@" in site_values["customer"] else {"customer": site_values["customer"]}
-    )
+    user = site_values["customer"]
+    customer = {"customer_id": f"guess:{user}"} if "@" in user else {"customer": user}
     return {
         "title": title,
         "group": site_values["group"],
@@ -122,9 +121,5 @@ def document(case: CaseFile, system: str, site_values: SiteValues) -> str:
         for name, description in other.needs.items():
             if site_values.get(name) and other is not ticket_system:
                 raise UsageError(f"{description} is for {other.name}, not for {ticket_system.name}", hint="omit it")
-    return (
-        json.dumps(
-            ticket_system.fields(case, {name: site_values.get(name, "") for name in ticket_system.needs}), indent=2, ensure_ascii=False
-        )
-        + "\n"
-    )
+    fields = ticket_system.fields(case, {name: site_values.get(name, "") for name in ticket_system.needs})
+    return json.dumps(fields, indent=2, ensure_ascii=False) + "\n"

@@ -206,14 +206,8 @@ def _cited_duties(packet: Packet) -> Iterator[DutyStatus]:
     if not packet.referrals:
         yield from packet.possible
     for party_duties in list_duties(packet):
-        yield from (
-            *party_duties.now,
-            *party_duties.not_yet,
-            *party_duties.unclear,
-            *party_duties.done,
-            *party_duties.ended,
-            *party_duties.always,
-        )
+        for duties in party_duties.by_status.values():
+            yield from duties
 
 
 def describe(packet: Packet, output: str, form: str) -> str:

@@ -35,6 +35,10 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
         {"kind": finding.clause.kind, "outcome": finding.outcome, **(clause_of(finding.clause) or {})} for finding in case.verdict.findings
     ]
     trials = [_round_floats(_trial_of(environment, decision, packet)) for environment, decision in reproduction_of(case.ledger)]
+    entries = [
+        {"number": event.number, "when": event.body["when"], "kind": event.kind, "words": event_words(event), "body": _body_of(event)}
+        for event in events
+    ]
     return {
         "schema": SCHEMA,
         "recipient": packet.recipient,
@@ -54,7 +58,7 @@ def packet_of(packet: Packet, events: Sequence[Event]) -> dict[str, Any]:
             "possible": list(map(duty_status_of, packet.possible)),
         },
         "duties": [party_duties_of(party_duties, duty_status_of) for party_duties in list_duties(packet)],
-        "events": list(map(_event_of, events)),
+        "events": entries,
         "trials": trials,
         "deployment": _deployment_of(case.deployment),
         "left_out": {
@@ -74,10 +78,6 @@ def _referral_of(referral: Referral) -> dict[str, Any]:
         "text": referral.done.body["text"],
         "clauses": [clause_of(duty.clause) for duty in referral.clauses],
     }
-
-
-def _event_of(event: Event) -> dict[str, Any]:
-    return {"number": event.number, "when": event.body["when"], "kind": event.kind, "words": event_words(event), "body": _body_of(event)}
 
 
 def count_pseudonyms(renamed: Sequence[Renamed]) -> Counter[str]:

@@ -19,10 +19,10 @@ class Referral(NamedTuple):
 
 
 class Packet(NamedTuple):
-    """The content for one recipient, and the `pseudonyms`, which stay with the sender.
+    """The content for one recipient, and the pseudonyms (`renamed`), which stay with the sender.
 
     `case` is redacted, and `stored_id` is its real id. `left_out` counts the omitted facts by field, and `events_left_out` the events.
-    `possible_referrals` are the rules that could refer the case to the recipient. `environments` are the systems on which the issue was
+    `possible` are the rules that could refer the case to the recipient. `environments` are the systems on which the issue was
     tested, and `members` the name and content of each file in the ZIP archive.
     """
 

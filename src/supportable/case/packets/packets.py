@@ -41,7 +41,6 @@ from supportable.case.packets.redaction import (
 from supportable.case.stores.store import CaseStore
 from supportable.errors import CaseError
 from supportable.facts.component import CLUSTER_SERVICE, Component
-from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE, TRUE
 from supportable.files.archive import archive
 from supportable.files.save import save_files
@@ -103,7 +102,10 @@ def preview_typed_text(store: CaseStore, case: CaseFile) -> tuple[str, ...]:
 
 def _find_names(store: CaseStore, case: CaseFile, recipient: str, rules: Rules) -> tuple[Renamed, ...]:
     environments = [stored_deployment(store, environment.digest) for environment in case.ledger.environments.values()]
-    deployments = (case.deployment, *environments, *_load_earlier_deployments(store, case))
+    # Free text may still name machines that were replaced, so earlier evidence counts too.
+    digests = dict.fromkeys(event.body["deployment"]["digest"] for event in case.log if event.kind in ("opened", "judged"))
+    earlier = [stored_deployment(store, digest) for digest in digests] if len(digests) > 1 else []
+    deployments = (case.deployment, *environments, *earlier)
     texts = [text for event in case.log for text in texts_of(event.body)]
     return names_of(deployments, texts, recipient, rules, guess_names(case.log))
 
@@ -127,14 +129,6 @@ def _collect_rules(case: CaseFile) -> Rules:
     makers_rules = [(clause, pack.matrices) for pack in makers for clause in pack.clauses]
     makers_duties = [(clause, matrices) for clause, matrices in makers_rules if clause.party == case.component.party]
     return [*vendor_rules, *makers_duties]
-
-
-def _load_earlier_deployments(store: CaseStore, case: CaseFile) -> list[Deployment]:
-    """Return every deployment that a case was judged on, if it has changed. Free text may still name machines that were replaced."""
-    digests = dict.fromkeys(event.body["deployment"]["digest"] for event in case.log if event.kind in ("opened", "judged"))
-    if len(digests) < 2:
-        return []
-    return [stored_deployment(store, digest) for digest in digests]
 
 
 def _choose_fields(case: CaseFile, rules: Rules, recipient: str) -> frozenset[str]:

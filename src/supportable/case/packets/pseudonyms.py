@@ -66,7 +66,7 @@ _PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
 def names_of(
     deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: Rules, guessed_names: Iterable[Named] = ()
 ) -> tuple[Renamed, ...]:
-    """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed_names` names.
+    """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed_names`.
 
     Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
     """
@@ -197,7 +197,6 @@ def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[Renamed, ...]:
 
 
 def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_FoundName]:
-    """Yield each name in a deployment."""
     slug = re.sub(r"[^a-z0-9]+", "-", deployment.name.lower()).strip("-")
     yield _found_name("deployment", deployment.name)
     yield _found_name("deployment", slug, of=deployment.name)

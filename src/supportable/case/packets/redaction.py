@@ -80,7 +80,7 @@ def without_secrets(text: str) -> str:
     >>> without_secrets("ask ann@contoso.example, the password is Sommer12 now")
     'ask [mail address], the password is [secret] now'
     """
-    text = _ACCOUNT.sub(_hide_account, redact(text))
+    text = _ACCOUNT.sub(lambda match: match[0] if _UNIT_OR_VERSION.fullmatch(match[0]) else ADDRESS, redact(text))
     text = _WINDOWS_ACCOUNT.sub(_hide_windows_account, redact_with_accounts(text))
     text = _PRODUCT_KEY.sub(SECRET, text)
     return _ADDRESS_WITH_NAME.sub(ADDRESS, text)
@@ -91,10 +91,6 @@ def _hide_windows_account(match: re.Match[str]) -> str:
     _, dot, ending = user.rpartition(".")
     is_file = bool(dot) and ending.casefold() in word_list("file_endings")
     return match[0] if is_file or _NO_DOMAIN.fullmatch(domain) else f"{domain}\\{SECRET}"
-
-
-def _hide_account(match: re.Match[str]) -> str:
-    return match[0] if _UNIT_OR_VERSION.fullmatch(match[0]) else ADDRESS
 
 
 def host_of(name: str) -> str:
@@ -296,7 +292,8 @@ def redact_deployment(
                 left_out.update([name, *item.facts])
                 continue
             left_out.update(field for field in item.facts if field not in included)
-            items.append(_redact_item(name, item, redaction, included))
+            item_facts = {field: redaction.fact(field, fact) for field, fact in item.facts.items() if field in included}
+            items.append(item_of(redaction.item(name, item.name), item_facts))
         listings[name] = _redact_listing(listing, tuple(items), redaction)
     facts = {name: redaction.fact(name, fact) for name, fact in deployment.facts.items() if name in included}
     doubts = [_redact_doubt(record, redaction, included) for record in list_unsettled(deployment) if record.field in included]
@@ -321,11 +318,6 @@ def _redact_doubt(record: Unsettled, redaction: Redaction, included: frozenset[s
         remedy=redaction.text(record.remedy),
         item=record.item and redaction.item("nodes", record.item),
     )
-
-
-def _redact_item(listing: str, item: Item, redaction: Redaction, included: frozenset[str]) -> Item:
-    facts = {name: redaction.fact(name, fact) for name, fact in item.facts.items() if name in included}
-    return item_of(redaction.item(listing, item.name), facts)
 
 
 def _redact_listing(listing: Listing, items: tuple[Item, ...], redaction: Redaction) -> Listing:

@@ -10,7 +10,7 @@ States are `rules.CaseState` values, reached with the same functions that real c
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.case.duties.actions import CUSTOMER, ONGOING, PROVIDER, REPRODUCE, act_for, act_words
@@ -61,10 +61,6 @@ class Exploration(NamedTuple):
             transitions.append(Transition(move, state))
             state = earlier
         return tuple(reversed(transitions))
-
-    def first(self, matches: Callable[[State], bool]) -> State | None:
-        """Return the nearest matching state, or `None`. States are in breadth-first order."""
-        return next((state for state in self.steps if matches(state)), None)
 
 
 def explore(duties: Sequence[Duty], start: State | None = None) -> Exploration:

@@ -67,10 +67,8 @@ def rehearse_evidence(
     other_packs = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer != verdict.issuer)
     others = judge_deployment(verdict.deployment, other_packs)
     for other in others:
-        other_policy = Policy(
-            other.issuer, tuple(compiled_pack for compiled_pack in other_packs if compiled_pack.pack.issuer == other.issuer)
-        )
-        other_duties = duties_of(other, verdict.deployment, other_policy, answer=None, component=selected)
+        its_packs = tuple(compiled_pack for compiled_pack in other_packs if compiled_pack.pack.issuer == other.issuer)
+        other_duties = duties_of(other, verdict.deployment, Policy(other.issuer, its_packs), answer=None, component=selected)
         # From another vendor's packs, use only the duties of vendors. Its own customers and support are not parties to this case.
         duties += tuple(duty for duty in other_duties if duty.clause.party in VENDORS)
     return RehearsalReport(

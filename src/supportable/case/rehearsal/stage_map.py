@@ -132,7 +132,6 @@ class _Grid:
         return self.left + column * _COLUMN, self.y(row)
 
     def corners(self, arrow: Connection, frames: dict[str, Frame]) -> list[Point]:
-        """Return the corners of an arrow."""
         x, y = self.middle(arrow.target)
         if arrow.origin in frames:
             frame = frames[arrow.origin]

@@ -45,11 +45,8 @@ class _ParsedFile:
         self.places: list[Place] = []
         self.contents: dict[str, bytes] = {}
 
-    def at(self, line: int) -> Place:
-        return Place(self._file, line)
-
     def report(self, line: int, message: str, hint: str | None = None) -> None:
-        self.problems.append(ErrorDetail(message, self.at(line), hint))
+        self.problems.append(ErrorDetail(message, Place(self._file, line), hint))
 
 
 def export_case(store: CaseStore, case: str) -> Iterator[str]:
@@ -94,7 +91,7 @@ def import_case(
         overlap = f"both begin with the same {common_count} events" if common_count else "no event is the same"
         problem = f"the store has a case `{case}` with other events: {len(stored)} there, {len(events)} here; {overlap}"
         hint = "nothing was changed; export that case, and import one of the two into another store"
-        raise CaseFileError([ErrorDetail(problem, parsed.at(1), hint)])
+        raise CaseFileError([ErrorDetail(problem, Place(place.file, 1), hint)])
     if len(stored) == len(events):
         return Imported(case, len(events), was_there=True)
     summary = summarise(events, parsed.contents) if summarise else None
@@ -142,7 +139,7 @@ def _parse_lines(lines: Iterable[str], place: Place) -> _ParsedFile:
                 _take_content(parsed, value)
             else:
                 parsed.events.append(event_of(value))
-                parsed.places.append(parsed.at(line_number))
+                parsed.places.append(Place(place.file, line_number))
         except EventError as error:
             parsed.report(line_number, error.message, error.hint)
         if line_number == 1 and parsed.problems:

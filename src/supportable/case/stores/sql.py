@@ -245,7 +245,6 @@ def _event_from_row(row: Sequence[Any], where: str) -> Event:
 
 
 def _case_from_row(row: Sequence[Any], where: str) -> CaseRow:
-    """Parse a row of the list of cases."""
     case, first_at, last_at, number, summary = row
     try:
         fields = parse(summary)

@@ -12,7 +12,7 @@ from __future__ import annotations
 import os
 import sqlite3
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -246,10 +246,8 @@ class SqliteStore(SqlStore):
         """Create the file and its folders, readable only by their owner."""
         for folder in reversed(self._path.absolute().parents):
             folder.mkdir(mode=0o700, exist_ok=True)
-        try:
+        with suppress(FileExistsError):  # it was empty, or another writer was first, which the transaction resolves
             os.close(os.open(self._path, os.O_CREAT | os.O_EXCL | os.O_RDWR, 0o600))
-        except FileExistsError:
-            pass  # it was empty, or another writer was first, which the transaction resolves
         self._connect_if_created()
         if self._open_connection is None:
             raise StoreError(f"{self._where}: was removed while it was being opened")
@@ -289,11 +287,9 @@ def _schema_version(connection: sqlite3.Connection, where: str) -> int:
 
 def _roll_back(connection: sqlite3.Connection) -> None:
     """Roll back. If that fails too, the journal remains, and the next program to open the file rolls back."""
-    try:
+    with suppress(sqlite3.Error):
         if connection.in_transaction:
             connection.execute("ROLLBACK")
-    except sqlite3.Error:
-        pass
 
 
 def _migrate(connection: sqlite3.Connection, version: int) -> None:
