@@ -15,7 +15,7 @@ from typing import Any, NamedTuple
 import zen
 from zen_formulas import expression_of, facts_of, implications
 
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.authoring.work_lists import load_systems
 from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth

@@ -10,7 +10,7 @@ import yaml
 from shipped import shipped_packs
 from supportable import Advisor
 from supportable.answer.focus import FAILED, Inspection
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.policy.folders.pack_files import SHIPPED
 
 ADVISOR = Advisor()

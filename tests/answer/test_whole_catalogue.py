@@ -14,7 +14,7 @@ from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.evaluation.context import context_of
 from supportable.answer.judgement import Judgement
 from supportable.answer.make import answer_of
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Listed, Observation

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from shipped import shipped_packs
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import Place
 from supportable.facts.assembly import assemble
 from supportable.facts.contracts import with_active_contracts

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from shipped import shipped_packs
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.facts.deployment import Deployment, deployment_of
 from supportable.facts.fact import Known, Source
 from supportable.policy.engine.clauses import Clause, Pack

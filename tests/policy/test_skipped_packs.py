@@ -13,7 +13,7 @@ from shipped import shipped_packs
 from supportable import checking
 from supportable.answer.judgement import Judgement
 from supportable.answer.steps.put_into_words import put_into_words
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.evidence.read import read_evidence
 from supportable.facts.conditions import Matrix
 from supportable.facts.dates import NO_DATE

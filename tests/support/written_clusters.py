@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import Place
 from supportable.files.strict_yaml import read_marked
 from supportable.policy.engine.clauses import Example, Pack, select

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from shipped import shipped_packs
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.facts.dates import NO_DATE, add_days
 from supportable.policy.engine.clauses import Pack, select
 from supportable.verdict.expired_rows import endings

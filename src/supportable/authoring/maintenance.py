@@ -110,13 +110,11 @@ def _compare_with_clone(pack: Pack, source: DocumentSource, checkout: Checkout |
     day = checkout.day(newest)
     cited_text = _text_at(checkout, source, source.commit) if source.commit and checkout.has(source.commit) else None
     if day < read_revision(pack.document(source.document)):
+        note = f"the clone of {source.repository} ends on {day}, before the cited revision"
+        if not cited_text:
+            return DocumentComparison(pack.id, source, NOT_COMPARED, note=note)
         # The quotations can still be checked against the cited commit.
-        comparison_at_cited = (
-            compare_document(pack, source, cited_text, cited_text) if cited_text else DocumentComparison(pack.id, source, NOT_COMPARED)
-        )
-        return comparison_at_cited._replace(
-            state=NOT_COMPARED, note=f"the clone of {source.repository} ends on {day}, before the cited revision"
-        )
+        return compare_document(pack, source, cited_text, cited_text)._replace(state=NOT_COMPARED, note=note)
     newest_text = _text_at(checkout, source, newest)
     new_path = checkout.moved_to(source.path, newest) if newest_text is None else ""
     return compare_document(pack, source, cited_text, newest_text, f"moved to {new_path}" if new_path else "")

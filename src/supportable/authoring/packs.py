@@ -11,8 +11,7 @@ from itertools import groupby
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.authoring.testing.example_facts import example_deployment
-from supportable.authoring.testing.examples import ExampleRun, MutantDetector
+from supportable.authoring.testing.examples import ExampleRun, MutantDetector, example_deployment
 from supportable.errors import PackError, UsageError, nearest, reason_of
 from supportable.files.decoding import decode
 from supportable.pages.words import wrap_lines
@@ -154,13 +153,8 @@ def policy_gaps(documents: Sequence[str], packs: Sequence[Path | str], as_of: st
 
 def not_found_of_makers(packs: Iterable[Pack]) -> list[str]:
     """Return the documents about a cluster software that were searched for and not found."""
-    texts = []
-    for pack in packs:
-        for search in pack.looked_for:
-            fields = [field for field, _ in search.about]
-            if fields == ["cluster.service"]:
-                texts.append(search.text)
-    return texts
+    searches = [search for pack in packs for search in pack.looked_for]
+    return [search.text for search in searches if [field for field, _ in search.about] == ["cluster.service"]]
 
 
 SCHEMAS = ("deployment", "pack", "verdict", "packet", "timeline", "plan", "fleet-plan", "other-readings")

@@ -47,8 +47,6 @@ class _SavedPage(NamedTuple):
 
 
 class _LockedPack:
-    """A pack with its lock file."""
-
     def __init__(self, folder: Path) -> None:
         if is_installed(folder):
             hint = "name the folder of your own pack, or work in a checkout; to get newer packs, run `supportable policy update`"

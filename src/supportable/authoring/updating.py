@@ -175,8 +175,8 @@ def _load_and_check(name: str, files: PackFiles) -> Pack:
         message = f"the pack `{name}` fails its own examples"
         hint = f"{STALE_EXAMPLE}, or contact the pack's author; `supportable policy lint FOLDER` lists all problems"
     first = (load_problems or reported)[0]
-    extra_patterns = f" (and {len(reported) - 1} more)" if len(reported) > 1 else ""
-    raise SupportableError(f"{message}: {first.message}{extra_patterns}", first.place or Place(name), f"{hint}; nothing was changed")
+    more = f" (and {len(reported) - 1} more)" if len(reported) > 1 else ""
+    raise SupportableError(f"{message}: {first.message}{more}", first.place or Place(name), f"{hint}; nothing was changed")
 
 
 def files_of(folder: Path, *extra_patterns: str) -> dict[str, bytes]:

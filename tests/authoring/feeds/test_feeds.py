@@ -15,8 +15,7 @@ import pytest
 import time_machine
 
 from command_runs import without_verdicts
-from supportable.authoring.feeds.commands import update_from_feed
-from supportable.authoring.feeds.revisions import needs_revision
+from supportable.authoring.feeds.commands import needs_revision, update_from_feed
 from supportable.authoring.updating import files_of, undo_updates
 from supportable.policy.folders.pack_files import SHIPPED, revision_of
 from supportable.policy.folders.updates import is_signed, updated_packs

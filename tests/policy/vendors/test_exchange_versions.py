@@ -7,7 +7,7 @@ import re
 import pytest
 
 from shipped import shipped_packs
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import Place
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS

@@ -8,7 +8,7 @@ import pytest
 
 from shipped import shipped_packs
 from supportable.answer.make import answer_of
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.checking import check
 from supportable.errors import Place
 from supportable.files.strict_yaml import read_marked

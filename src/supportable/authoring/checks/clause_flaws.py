@@ -193,8 +193,7 @@ def disagreements(packs: Sequence[Pack]) -> Flaws:
             continue
         matrices = tuple({table.id: table for table in (*pack.matrices, *other_pack.matrices)}.values())
         flaw = _find_contradiction(clause, other, matrices, finder)
-        if flaw is None:
-            flaw = _find_different_levels(clause, pack, other, other_pack, matrices, finder)
+        flaw = flaw or _find_different_levels(clause, pack, other, other_pack, matrices, finder)
         if flaw is not None:
             flaws.append(flaw)
     return Flaws(tuple(flaws), finder.searches, finder.unfinished)
@@ -213,8 +212,10 @@ def _list_undated_requirements(packs: Sequence[Pack]) -> Iterator[tuple[Clause, 
 def _find_contradiction(clause: Clause, other: Clause, matrices: tuple[Matrix, ...], finder: _Finder) -> Flaw | None:
     """Return a flaw if each of two requirements can hold where both apply, but never both."""
     assert clause.requires is not None and other.requires is not None
-    if Always(FALSE) in (clause.requires, other.requires) or not _may_clash(clause.requires, other.requires, matrices):
+    if Always(FALSE) in (clause.requires, other.requires):
         return None
+    if set(fields_read(clause_of(clause.requires), matrices)).isdisjoint(fields_read(clause_of(other.requires), matrices)):
+        return None  # They read no common field or listing, so they are independent.
     both_apply = [clause.applies, other.applies]
     if not finder.ask([*both_apply, clause.requires, other.requires], matrices).impossible:
         return None
@@ -232,7 +233,7 @@ def _find_different_levels(
     if clause.requires != other.requires or clause.caps is None or other.caps is None:
         return None
     # `requires: never` forbids whatever the clause applies to, so two such clauses are the same only if they apply to the same.
-    if clause.requires == Always(FALSE) and _and_parts(clause.applies) != _and_parts(other.applies):
+    if clause.requires == Always(FALSE) and set(conjuncts(clause.applies)) != set(conjuncts(other.applies)):
         return None
     level, other_level = pack.tier(clause.caps).level, other_pack.tier(other.caps).level
     if level == other_level:
@@ -246,31 +247,22 @@ def _find_different_levels(
 
 def _conflict_flaw(clause: Clause, other: Clause, kind: str, message: str, witness: Witness) -> Flaw:
     """Return an error if both clauses have the same scope, otherwise a note: the lower level may be intended."""
-    severity = ERROR if _and_parts(clause.applies) == _and_parts(other.applies) else NOTE
+    severity = ERROR if set(conjuncts(clause.applies)) == set(conjuncts(other.applies)) else NOTE
     hint = "use `yields_to` to say which takes precedence and why, or narrow the `applies` of one of them"
     return Flaw(severity, kind, message, hint, other.place, (clause.id, other.id), witness)
-
-
-def _and_parts(condition: Condition) -> frozenset[Condition]:
-    return frozenset(conjuncts(condition))
 
 
 def _are_disjoint(condition: Condition, other: Condition) -> bool:
     """Whether two conditions plainly exclude each other, as those for two products do. This saves a search."""
     allowed: dict[str, set[Value | Absence]] = {}
-    for part in _and_parts(condition):
+    for part in conjuncts(condition):
         # A field of a listing, such as a node's system, can have a different value in each item.
         if isinstance(part, Is) and FIELDS[part.field].listing is None:
             allowed[part.field] = allowed.get(part.field, set(part.values)) & set(part.values)
-    for part in _and_parts(other):
+    for part in conjuncts(other):
         if isinstance(part, Is) and part.field in allowed and allowed[part.field].isdisjoint(part.values):
             return True
     return False
-
-
-def _may_clash(condition: Condition, other: Condition, matrices: tuple[Matrix, ...]) -> bool:
-    """Whether two requirements read a common field or listing. If not, they are independent."""
-    return not set(fields_read(clause_of(condition), matrices)).isdisjoint(fields_read(clause_of(other), matrices))
 
 
 def _period(clause: Clause, pack: Pack) -> _Period:

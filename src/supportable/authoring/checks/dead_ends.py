@@ -152,7 +152,6 @@ def _dead_end_flaw(issuer: str, same_cause: Sequence[_DeadEnd], day: str) -> Fla
         f"{issuer}: a deployment with {values} is supported from {day} until {add_days(first.end, -1)}, and no change in the cost "
         "model keeps it supported"
     )
-    facts = first.witness or witness_of(first.start)
     return Flaw(
         severity=NOTE,
         kind="dead end",
@@ -160,5 +159,5 @@ def _dead_end_flaw(issuer: str, same_cause: Sequence[_DeadEnd], day: str) -> Fla
         hint="expected if the issuer ends a product without a successor; otherwise check the listed clauses",
         place=blocking[0].place if blocking else None,
         clauses=tuple(clause.id for clause in blocking),
-        facts=facts,
+        facts=first.witness or witness_of(first.start),
     )

@@ -78,7 +78,7 @@ def _documents_of(problem: Problem, pack: Pack) -> set[str]:
 
 
 def tested_flaws(listed_ids: frozenset[str], tested_ids: frozenset[str], upkeep_place: Place) -> Iterator[Flaw]:
-    """Compare the rules that `upkeep_place.yaml` lists as tested with those that the cases test."""
+    """Compare the rules that `upkeep.yaml` lists as tested with those that the cases test."""
     if untested := sorted(listed_ids - tested_ids):
         message = f"listed as tested, but no case of its document makes it fail: {', '.join(untested)}"
         hint = "add a case from the document, or remove the rule from `tested`"

@@ -145,11 +145,9 @@ def _describe_undetectable_topics(topics: Sequence[str]) -> str:
 
 
 def _dead_ends_summary(dead_ends: DeadEnds, as_of: str) -> str:
-    text = (
-        f"{dead_ends.issuer}, on {as_of}: of {counted(dead_ends.looked_at, 'value')} whose support ends within {YEARS} years, "
-        f"{counted(len(dead_ends.flaws), 'dead end')}"
-    )
-    return text + (f"; search limit reached: {'; '.join(dead_ends.unfinished)}" if dead_ends.unfinished else "")
+    values = f"{counted(dead_ends.looked_at, 'value')} whose support ends within {YEARS} years"
+    limit_note = f"; search limit reached: {'; '.join(dead_ends.unfinished)}" if dead_ends.unfinished else ""
+    return f"{dead_ends.issuer}, on {as_of}: of {values}, {counted(len(dead_ends.flaws), 'dead end')}{limit_note}"
 
 
 def _flaw_lines(flaws: Sequence[Flaw], show_notes: bool, width: int) -> Iterator[str]:

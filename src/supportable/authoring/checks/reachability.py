@@ -159,7 +159,7 @@ def _products_named(condition: Condition) -> tuple[Value, ...]:
     """Return the products to which a condition is limited, by the first of its parts that names any."""
     match condition:
         case All(parts):
-            return next((distinct_facts for distinct_facts in map(_products_named, parts) if distinct_facts), ())
+            return next(filter(None, map(_products_named, parts)), ())
         case Is(field, values) if field == PRODUCT:
             return tuple(value for value in values if value is not ABSENT)
         case _:

@@ -17,16 +17,15 @@ from collections.abc import Iterator, Mapping, Sequence
 from supportable.answer.evaluation.required_questions import can_answer
 from supportable.authoring.checks.flaws import Flaw, flaw_in
 from supportable.authoring.checks.reachability import list_requirements
-from supportable.authoring.checks.release_gaps import required_tables
+from supportable.authoring.checks.release_gaps import applicability, one_node_deployment, required_tables
 from supportable.evidence.names import name_of
-from supportable.facts.assembly import assemble
 from supportable.facts.conditions import InMatrix, Is, Matrix, Order, Row, walk
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Absence, Listed, Observation, Source, Value
+from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
-from supportable.facts.truth import FALSE, TRUE, Truth
+from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.documents import DATES_UPDATED, Document
 from supportable.policy.engine.evaluate import evaluate
@@ -34,7 +33,6 @@ from supportable.policy.parsing.upkeep import Upkeep, source_of
 from supportable.policy.tables.required_questions import RequiredQuestion, required_questions
 
 _DAY = re.compile(r"\b\d{4}-\d{2}-\d{2}\b")
-_SOURCE = Source("example")
 
 
 def old_revisions(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], severity: Mapping[str, str]) -> Iterator[tuple[str, Flaw]]:
@@ -156,14 +154,10 @@ def _find_unanswered(products: Sequence[Value], table: Matrix, others: Sequence[
     for product in products:
         for os_release in os_releases:
             newest_release = FIELDS[RELEASE].family(str(product))[-1]
-            deployment = _one_node_deployment({PRODUCT: product, RELEASE: newest_release, SYSTEM: os_release})
-            if not any(_applies_to(clause, pack, deployment) is TRUE for clause, pack in others):
+            deployment = one_node_deployment({PRODUCT: product, RELEASE: newest_release, SYSTEM: os_release})
+            if not any(applicability(clause, pack, deployment) is TRUE for clause, pack in others):
                 return name_of(PRODUCT, str(product)), name_of(SYSTEM, str(os_release))
     return None
-
-
-def _applies_to(clause: Clause, pack: Pack, deployment: Deployment) -> Truth:
-    return evaluate(clause.applies, deployment, {matrix.id: matrix for matrix in pack.matrices}).truth
 
 
 def _too_wide_flaw(severity: str, message: str, clause: Clause) -> Flaw:
@@ -204,9 +198,11 @@ def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
             if not allows_any_release:
                 continue
             table_without_row = table._replace(rows=tuple(other for other in table.rows if other != row))
+            cells = zip(table.columns, row.cells, strict=True)
+            listed_facts = {field: _values_named(cell)[0] for field, cell in cells if _values_named(cell)}
             for release in releases_to_try:
-                deployment = _one_node_deployment({**_sample_facts(table, row), RELEASE: release})
-                if _applies_to(clause, pack, deployment) is FALSE:
+                deployment = one_node_deployment({**listed_facts, RELEASE: release})
+                if applicability(clause, pack, deployment) is FALSE:
                     continue
                 if _allows(table, deployment) and not _allows(table_without_row, deployment):
                     yield table, row, release
@@ -221,16 +217,3 @@ def _values_named(cell: object) -> tuple[Value | Absence, ...]:
     if isinstance(cell, Is):
         return cell.values
     return (cell.bound,) if isinstance(cell, Order) else ()
-
-
-def _sample_facts(table: Matrix, row: Row) -> dict[str, Value | Absence]:
-    """Return facts that a row lists: of each cell the first value that it names."""
-    return {column: _values_named(cell)[0] for column, cell in zip(table.columns, row.cells, strict=True) if _values_named(cell)}
-
-
-def _one_node_deployment(facts: Mapping[str, Value | Absence]) -> Deployment:
-    observations: list[Observation | Listed] = [Listed("nodes", ("a",), _SOURCE)]
-    for field, value in facts.items():
-        item = "a" if FIELDS[field].listing else None
-        observations.append(Observation(field=field, value=value, source=_SOURCE, item=item))
-    return assemble("example", observations)

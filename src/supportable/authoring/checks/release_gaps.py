@@ -19,17 +19,16 @@ from supportable.evidence.names import name_of
 from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always, Count, Is, Matrix, Row, walk
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import Absence, Listed, Observation, Source, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
-from supportable.facts.truth import FALSE, TRUE, UNKNOWN
+from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.compile import CODE_FALSE
 from supportable.policy.engine.documents import LookedFor
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.pack_runs import outcome_of
 
-_EXAMPLE_SOURCE = Source("example")
 RELEASES = ("workload.release", "nodes.os.release")
 _OS_FIELDS = frozenset(name for name in FIELDS if name.startswith("nodes.os."))
 _VERSION_FIELDS = _OS_FIELDS | {"workload.release", "workload.service_pack", "workload.cumulative_update"}
@@ -115,7 +114,6 @@ def required_tables(clause: Clause, pack: Pack, field: str) -> list[Matrix]:
 
 
 def _covers_release(table: Matrix, field: str, deployment: Deployment) -> bool:
-    """Whether a table covers a deployment's release."""
     if table.unlisted is not UNKNOWN:
         # The table decides every release, for example by "what is not listed is not supported".
         return True
@@ -150,14 +148,10 @@ def _find_supported_releases(field: str, packs: Sequence[Pack]) -> dict[str, Dep
     """Return the long-term releases in support, each with a deployment of which nothing else is known."""
     deployments = {}
     for release in long_term_only(field, FIELDS[field].values):
-        # A fact about nodes needs a node to belong to.
-        item = "a" if FIELDS[field].listing else None
-        release_fact = Observation(field=field, value=release, source=_EXAMPLE_SOURCE, item=item)
-        observations: list[Observation | Listed] = [release_fact, Listed("nodes", ("a",), _EXAMPLE_SOURCE)]
         # The life cycle of an operating system may depend on the product that runs on it. With `other`, the system's own dates count.
-        other_product = [Observation(field="workload.product", value="other", source=_EXAMPLE_SOURCE)] if item else []
-        if _is_in_support(assemble("example", [*observations, *other_product]), packs):
-            deployments[release] = assemble("example", observations)
+        other_product = {"workload.product": "other"} if FIELDS[field].listing else {}
+        if _is_in_support(one_node_deployment({field: release, **other_product}), packs):
+            deployments[release] = one_node_deployment({field: release})
     return deployments
 
 
@@ -193,8 +187,19 @@ def _row_names_release(row: Row, deployment: Deployment) -> bool:
 
 
 def _may_apply(subject: Subject, deployment: Deployment) -> bool:
-    for clause, pack in subject.clauses:
-        matrices = {matrix.id: matrix for matrix in pack.matrices}
-        if evaluate(clause.applies, deployment, matrices).truth is not FALSE:
-            return True
-    return False
+    return any(applicability(clause, pack, deployment) is not FALSE for clause, pack in subject.clauses)
+
+
+def applicability(clause: Clause, pack: Pack, deployment: Deployment) -> Truth:
+    """Return whether a clause applies to a deployment."""
+    return evaluate(clause.applies, deployment, {matrix.id: matrix for matrix in pack.matrices}).truth
+
+
+def one_node_deployment(facts: Mapping[str, Value | Absence]) -> Deployment:
+    """Return a deployment with one node, of which only these facts are known."""
+    source = Source("example")
+    observations: list[Observation | Listed] = [Listed("nodes", ("a",), source)]
+    for field, value in facts.items():
+        item = "a" if FIELDS[field].listing else None
+        observations.append(Observation(field=field, value=value, source=source, item=item))
+    return assemble("example", observations)

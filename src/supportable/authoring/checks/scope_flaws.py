@@ -15,8 +15,7 @@ from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.answer.status import SUPPORTED
 from supportable.authoring.checks.document_flaws import Answering
 from supportable.authoring.checks.flaws import Flaw, flaw_in
-from supportable.authoring.testing.example_facts import example_deployment
-from supportable.authoring.testing.examples import ReadyExample, tables_read
+from supportable.authoring.testing.examples import ReadyExample, example_deployment, tables_read
 from supportable.errors import DeploymentFileError
 from supportable.facts.conditions import Always, Any, Is, Order, walk
 from supportable.facts.fields import FIELDS, family_of
@@ -137,13 +136,13 @@ class _FailingExamples:
 
     def _named_values(self, field: str) -> list[str]:
         """Return a field's values that a condition lists. A bound, such as "2016 or later", considers its whole family."""
-        named_values_of_field: set[object] = set()
+        named: set[object] = set()
         for test in conditions_read(self._clause, self._tables):
             if isinstance(test, Is) and test.field == field:
-                named_values_of_field.update(test.values)
+                named.update(test.values)
             elif isinstance(test, Order) and test.field == field:
-                named_values_of_field.update(FIELDS[field].family(family_of(test.bound, field)))
-        return [value for value in FIELDS[field].values if value in named_values_of_field]
+                named.update(FIELDS[field].family(family_of(test.bound, field)))
+        return [value for value in FIELDS[field].values if value in named]
 
     def _examples_with_value(self, field: str) -> list[tuple[Example, str]]:
         """Return the examples that give a field exactly one value (the same on all nodes), each with that value."""

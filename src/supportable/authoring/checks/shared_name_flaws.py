@@ -16,9 +16,7 @@ _KIND = "name is built in"
 def shared_name_flaws(pack: str) -> Iterator[Flaw]:
     """Yield a note for each field and topic of a user's pack that is built in too, and for each field with such values."""
     built_in = {**BUILT_IN.fields, **BUILT_IN.topics}
-    vocabulary = next(
-        (users_vocabulary for users_vocabulary in reversed(own_vocabularies()) if users_vocabulary.pack == pack), Vocabulary(pack)
-    )
+    vocabulary = next((own for own in reversed(own_vocabularies()) if own.pack == pack), Vocabulary(pack))
     for field in vocabulary.definitions:
         displaced = [name for name in list_displaced(field, built_in) if name in displaced_names()]
         for name in displaced:

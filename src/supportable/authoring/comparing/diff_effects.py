@@ -66,7 +66,10 @@ def pack_effects(before: Pack, after: Pack, day: str, limit: int = TRIES_MAX) ->
     searches = 0
     for date in days:
         sides = _make_sides(select(before, as_of=date, known=date), select(after, as_of=date, known=date))
-        for clause_id in _list_changed_ids(*sides):
+        old, new = sides
+        for clause_id in new.requirements | old.requirements:
+            if old.meaning(clause_id) == new.meaning(clause_id):
+                continue
             earlier_effect = effects.get(clause_id)
             if earlier_effect is not None and earlier_effect.witness is not None:
                 continue
@@ -133,11 +136,6 @@ def _make_sides(before: Pack, after: Pack) -> _BothPacks:
 
 def _contents_of(table: Matrix) -> object:
     return table.columns, table.unlisted, [(row.cells, row.listed) for row in table.rows]
-
-
-def _list_changed_ids(first: _PackOnDate, other: _PackOnDate) -> list[str]:
-    names = dict.fromkeys([*other.requirements, *first.requirements])
-    return [name for name in names if first.meaning(name) != other.meaning(name)]
 
 
 def _find_effect(clause_id: str, day: str, sides: _BothPacks, limit: int) -> tuple[Effect, int]:

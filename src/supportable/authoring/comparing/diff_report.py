@@ -43,7 +43,9 @@ def witnesses(effects: Effects) -> dict[str, str]:
 
 def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[Change], effects: Effects, width: int) -> str:
     """Return the comparison as text."""
-    lines = wrap_lines(f"{names[0]} -> {names[1]}: {_count_changes(changes)}", width, 0, 2)
+    counts = Counter((change.what, change.how) for change in changes)
+    totals = ", ".join(f"{counted(number, what)} {how}" for (what, how), number in counts.items()) or "no differences"
+    lines = wrap_lines(f"{names[0]} -> {names[1]}: {totals}", width, 0, 2)
     descriptions = {clause.id: f" ({clause.kind}): {clause.says}" for pack in packs for clause in pack.clauses}
     for what, title in _HEADINGS.items():
         section = [change for change in changes if change.what == what]
@@ -62,11 +64,6 @@ def render(names: tuple[str, str], packs: tuple[Pack, Pack], changes: Sequence[C
         lines.append("")
     lines += wrap_lines(conclusion(effects), width, 2, 4)
     return "\n".join(lines) + "\n"
-
-
-def _count_changes(changes: Sequence[Change]) -> str:
-    count = Counter((change.what, change.how) for change in changes)
-    return ", ".join(f"{counted(number, what)} {how}" for (what, how), number in count.items()) or "no differences"
 
 
 def conclusion(effects: Effects) -> str:

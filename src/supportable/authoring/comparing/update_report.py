@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.authoring.comparing.diff import CHANGED, Change, Part, pack_changes
+from supportable.authoring.comparing.diff import CHANGED, Part, pack_changes
 from supportable.facts.dates import Dates
 from supportable.pages.words import counted, printable
 from supportable.policy.engine.clauses import Pack
@@ -31,20 +31,14 @@ def change_lines(before: Pack | None, after: Pack) -> Iterator[str]:
     changes_to_list = [change for change in changes if change.what != "clause" or change.means]
     clause_texts = {clause.id: clause.says for pack in (before, after) for clause in pack.clauses}
     for change in changes_to_list[:CHANGES_MAX]:
-        yield printable(
-            f"  {change.how} {_NOUNS[change.what]} {change.id}{_describe_parts(change)} {clause_texts.get(change.id, '')}".rstrip(": ")
-        )
+        parts = f" ({'; '.join(map(_describe_part, change.parts))})" if change.how == CHANGED else ""
+        yield printable(f"  {change.how} {_NOUNS[change.what]} {change.id}{parts}: {clause_texts.get(change.id, '')}".rstrip(": "))
     if len(changes_to_list) > CHANGES_MAX:
         yield f"  and {len(changes_to_list) - CHANGES_MAX} more; `supportable policy diff OLD NEW` compares two folders in full"
     if len(changes) > len(changes_to_list):
         yield f"  {counted(len(changes) - len(changes_to_list), 'rule')} reworded"
     elif not changes:
         yield "  no rule changed"
-
-
-def _describe_parts(change: Change) -> str:
-    parts = "; ".join(map(_describe_part, change.parts))
-    return f" ({parts}):" if change.how == CHANGED else ":"
 
 
 def _describe_part(part: Part) -> str:

@@ -77,19 +77,19 @@ def _facts_of_item(witness: Witness, listing: str, item: str) -> dict[str, Value
 def _file_text(
     name: str, facts: Iterable[tuple[str, Value | Absence]], items: Mapping[str, Sequence[Mapping[str, Value | Absence]]]
 ) -> str:
-    lines = [f"deployment: {_scalar(name)}", *_yaml_lines(_nest_fields(facts), indent=0)]
+    lines = [f"deployment: {_scalar(name)}", *_yaml_lines(nest_fields(facts), indent=0)]
     for listing, members in items.items():
         lines.append(f"{listing}:" if members else f"{listing}: none")
         for number, item in enumerate(members, 1):
-            item_tree = _nest_fields(item.items(), prefix=f"{listing}.")
+            item_tree = nest_fields(item.items(), prefix=f"{listing}.")
             lines += [f"  - name: {listing.removesuffix('s')} {number}", *_yaml_lines(item_tree, indent=4)]
     return "\n".join(lines) + "\n"
 
 
-def _nest_fields(facts: Iterable[tuple[str, Value | Absence]], prefix: str = "") -> dict[str, Any]:
+def nest_fields(facts: Iterable[tuple[str, Value | Absence]], prefix: str = "") -> dict[str, Any]:
     """Turn dotted fields into nested mappings, without their `prefix`.
 
-    >>> _nest_fields([("nodes.os.release", "rhel-9")], prefix="nodes.")
+    >>> nest_fields([("nodes.os.release", "rhel-9")], prefix="nodes.")
     {'os': {'release': 'rhel-9'}}
     """
     top: dict[str, Any] = {}

@@ -2,6 +2,9 @@
 
 Such a system is a few `Facts`, such as `(("workload.product", "sql-server"), ("cluster.service", "pacemaker"))`. This module chooses the
 values that are worth trying, and turns facts into a deployment that the rules can judge. One that shows a gap is called its witness.
+
+The searches skip absurd systems, such as Exchange on Pacemaker. The packs list those in the table `impossible`. No verdict depends on that
+table, and anything that it omits counts as possible.
 """
 
 from __future__ import annotations
@@ -10,9 +13,11 @@ from collections.abc import Iterable, Sequence
 
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
 from supportable.facts.fact import ABSENT, Absence, Fact, Value, fact_for
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, family_of
+from supportable.facts.scopes import Known, fits
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.compile import Compiled
+from supportable.policy.tables.products import impossible_combinations
 from supportable.verdict.deciding import domains
 from supportable.verdict.judge import judge
 
@@ -58,3 +63,21 @@ def values_to_try(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Val
     for field_name in sorted(clause_counts.keys() - set(NEEDED), key=lambda field_name: (-clause_counts[field_name], field_name)):
         values[field_name] = tuple(values_of((field_name, None)))
     return values
+
+
+OF_A_SYSTEM = ("workload.product", "cluster.service", "nodes.os.release", "workload.release", "workload.topology")
+"""The fields that say what kind of system it is."""
+
+
+def is_possible(known: Known) -> bool:
+    """Return whether the parts of a system can be combined.
+
+    >>> is_possible({"workload.product": "exchange-server", "cluster.service": "pacemaker"})
+    False
+    >>> is_possible({"workload.product": "sql-server", "cluster.service": "pacemaker", "nodes.os.release": "rhel-9"})
+    True
+    """
+    product_of_release = family_of(known.get("workload.release"), "workload.release")
+    if product_of_release not in ("", known.get("workload.product")):
+        return False
+    return not any(fits(when, known) for when in impossible_combinations())

@@ -16,9 +16,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, islice, product
 from typing import NamedTuple
 
-from supportable.authoring.coverage.example_systems import NEEDED, Facts, any_document_applies, values_to_try, witness_of
+from supportable.authoring.coverage.example_systems import NEEDED, Facts, any_document_applies, is_possible, values_to_try, witness_of
 from supportable.authoring.coverage.party_duties import DutyTruths, GapKey, PartyDuties, truths_of
-from supportable.authoring.coverage.possible_systems import is_possible
 from supportable.case.rehearsal.gaps import Gap
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.conditions import Is

@@ -15,6 +15,7 @@ from supportable.authoring.coverage.deployment_files import deployment_file, in_
 from supportable.authoring.coverage.example_systems import NEEDED, Facts, witness_of
 from supportable.authoring.coverage.gaps import RELATED, FoundGaps, SupportGap
 from supportable.case.output.json import clause_of, course_of
+from supportable.case.output.text_parts import quotation_lines
 from supportable.case.output.text_rehearsal import course_lines
 from supportable.case.rehearsal.gaps import GAP_TITLES
 from supportable.evidence.names import issuer_name
@@ -24,7 +25,6 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.third_party import components_of
 from supportable.pages.words import counted, wrap_lines
 from supportable.policy.engine.clauses import Pack
-from supportable.verdict.words import cited
 
 SCHEMA = "supportable/gaps/1"
 _TITLES = {**GAP_TITLES, "nobody speaks": "no applicable policy"}
@@ -100,9 +100,7 @@ def _gap_lines(number: int, support_gap: SupportGap, pack_of_clause: Mapping[str
         yield from wrap_lines("after", width, 3, 3)
         yield from course_lines(support_gap.gap.course, width, 5)
     for clause in support_gap.gap.clauses:
-        quote, place = cited(clause, pack_of_clause[clause.id])
-        yield from wrap_lines(f'"{quote}"' if quote else clause.says, width, 3, 4)
-        yield from wrap_lines(f"{place}; {clause.id}", width, 3, 5)
+        yield from quotation_lines(clause, pack_of_clause, width, 3)
     yield from wrap_lines("example deployment:", width, 3, 3)
     yield from (f"     {line}" for line in witness_file(support_gap, number).splitlines())
     for other in support_gap.others:

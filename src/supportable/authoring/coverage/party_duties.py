@@ -14,8 +14,15 @@ from itertools import product
 from math import prod
 from typing import NamedTuple
 
-from supportable.authoring.coverage.example_systems import NEEDED, Facts, any_document_applies, values_to_try, witness_of
-from supportable.authoring.coverage.possible_systems import OF_A_SYSTEM, is_possible
+from supportable.authoring.coverage.example_systems import (
+    NEEDED,
+    OF_A_SYSTEM,
+    Facts,
+    any_document_applies,
+    is_possible,
+    values_to_try,
+    witness_of,
+)
 from supportable.case.duties.actions import ACTS, HELP, duty_for
 from supportable.case.duties.rules import Duty, State
 from supportable.case.rehearsal.exploration import explore
@@ -60,7 +67,8 @@ class PartyDuties:
         self.values: dict[str, dict[str, tuple[Value | Absence, ...]]] = {}
         self._systems: dict[str, list[Facts]] = {}
         for issuer in self.issuers:
-            indexes = _indexes_in_case(self._clauses, issuer)
+            # What other issuers say of a third party such as the `cluster-vendor` counts too. Their customers and staff are no parties.
+            indexes = [index for index, (duty, pack) in enumerate(self._clauses) if pack.issuer == issuer or duty.party in VENDORS]
             self._duty_indexes[issuer] = indexes
             self.values[issuer] = values_to_try(self._clauses[index] for index in indexes)
             self._systems[issuer] = _possible_systems(self.values[issuer])
@@ -151,15 +159,6 @@ def _collect_duties(packs: Sequence[Compiled], component: Component) -> tuple[li
             clauses += [(duty, compiled.pack) for duty in duties]
             duty_packs.append(compile_pack(compiled.pack._replace(clauses=duties)))
     return clauses, duty_packs
-
-
-def _indexes_in_case(clauses: Sequence[tuple[Clause, Pack]], issuer: str) -> list[int]:
-    """Return the indexes of the duties that count in a case with an issuer.
-
-    Those are its own, and what other issuers say of a third party such as the `cluster-vendor`. Their customers and support staff are
-    not parties to the case.
-    """
-    return [index for index, (duty, pack) in enumerate(clauses) if pack.issuer == issuer or duty.party in VENDORS]
 
 
 def _duties_in(pack: Pack, component: Component) -> Iterator[Clause]:

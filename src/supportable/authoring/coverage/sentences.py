@@ -62,9 +62,8 @@ def sentences(text: str) -> list[Sentence]:
                 digest = sentence_hash(part)
                 occurrences[digest] = occurrences.get(digest, 0) + 1
                 # Tables repeat cells, so each occurrence gets its own name.
-                all_sentences.append(
-                    Sentence(number, part.strip(), digest if occurrences[digest] == 1 else f"{digest}-{occurrences[digest]}")
-                )
+                name = digest if occurrences[digest] == 1 else f"{digest}-{occurrences[digest]}"
+                all_sentences.append(Sentence(number, part.strip(), name))
     return all_sentences
 
 

@@ -20,7 +20,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.judgement import make_judgement
 from supportable.answer.make import answer_of
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, SUPPORTED, Status
-from supportable.authoring.testing.example_facts import example_deployment
+from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import DeploymentFileError, Place
 from supportable.facts.dates import is_date
 from supportable.facts.deployment import Deployment

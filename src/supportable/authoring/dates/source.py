@@ -68,7 +68,6 @@ class SourceData(NamedTuple):
 
     @property
     def builds(self) -> list[SourceBuild]:
-        """All builds that the source names."""
         builds = list(self.build_list)
         for cycles in self.products.values():
             for cycle in cycles:

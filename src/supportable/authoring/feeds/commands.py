@@ -14,14 +14,13 @@ from tempfile import TemporaryDirectory
 from typing import NamedTuple
 
 from supportable.authoring.feeds import fetching, keys, publishing
-from supportable.authoring.feeds.revisions import needs_revision
 from supportable.authoring.sources.pack_heads import with_next_revision
-from supportable.authoring.updating import checked_packs, files_of, packs_in, update_packs
-from supportable.errors import UsageError
+from supportable.authoring.updating import PackFiles, checked_packs, files_of, is_future, packs_in, update_packs
+from supportable.errors import SupportableError, UsageError
 from supportable.files.decoding import decode
 from supportable.files.save import save_text
 from supportable.pages.words import counted
-from supportable.policy.folders.pack_files import revision_in
+from supportable.policy.folders.pack_files import SHIPPED, is_installed, revision_in
 from supportable.policy.folders.updates import keys_folder
 
 
@@ -87,3 +86,29 @@ def distrust_key(folder: Path, fingerprint: str) -> str:
     """Stop trusting a key."""
     fetching.distrust(keys_folder(folder), keys.parse_fingerprint(fingerprint))
     return "The key is no longer trusted. Packs that it signed stay in use until `supportable policy update --undo`.\n"
+
+
+def needs_revision(folder: Path, files: PackFiles, published: PackFiles | None, today: str) -> bool:
+    """Return whether users may have other contents under this pack's revision; refuse a pack that is older than theirs.
+
+    Users skip a pack whose revision is no later than the one they have, so an edit that keeps the revision would reach nobody.
+    `published` is the pack as the feed has it now.
+    """
+    name = folder.resolve().name
+    revision = revision_in(files["pack.yaml"])
+    if folder.resolve() == (SHIPPED / name).resolve() and published is None:
+        # Nothing shows what was edited in a checkout since the release that users have.
+        return not is_installed(folder)
+    is_needed = False
+    for where, their_files in (("the feed", published), ("this version of supportable", files_of(SHIPPED / name))):
+        if not their_files or their_files == files:
+            continue
+        their_revision = revision_in(their_files["pack.yaml"])
+        # The same files are published again, to extend the feed's expiry.
+        is_renewal = files == published
+        if revision < their_revision and not is_renewal and not is_future(name, their_revision, today):
+            message = f"users would skip the pack `{name}`: its revision is {revision}, and {where} has {their_revision}"
+            hint = "start from that pack, or write a `revision` that sorts after it in pack.yaml; nothing was published"
+            raise SupportableError(message, hint=hint)
+        is_needed = is_needed or revision == their_revision
+    return is_needed

@@ -80,9 +80,8 @@ def fetch_packs(source: str, keys_folder: Path, trust: str, download_folder: Pat
     except (exceptions.RepositoryError, exceptions.DownloadError) as error:
         raise next(_refusal(source, why, hint) for kind, why, hint in _REFUSALS if isinstance(error, kind)) from None
     except OSError as error:
-        raise _refusal(
-            source, f"`{error.filename or keys_folder}`: {reason_of(error)}", "check the permissions and the free space"
-        ) from None
+        reason = f"`{error.filename or keys_folder}`: {reason_of(error)}"
+        raise _refusal(source, reason, "check the permissions and the free space") from None
 
 
 def _refusal(source: str, why: str, hint: str) -> SupportableError:

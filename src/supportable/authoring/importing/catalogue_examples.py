@@ -14,6 +14,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from supportable.authoring.coverage.deployment_files import nest_fields
 from supportable.authoring.importing.catalogues import CatalogueMapping, Column, Entry
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -152,23 +153,12 @@ def _write_example(mapping: CatalogueMapping, samples: Sequence[_Sample], partia
                 item.append(_write_pair(field.partition(".")[2], text))
         items.append(f"{{{', '.join(item)}}}")
     parts = [f'as_of: "{samples[0].day}"']
-    parts += [_write_pair(key, value) for key, value in _nest_fields(system_values).items()]
+    # The fields of a group go under one key, because a mapping cannot repeat a key.
+    parts += [_write_pair(key, value) for key, value in nest_fields(system_values.items()).items()]
     if mapping.of and mapping.of in LISTINGS:
         listed = f"[{', '.join(items)}]"
         parts.append(f"{mapping.of}: {{partial: true, items: {listed}}}" if partial else f"{mapping.of}: {listed}")
     return f"{{{', '.join(parts)}}}"
-
-
-def _nest_fields(values: Mapping[str, str]) -> dict[str, object]:
-    """Nest the fields of a group under one key, because a mapping cannot repeat a key."""
-    tree: dict[str, object] = {}
-    for field, text in values.items():
-        level: dict[str, object] = tree
-        *groups, last = field.split(".")
-        for group in groups:
-            level = level.setdefault(group, {})  # type: ignore[assignment]
-        level[last] = text
-    return tree
 
 
 def _write_pair(name: str, value: object) -> str:

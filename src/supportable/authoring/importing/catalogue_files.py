@@ -11,7 +11,8 @@ import io
 from pathlib import Path
 
 from supportable.authoring.importing.catalogues import RawRow, rows_of_tree
-from supportable.errors import Place, UsageError, reason_of
+from supportable.authoring.importing.life_cycle_files import read_file
+from supportable.errors import Place
 from supportable.files.decoding import decode
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
@@ -66,9 +67,4 @@ def _csv_rows(text: str, name: str, problems: Problems) -> list[RawRow]:
 
 
 def _read_text(path: Path) -> str:
-    try:
-        if path.stat().st_size > SIZE_MAX:
-            raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", hint="import only the rows that you need")
-        return decode(path.read_bytes())
-    except OSError as error:
-        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint="specify a readable file") from None
+    return decode(read_file(path, SIZE_MAX, size_hint="import only the rows that you need"))

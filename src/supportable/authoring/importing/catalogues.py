@@ -321,13 +321,9 @@ def rows_of_tree(tree: Node, problems: Problems) -> list[RawRow]:
     rows = []
     for item in tree.items:
         if isinstance(item, Table) and all(isinstance(value, Scalar) for _, value in item.pairs):
-            texts = {key.text: _text_of_cell(value) for key, value in item.pairs if isinstance(value, Scalar)}
+            cells = {key.text: value for key, value in item.pairs if isinstance(value, Scalar)}
+            texts = {column: "" if cell.text == "null" and not cell.quoted else cell.text for column, cell in cells.items()}
             rows.append(RawRow(texts, item.place))
         else:
             problems.add("a catalogue row must be a flat object", item.place, "give each column one text or number")
     return rows
-
-
-def _text_of_cell(cell: Scalar) -> str:
-    is_null = cell.text == "null" and not cell.quoted
-    return "" if is_null else cell.text

@@ -64,11 +64,6 @@ def is_short_term(product: Product, release: Release, until: str | None) -> bool
     return is_date(release_date) and may_be_short_term(release_date, until)
 
 
-def has_passed_without_day(release: Release, column: str) -> bool:
-    """Return whether the source says that an end has passed, as in `eol: true`, and not when."""
-    return str(release.get(find_key(release, column))).lower() == "true"
-
-
 def read_ends(release: Release, columns: Mapping[str, str], product: Product | None) -> dict[str, str | None]:
     """Return the last day of each end, or `None` if none is announced.
 

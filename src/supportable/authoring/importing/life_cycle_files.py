@@ -26,11 +26,11 @@ _NOTES_MAX = 6
 _IMPORTED = "# Made by `supportable policy import-"
 
 
-def read_file(path: Path) -> bytes:
+def read_file(path: Path, size_max: int = SIZE_MAX, size_hint: str = "specify a single product, or a shorter table") -> bytes:
     """Return the contents of an input, or raise `UsageError`."""
     try:
-        if path.stat().st_size > SIZE_MAX:
-            raise UsageError(f"`{path}` is larger than {SIZE_MAX >> 20} MiB", hint="specify a single product, or a shorter table")
+        if path.stat().st_size > size_max:
+            raise UsageError(f"`{path}` is larger than {size_max >> 20} MiB", hint=size_hint)
         return path.read_bytes()
     except OSError as error:
         raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint="specify a readable file") from None

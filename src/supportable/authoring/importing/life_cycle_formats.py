@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.authoring.importing.life_cycle_ends import InvalidEndError, Release, find_key, has_passed_without_day, read_ends
+from supportable.authoring.importing.life_cycle_ends import InvalidEndError, Release, find_key, read_ends
 from supportable.authoring.importing.life_cycle_products import Product
 from supportable.errors import Place
 from supportable.facts.dates import is_date
@@ -92,7 +92,9 @@ def read_cycles(file: ProductFile, columns: Mapping[str, str], problems: Problem
             problems.add(f"a release has no `{shape.cycle}`", entry.place, f"write `{shape.cycle}: ...`")
             continue
         ends = _read_ends(entry, name.text, columns, product, problems)
-        is_undated = has_passed_without_day(cells_of(entry), columns["support"])
+        # `eol: true` says that the end has passed, and not when.
+        cells = cells_of(entry)
+        is_undated = str(cells.get(find_key(cells, columns["support"]))).lower() == "true"
         yield Cycle(name, label.text if isinstance(label, Scalar) else name.text, ends, entry, is_undated)
 
 

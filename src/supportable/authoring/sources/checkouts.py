@@ -47,7 +47,6 @@ class Checkout:
         return next((output.decode().strip() for output in outputs if output), "")
 
     def day(self, commit: str) -> str:
-        """Return the date of a commit."""
         return self._git_text("show", "-s", "--format=%cs", commit).strip()
 
     def time(self, commit: str) -> str:

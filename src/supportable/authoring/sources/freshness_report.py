@@ -117,7 +117,10 @@ def _diff_command(document: DocumentComparison) -> str:
 def render_json(report: Freshness) -> str:
     """Return the documents as JSON."""
     documents = [_document_json(document) for document in report.followed]
-    clones = [_clone_json(clone, report.sources) for clone in report.clones]
+    clones = []
+    for clone in report.clones:
+        command = _clone_command(clone, report.sources)
+        clones.append({"repository": clone.repository, "documents": clone.documents, "day": clone.day or None, "command": command})
     manual_documents = [
         {"read_on": manual.read_on, "pack": manual.pack, "document": manual.document, "title": manual.title, "address": manual.address}
         for manual in report.unwatched
@@ -141,8 +144,3 @@ def _document_json(document: DocumentComparison) -> dict[str, object]:
         "quotations": document.quotations,
         "misquoted": [{"clause": misquotation.clause, "words": misquotation.why} for misquotation in document.misquoted],
     }
-
-
-def _clone_json(clone: Clone, sources: str) -> dict[str, object]:
-    command = _clone_command(clone, sources)
-    return {"repository": clone.repository, "documents": clone.documents, "day": clone.day or None, "command": command}

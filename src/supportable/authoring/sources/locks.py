@@ -78,9 +78,8 @@ def lock_text(entries: Mapping[str, Entry]) -> str:
     """Return the text of a lock file."""
     documents = {}
     for document, entry in sorted(entries.items()):
-        snapshots = {
-            key: _snapshot_json(snapshot) for key, snapshot in (("accepted", entry.accepted), ("pending", entry.pending)) if snapshot
-        }
+        by_key = {"accepted": entry.accepted, "pending": entry.pending}
+        snapshots = {key: _snapshot_json(snapshot) for key, snapshot in by_key.items() if snapshot}
         if snapshots:
             documents[document] = snapshots
     return json.dumps({"schema": _SCHEMA, "documents": documents}, indent=2) + "\n"

@@ -40,7 +40,6 @@ class Paragraph(NamedTuple):
 
     @property
     def is_row(self) -> bool:
-        """Whether it is part of a table."""
         return self.form in (Form.ROW, Form.RELEASE)
 
 
@@ -109,7 +108,7 @@ def paragraphs(text: str, name: str = "") -> list[Paragraph]:
     else:
         # In a listing, a prompt is no heading, and the output of a command is no table of the vendor's.
         listing = _ASCIIDOC_LISTING if name.endswith(".adoc") else _LISTING
-        body = listing.sub(lambda all_paragraphs: f"\n{_LISTING_MARK.sub('', all_paragraphs[1])}\n", FRONT.sub("", text))
+        body = listing.sub(lambda code: f"\n{_LISTING_MARK.sub('', code[1])}\n", FRONT.sub("", text))
         blocks = list(_blocks(_without_tags(body)))
     all_paragraphs = _release_rows(text)
     for form, lines in blocks:

@@ -55,7 +55,6 @@ class Review(NamedTuple):
 
     @property
     def items(self) -> list[Item]:
-        """The items of all documents."""
         return [item for result in self.results for item in result.items]
 
     @property

@@ -10,10 +10,13 @@ from collections.abc import Callable, Iterable
 from typing import NamedTuple
 
 from supportable.errors import DeploymentFileError, ErrorDetail
+from supportable.evidence.readers import open_reader
+from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Is, Matrix, Order, Present, Row
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE
+from supportable.files.yaml_nodes import Table
 from supportable.policy.engine.clauses import Clause, Example, matrices_read
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.pack_runs import outcome_of
@@ -97,7 +100,6 @@ class ExampleRun:
         return parsed_examples
 
     def count(self, clause: str, change: str, hint: str, *, noticed: bool) -> None:
-        """Count one mutant of a clause."""
         if noticed:
             self.caught += 1
         else:
@@ -128,3 +130,15 @@ class MutantDetector:
                 self._last_detector = number
                 return True
         return False
+
+
+def example_deployment(example: Example) -> Deployment:
+    """Return the deployment that an example of a clause stands for; raise `DeploymentFileError` with its mistakes."""
+    problems: list[ErrorDetail] = []
+    tree = example.deployment
+    if not isinstance(tree, Table):
+        raise DeploymentFileError([ErrorDetail("an example is a deployment", example.place, "write `{workload: {...}, cluster: {...}}`")])
+    observations = list(open_reader("deployment_file").observe(tree, problems, in_pack=True))
+    if problems:
+        raise DeploymentFileError(problems)
+    return assemble("example", observations)

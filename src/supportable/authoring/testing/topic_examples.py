@@ -11,8 +11,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import partial
 
-from supportable.authoring.testing.example_facts import example_deployment
-from supportable.authoring.testing.examples import ExampleRun, MutantDetector, Ready
+from supportable.authoring.testing.examples import ExampleRun, MutantDetector, Ready, example_deployment
 from supportable.authoring.testing.topic_mutants import TopicMutant, distinguishing_witnesses, own_conditions, rule_mutants, scope_mutants
 from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
@@ -49,7 +48,8 @@ def _run_group_examples(pack: Pack, run: ExampleRun, *, mutate: bool) -> None:
         _, parsed_examples = pools.setdefault(scope.applies, (scope, []))
         parsed_examples.extend(run.check(scope, examples, pack.matrices, example_deployment))
     if mutate:
-        tested_elsewhere = tested_scopes(pack)
+        # The scope of a requirement is mutated against the requirement's own examples.
+        tested_elsewhere = {clause.applies for clause in pack.clauses if clause.kind == "requirement"}
         for scope, parsed_examples in pools.values():
             if scope.applies not in tested_elsewhere:
                 _count_mutants(scope, scope_mutants(scope), parsed_examples, pack, run)
@@ -67,11 +67,6 @@ def _count_mutants(clause: Clause, mutants: Iterable[TopicMutant], parsed_exampl
 def scope_of(clause: Clause) -> Clause:
     """Return a clause that holds wherever this one applies."""
     return clause._replace(kind="statement", requires=None, caps=None)
-
-
-def tested_scopes(pack: Pack) -> set[Condition]:
-    """Return the scopes of requirements, which are mutated against the requirements' own examples."""
-    return {clause.applies for clause in pack.clauses if clause.kind == "requirement"}
 
 
 def examples_of_rule(rule: TopicRule) -> list[Example]:

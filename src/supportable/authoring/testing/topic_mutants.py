@@ -54,19 +54,12 @@ def rule_mutants(rule: TopicRule, clause: Clause) -> Iterator[TopicMutant]:
         scope, _, *unless = clause.applies.parts
         shared_conditions = (scope, *rule.applies.parts[:-1], *unless)
         for mutated, change in changed_conditions(applies):
-            yield TopicMutant(
-                clause._replace(applies=All((*shared_conditions, mutated))),
-                f"applies: {change}",
-                shared_conditions,
-                applies,
-                mutated,
-                SCOPE_HINT,
-            )
+            mutant = clause._replace(applies=All((*shared_conditions, mutated)))
+            yield TopicMutant(mutant, f"applies: {change}", shared_conditions, applies, mutated, SCOPE_HINT)
     if requires is not None:
         for mutated, change in changed_conditions(requires):
-            yield TopicMutant(
-                clause._replace(requires=mutated), f"requires: {change}", (clause.applies,), requires, mutated, REQUIREMENT_HINT
-            )
+            mutant = clause._replace(requires=mutated)
+            yield TopicMutant(mutant, f"requires: {change}", (clause.applies,), requires, mutated, REQUIREMENT_HINT)
 
 
 def scope_mutants(scope: Clause) -> Iterator[TopicMutant]:

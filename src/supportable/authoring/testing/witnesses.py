@@ -56,7 +56,7 @@ class _LimitReached(Exception):
     """A search has reached its limit of tries."""
 
 
-def deployment_from(witness: Iterable[tuple[FactRef, Value | Absence]], name: str = "witness") -> Deployment:
+def deployment_from(witness: Iterable[tuple[FactRef, Value | Absence]]) -> Deployment:
     """Return a deployment with only these facts and complete listings."""
     facts: dict[str, Fact] = {}
     items: dict[str, dict[str, Fact]] = {"1": {}, "2": {}}
@@ -76,7 +76,7 @@ def deployment_from(witness: Iterable[tuple[FactRef, Value | Absence]], name: st
         further_facts = {field: fact for field, fact in items["2"].items() if field.startswith(prefix)}
         members = tuple(item_of(f"{noun} {number}", first_facts if number == 1 else further_facts) for number in range(1, size + 1))
         listings[listing] = Listing(members, complete=True, reason="")
-    return deployment_of(name, facts, listings)
+    return deployment_of("witness", facts, listings)
 
 
 def _fact_ref_of(field: str, item: str | None) -> FactRef:
