@@ -154,7 +154,6 @@ class Findings:
         return Findings(entries)
 
     def where(self, is_kept: Callable[[Found], bool]) -> Findings:
-        """Return the records that pass a test."""
         kept = tuple(filter(is_kept, self._entries))
         return self if len(kept) == len(self._entries) else Findings(kept)
 

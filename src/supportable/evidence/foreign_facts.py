@@ -23,7 +23,7 @@ def without_foreign_facts(reading: Reading) -> Reading:
     if active_scope().catalogue is PROCESS.catalogue:
         return reading
     # Which facts were derived shows only where all the rules are known.
-    stated = PROCESS.run(reading.deployment.keeping, _is_stated)
+    stated = PROCESS.run(reading.deployment.keeping, lambda field, fact: not is_derived(field, fact))
     filtered = stated.keeping(_advisor_knows_fact)
     for listing in filtered.listings:
         filtered = filtered.map_items(listing, partial(Item.keeping, is_kept=_advisor_knows_fact))
@@ -32,10 +32,6 @@ def without_foreign_facts(reading: Reading) -> Reading:
     filtered = filtered._replace(unattributed=_drop_foreign(filtered.unattributed), unsettled=tuple(unsettled))
     asides = reading.asides._replace(outsiders=_drop_foreign(reading.asides.outsiders))
     return reading._replace(deployment=derive(filtered), asides=asides)
-
-
-def _is_stated(field: str, fact: Fact) -> bool:
-    return not is_derived(field, fact)
 
 
 def _advisor_knows_fact(field: str, fact: Fact) -> bool:

@@ -15,10 +15,21 @@ from supportable.evidence.names.keys import field_called
 from supportable.evidence.names.own_names import with_other_names
 from supportable.evidence.names.owned_values import name_releases
 from supportable.evidence.readers import open_reader
-from supportable.facts.assembly import assemble, fact_of, list_accepted
+from supportable.facts.assembly import assemble, facts_by_field, list_accepted
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, item_of
 from supportable.facts.derived import is_derived
-from supportable.facts.fact import ABSENT, USER_INPUT, Fact, Interpretation, Listed, Observation, Source, SourceKind, Unsettled, Value
+from supportable.facts.fact import (
+    USER_INPUT,
+    Fact,
+    Interpretation,
+    Listed,
+    Observation,
+    Source,
+    SourceKind,
+    Unsettled,
+    Value,
+    spell_value,
+)
 from supportable.facts.field_names import NODE_RELEASE, NODES, RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, PROGRAMS
 from supportable.facts.item_names import item_key
@@ -188,16 +199,15 @@ def _pad_nodes(nodes: Listing, count: Value | None) -> Listing:
 
 def _facts_by_node(entries: Sequence[Entry]) -> dict[str | None, dict[str, Fact]]:
     """Return the facts by the key of their node, and the deployment's own under `None`."""
-    by_item: dict[str | None, dict[str, list[Observation]]] = {}
+    by_item: dict[str | None, list[Observation]] = {}
     for entry in entries:
         if isinstance(entry, Observation) and entry.field in FIELDS:
             key = None if entry.item is None else item_key(NODES, entry.item)
-            by_item.setdefault(key, {}).setdefault(entry.field, []).append(entry)
-    return {key: {field: fact_of(observations) for field, observations in by_field.items()} for key, by_field in by_item.items()}
+            by_item.setdefault(key, []).append(entry)
+    return {key: facts_by_field(observations) for key, observations in by_item.items()}
 
 
 def _build_tree(values: Mapping[str, object]) -> Table:
-    """Return the values as a parsed file."""
     problems: list[ErrorDetail] = []
     tree = _to_yaml(values, "", problems)
     if not isinstance(tree, Table):
@@ -222,8 +232,7 @@ def _quote_entry(entry: Entry) -> str:
         # The answer recognises such facts by the kind of their source, which follows from this text.
         return entry.source.place or ""
     if isinstance(entry, Observation):
-        value = "none" if entry.value is ABSENT else str(entry.value)
-        typed = entry.written or (value.lower() if isinstance(entry.value, bool) else value)
+        typed = entry.written or spell_value(entry.value)
         return typed if entry.field in LISTINGS else f"{entry.source.place}: {typed}"
     if isinstance(entry, Program):
         return entry.name
@@ -245,13 +254,14 @@ def _to_yaml(value: object, pointer: str, problems: list[ErrorDetail]) -> Node |
         pairs = []
         for raw_key, raw_child in value.items():
             key = redact(str(raw_key))
-            child_pointer = f"{pointer}/{_escape_for_pointer(key)}"
+            escaped_key = key.replace("~", "~0").replace("/", "~1")
+            child_pointer = f"{pointer}/{escaped_key}"
             child = _to_yaml(raw_child, child_pointer, problems)
             if child is not None:
                 pairs.append((Scalar(key, Place(child_pointer)), child))
         return Table(pairs, place)
     if isinstance(value, bool | int | str):
-        return Scalar(str(value).lower() if isinstance(value, bool) else str(value), place)
+        return Scalar(spell_value(value), place)
     if isinstance(value, date):
         return Scalar(date.isoformat(value), place)
     if isinstance(value, Sequence) and not isinstance(value, bytes | bytearray):
@@ -260,7 +270,3 @@ def _to_yaml(value: object, pointer: str, problems: list[ErrorDetail]) -> Node |
     hint = "write it as a string: `9.10` and `9.1` are the same number" if isinstance(value, float) else "use a string, integer or Boolean"
     problems.append(ErrorDetail(f"values of type `{type(value).__name__}` are not allowed", place, hint))
     return None
-
-
-def _escape_for_pointer(key: str) -> str:
-    return key.replace("~", "~0").replace("/", "~1")

@@ -27,7 +27,6 @@ class KeyNotes(NamedTuple):
     guesses: tuple[tuple[str, str], ...] = ()
 
     def join(self, other: "KeyNotes") -> "KeyNotes":
-        """Return the notes of two files."""
         unread, guesses = dict.fromkeys(self.unread + other.unread), dict.fromkeys(self.guesses + other.guesses)
         return KeyNotes(tuple(unread), tuple(guesses))
 

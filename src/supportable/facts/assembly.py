@@ -59,7 +59,6 @@ class _DraftListing:
             self.facts[key] = {}
 
     def finish(self, listing: str) -> Listing:
-        """Return the listing with the facts of its items."""
         return _make_listing(listing, tuple(item_of(name, self.facts[key]) for key, name in self.names.items()), self.lists)
 
 

@@ -50,7 +50,7 @@ def attributed(observations: list[_Entry], name_lists: list[Listed], collected: 
 
 def _look_up_nearest(file: str, machines_by_path: Mapping[str, _Machines]) -> _Machines:
     """Return the machines of a file, or else those of the nearest folder above it that has any."""
-    for path in _list_path_and_parents(file):
+    for path in list_path_and_parents(file):
         if path in machines_by_path:
             return machines_by_path[path]
     return {}
@@ -65,7 +65,7 @@ def _find_machines_near(observations: Sequence[_Entry], members: Mapping[str, st
     mentioned: dict[str, _Machines] = {}
     identified: dict[str, _Machines] = {}
     for file, machines in in_file.items():
-        for folder in _list_path_and_parents(file):
+        for folder in list_path_and_parents(file):
             for key, name in machines.items():
                 mentioned.setdefault(folder, {}).setdefault(key, name)
                 # A file that names several machines, such as a cluster's status, is the same on each of them.
@@ -73,7 +73,7 @@ def _find_machines_near(observations: Sequence[_Entry], members: Mapping[str, st
                     identified.setdefault(folder, {}).setdefault(key, name)
     # A folder that is called like a node is from that node, unless a file in it identifies another.
     files = {observation.source.file for observation in observations if observation.item == THIS_MACHINE}
-    for folder in {folder for file in files for folder in _list_path_and_parents(file)[1:]}:
+    for folder in {folder for file in files for folder in list_path_and_parents(file)[1:]}:
         key = item_key("nodes", folder.rpartition("/")[2])
         if member := members.get(key) or mentioned.get(folder, {}).get(key):
             identified.setdefault(folder, {key: member})
@@ -85,12 +85,16 @@ def with_node_name(entry: _Entry, bundle: Collected) -> _Entry:
     if not entry.item or not entry.field.startswith("nodes"):
         return entry
     is_host = item_key("nodes", entry.item) == item_key("nodes", bundle.host)
-    if is_host and bundle.folder in _list_path_and_parents(entry.source.file):
+    if is_host and bundle.folder in list_path_and_parents(entry.source.file):
         return cast("_Entry", entry._replace(item=bundle.machine))
     return entry
 
 
-def _list_path_and_parents(file: str) -> list[str]:
-    """Return the file's path and those of all its parent folders, nearest first."""
+def list_path_and_parents(file: str) -> list[str]:
+    """Return the file's path and those of all its parent folders, nearest first.
+
+    >>> list_path_and_parents("a/b/cib.xml")
+    ['a/b/cib.xml', 'a/b', 'a', '']
+    """
     parts = file.split("/")
     return ["/".join(parts[:count]) for count in range(len(parts), -1, -1)]

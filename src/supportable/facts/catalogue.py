@@ -99,7 +99,6 @@ class Scope:
             _ACTIVE.reset(token)
 
     def run(self, function: Callable[..., _Result], /, *arguments: object, **keywords: object) -> _Result:
-        """Call a function in this scope."""
         token = _ACTIVE.set(self)
         try:
             return function(*arguments, **keywords)

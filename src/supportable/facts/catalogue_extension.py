@@ -23,11 +23,12 @@ def extend_catalogue(catalogue: Catalogue, vocabularies: Sequence[Vocabulary]) -
     fields, topics = catalogue.fields, catalogue.topics
     displace_fields(catalogue, vocabularies)
     vocabularies = [rename_fields(new, catalogue.displaced) if is_built_in(new) else new for new in vocabularies]
-    owners = _map_built_in_owners(catalogue)
+    built_in = (*SHIPPED, *filter(is_built_in, catalogue.added))
+    owner_packs = {field.name: loaded.pack for loaded in built_in for field in loaded.definitions if field.name not in catalogue.displaced}
     # Each step runs for all vocabularies before the next, because a pack may add to a field or family of any other.
     for vocabulary in vocabularies:
         for field in vocabulary.fields:
-            fields[field.name] = _define(field, fields.get(field.name), vocabulary, owners)
+            fields[field.name] = _define(field, fields.get(field.name), vocabulary, owner_packs)
     for vocabulary in vocabularies:
         for family in vocabulary.families:
             known = fields.get(family.field) or topics[family.field]
@@ -47,23 +48,17 @@ def extend_catalogue(catalogue: Catalogue, vocabularies: Sequence[Vocabulary]) -
             fields[field.name] = _with_values_of(field, fields[field.like])
     for vocabulary in vocabularies:
         for topic in vocabulary.topics:
-            topics[topic.name] = _define(topic, topics.get(topic.name), vocabulary, owners)
+            topics[topic.name] = _define(topic, topics.get(topic.name), vocabulary, owner_packs)
     for topic in [topic for topic in topics.values() if topic.like]:
         like = fields.get(topic.like) or topics[topic.like]
         topics[topic.name] = topic._replace(kind=like.kind, families=like.families, family_names=like.family_names, ordered=like.ordered)
 
 
-def _map_built_in_owners(catalogue: Catalogue) -> dict[str, str]:
-    """Return the built-in pack of each field and topic that is not displaced."""
-    built_in = (*SHIPPED, *filter(is_built_in, catalogue.added))
-    return {field.name: loaded.pack for loaded in built_in for field in loaded.definitions if field.name not in catalogue.displaced}
-
-
-def _define(field: Field, existing: Field | None, vocabulary: Vocabulary, owners: Mapping[str, str]) -> Field:
+def _define(field: Field, existing: Field | None, vocabulary: Vocabulary, owner_packs: Mapping[str, str]) -> Field:
     """Return what the catalogue holds for a field or topic of a vocabulary, if it has `existing` under that name."""
     if existing is None:
         return field
-    owner = owners.get(field.name)
+    owner = owner_packs.get(field.name)
     is_revision = owner is None or (owner == vocabulary.pack and is_built_in(vocabulary))
     if not is_revision:
         # What can neither join nor displace a built-in field is refused by the parser.

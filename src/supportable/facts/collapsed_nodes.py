@@ -14,7 +14,6 @@ class CollapsedNodes(tuple[Node, ...]):
     size: int
 
     def __new__(cls, items: Iterable[Node], size: int) -> CollapsedNodes[Node]:
-        """Create the representatives of `size` nodes."""
         nodes = super().__new__(cls, items)
         nodes.size = size
         return nodes

@@ -54,7 +54,6 @@ class Item(NamedTuple):
         return not is_placeholder_name(self.name)
 
     def with_facts(self, facts: Mapping[str, Fact]) -> "Item":
-        """Return the item with these facts added or replaced."""
         return Item(self.name, {**self.facts, **facts}, _values_with(self.values, facts))
 
     def without(self, fields: Collection[str]) -> "Item":
@@ -143,7 +142,6 @@ class Deployment(NamedTuple):
 
     @property
     def nodes(self) -> tuple[Item, ...]:
-        """The nodes that are known."""
         return self.listings.get(NODES, _EMPTY_LISTING).items
 
     def node_views(self) -> list[Values]:
@@ -218,7 +216,6 @@ class Deployment(NamedTuple):
         return self._replace(words=tuple(words))
 
     def with_programs(self, programs: Iterable[Program]) -> "Deployment":
-        """Return the deployment with exactly these programs."""
         return self._replace(programs=tuple(dict.fromkeys(programs)))
 
     def with_accepted(self, names: Iterable[str]) -> "Deployment":
@@ -255,7 +252,6 @@ class Deployment(NamedTuple):
         return self.with_listing(NODES, self.node_list._replace(complete=True, reason="")).with_nodes(nodes)
 
     def without_listing(self, name: str) -> "Deployment":
-        """Return the deployment with nothing known of a listing."""
         return self._replace(listings={other: listing for other, listing in self.listings.items() if other != name})
 
     def with_listing(self, name: str, listing: Listing) -> "Deployment":
@@ -263,7 +259,6 @@ class Deployment(NamedTuple):
         return self._replace(listings={**self.listings, name: listing})
 
     def map_nodes(self, change: Callable[[Item], Item]) -> "Deployment":
-        """Return the deployment with a change made to each node."""
         return self.map_items(NODES, change)
 
     def map_items(self, name: str, change: Callable[[Item], Item], *, on: Collection[str] | None = None) -> "Deployment":

@@ -49,7 +49,6 @@ class Sign(NamedTuple):
     numbers: tuple[tuple[str, str], ...] = ()
 
     def list_parameters(self) -> list[str]:
-        """Return the names of the parameters that it reads."""
         return [*(name for _, name in self.numbers), *(name for name, _ in self.parameters)]
 
     def accepts(self, parameters: Mapping[str, str]) -> bool:

@@ -96,7 +96,6 @@ class Entries:
             return None
 
     def save(self, name: str, value: object) -> None:
-        """Store a value."""
         if self._prebuilding:
             from pickletools import optimize  # too slow for normal runs, but makes loading 25% faster
 

@@ -13,6 +13,7 @@ from __future__ import annotations
 
 import codecs
 import re
+from contextlib import suppress
 from typing import NamedTuple
 
 _ENCODINGS = ["utf_8", "cp1252", "latin_1"]
@@ -20,6 +21,8 @@ _ENCODINGS = ["utf_8", "cp1252", "latin_1"]
 _WIDE = ["utf_32_le", "utf_32_be", "utf_16_le", "utf_16_be"]
 """These need no mark. They are offered only for bytes with zeros, because the library takes some short tables for UTF-16."""
 _MARKS = {codec: "\ufeff".encode(codec) for codec in (*_WIDE, "utf_8")}
+_REFUSED_CODECS = ("idna", "punycode", "unicode-escape", "raw-unicode-escape")
+"""Codecs of Python that no sender uses. Some of them take quadratic time."""
 _UNFINISHED_UTF_8 = re.compile(rb"(?:[\xc2-\xf4]|[\xe0-\xf4][\x80-\xbf]|[\xf0-\xf4][\x80-\xbf]{2})\Z")
 _UNFINISHED_UTF_16 = re.compile(rb"[\xd8-\xdb].?\Z", re.DOTALL)
 
@@ -93,3 +96,25 @@ def _whole_characters(data: bytes, has_zeros: bool) -> bytes:
     if unfinished and not (before := data[: unfinished.start()]).isascii():
         return before
     return data
+
+
+def decode_as_labelled(data: bytes, charset: str) -> str:
+    """Return the text of a mail or a web page in the character set that its sender names. If that does not fit, detect the encoding.
+
+    >>> decode_as_labelled("Ошибка".encode("koi8-r"), "koi8-r"), decode_as_labelled("Viele Grüße".encode(), "us-ascii")
+    ('Ошибка', 'Viele Grüße')
+    """
+    with suppress(LookupError, ValueError):
+        if codecs.lookup(charset).name not in _REFUSED_CODECS:
+            # UTF-7 can hold half of a surrogate pair, which no output could write.
+            return data.decode(charset).encode("utf-8", "replace").decode("utf-8-sig")
+    return decode(data)
+
+
+def secret_text(data: bytes) -> str:
+    """Return the one secret in a file, without the byte order mark and the line break that an editor or PowerShell adds.
+
+    >>> secret_text("abc\\r\\n".encode("utf-16")), secret_text(b"abc\\n")
+    ('abc', 'abc')
+    """
+    return decode(data).strip()

@@ -25,7 +25,8 @@ def install_command(extra: str) -> str:
     """
     from importlib.util import find_spec
 
-    needs_uv = find_spec("pip") is None and _is_installed_by_uv()
+    venv_settings = Path(sys.prefix, "pyvenv.cfg")
+    needs_uv = find_spec("pip") is None and venv_settings.is_file() and b"\nuv = " in venv_settings.read_bytes()
     installer = ["uv", "pip", "install", "--python", sys.executable] if needs_uv else [sys.executable, "-m", "pip", "install"]
     if _single_file() or needs_uv:
         targets = sorted(_requirements(extra))
@@ -68,11 +69,6 @@ def _encode(character: str) -> bytes:
         return os.fsencode(character)
     except UnicodeEncodeError:
         return b"?"  # JSON may have half of a surrogate pair, which no argument can hold.
-
-
-def _is_installed_by_uv() -> bool:
-    settings = Path(sys.prefix, "pyvenv.cfg")
-    return settings.is_file() and b"\nuv = " in settings.read_bytes()
 
 
 def _single_file() -> str:

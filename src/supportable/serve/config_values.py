@@ -12,7 +12,7 @@ from pathlib import Path
 
 from supportable.errors import reason_of
 from supportable.files.addresses import address_problem
-from supportable.files.secret_files import secret_text
+from supportable.files.decoding import secret_text
 from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
 from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
 

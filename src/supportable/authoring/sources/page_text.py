@@ -18,7 +18,7 @@ from supportable.authoring.sources.changes import missing_from
 from supportable.authoring.sources.downloads import Reply, UnavailableError
 from supportable.authoring.sources.paragraphs import Paragraph, paragraphs, words_of
 from supportable.errors import SupportableError
-from supportable.files.charsets import decode_as_labelled
+from supportable.files.decoding import decode_as_labelled
 from supportable.files.installation import install_command
 
 _HTML = re.compile(r"^\s*(?:<[?!][^>]*>\s*)*<(?:!doctype html|html|head|body)\b", re.I)

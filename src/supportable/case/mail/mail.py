@@ -22,8 +22,7 @@ from email.utils import parsedate_to_datetime
 from supportable.case.mail.mail_text import HEADER_MAX, SAVE_AS_TEXT, TEXT_MAX, Mail, text_of_html
 from supportable.case.mail.outlook_mail import read_outlook_mail
 from supportable.errors import UsageError
-from supportable.files.charsets import decode_as_labelled
-from supportable.files.decoding import decode, decoded
+from supportable.files.decoding import decode, decode_as_labelled, decoded
 
 BYTES_MAX, LINES_MAX = 25_000_000, 500_000
 PARTS_MAX, DEPTH_MAX = 200, 10

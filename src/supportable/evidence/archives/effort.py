@@ -59,7 +59,6 @@ class Effort:
             raise OverLimit(f"it was not read completely: the limit of {STEPS_MAX:,} entries was reached")
 
     def unpack(self, count: int) -> None:
-        """Count unpacked bytes."""
         self._unpacked += count
         if self._unpacked > self._unpacked_max:
             raise OverLimit(f"it was not read completely: {BOMB}")

@@ -9,9 +9,10 @@ machine's `NodeReport` record, which also says when and where the archive was ma
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from supportable.errors import WrittenEvidenceError
 from supportable.evidence.archives.contents import Contents, contents_by_machine
-from supportable.evidence.archives.gaps import expected_roles, short_name, usual_file
 from supportable.evidence.archives.kept_files import KeptFile
 from supportable.evidence.archives.provenance import add_provenance
 from supportable.evidence.archives.survey import SupportArchive
@@ -29,6 +30,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.reader import Evidence, Found, Hint
 from supportable.facts.fact import (
+    ABSENT,
     THIS_MACHINE,
     Collected,
     FileGap,
@@ -40,6 +42,8 @@ from supportable.facts.fact import (
     is_unknown_value,
 )
 
+_NAME_BY_ROLE = {Role.PACKAGES: "the package list", Role.CIB: "cib.xml"}
+"""What an answer calls the items whose files have different names from one system to the next."""
 _Results = list[tuple[KeptFile, FileResult]]
 
 
@@ -107,7 +111,7 @@ class ArchiveReading:
                 gaps += self._record_file(file, result._replace(found=file_records), item.role)
         if self._is_fragment:
             return
-        roles_expected = expected_roles(records)
+        roles_expected = _list_expected_roles(records)
         gaps += [self._record_missing(item, contents, folder) for item in items_without_result if item.role in roles_expected]
         report = Collected(
             machine=host,
@@ -140,12 +144,12 @@ class ArchiveReading:
 
     def _record_missing(self, item: Item, contents: Contents, folder: str) -> FileGap:
         """Record an expected item that gave nothing: as damaged if one of its files is there, and otherwise as missing."""
-        name = short_name(item)
+        name = _NAME_BY_ROLE.get(item.role) or item.paths[0].rpartition("/")[2]
         for path in item.paths:
             for file in contents.at(path):
                 reason = f"{name} was expected here, but the text is empty or was not recognised"
                 return self._record_gap(file.name, FileProblem.DAMAGED, reason, name)
-        usual_path = usual_file(item)
+        usual_path = _choose_usual_path(item)
         # If a supportconfig lacks all of `ha.txt`, name that file instead of the section in it.
         if SECTION in item.paths[0] and not contents.at(f"{usual_path}{SECTION}*"):
             name = usual_path
@@ -206,7 +210,6 @@ def _read_kept_file(file: KeptFile, role: Role) -> FileResult:
 
 
 def _find_host_name(records: list[Found]) -> str:
-    """Return the first machine that the records name."""
     for entry in records:
         if type(entry) is Observation and entry.field == "nodes":
             return str(entry.value)
@@ -224,3 +227,36 @@ def _with_host_name(records: list[Found], host: str) -> list[Found]:
         else:
             renamed.append(entry._replace(item=host))
     return renamed
+
+
+def _list_expected_roles(records: Sequence[Found]) -> set[Role]:
+    """Return the roles of the items that an archive should have, given what the readers found in it.
+
+    Most archives lack some items. A missing `cib.xml` matters only if the other files show that the machine may have Pacemaker.
+    An item is not expected if another file gave its main fact, as `pcs config` shows the CIB's setting for fencing.
+    """
+    # A field also counts as shown if its value is "absent", or is one that no policy knows.
+    fields = {entry.field for entry in records if isinstance(entry, Observation) or is_unknown_value(entry)}
+    values = {(entry.field, entry.value) for entry in records if type(entry) is Observation}
+    present_fields = {field for field, value in values if value is not ABSENT}
+    runs_corosync = ("cluster.stack", "corosync") in values
+    has_pacemaker = "nodes.cluster_stack_version" in present_fields or ("cluster.service", "pacemaker") in values
+    may_have_pacemaker = runs_corosync and "nodes.cluster_stack_version" not in fields
+    roles = {Role.PACKAGES}
+    if "nodes.os.release" not in fields:
+        roles.add(Role.SYSTEM)
+    if (has_pacemaker or may_have_pacemaker) and "cluster.fencing_enabled" not in fields:
+        roles.add(Role.CIB)
+    if runs_corosync or (has_pacemaker and "cluster.stack" not in fields):
+        roles.add(Role.COROSYNC)
+    return roles
+
+
+def _choose_usual_path(item: Item) -> str:
+    """Return the path under which a missing item is reported.
+
+    >>> _choose_usual_path(Item("*/cib.xml", "cib.xml")), _choose_usual_path(Item("ha.txt#cibadmin -Q"))
+    ('cib.xml', 'ha.txt')
+    """
+    files = [path.partition(SECTION)[0] for path in item.paths]
+    return next((file for file in files if "*" not in file), files[0])

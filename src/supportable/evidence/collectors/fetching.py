@@ -184,7 +184,8 @@ def _run(way: Run, line: str, item: Item, context: CollectionContext) -> Fetched
         if not error_text and item.login:
             # Some database clients write errors to standard output.
             error_text = stdout.text
-        outcome = "not-permitted" if _is_about_permissions(error_text) else "failed"
+        is_denied = "permission denied" in error_text.lower() or "insufficient privileges" in error_text.lower()
+        outcome = "not-permitted" if is_denied else "failed"
         why = process.why or f"failed with exit code {process.exit_code}"
         return Fetched(entry._replace(outcome=outcome, reason=f"`{way.how}` {why}{_error_suffix(error_text)}"))
     if stdout.is_too_large:
@@ -194,10 +195,6 @@ def _run(way: Run, line: str, item: Item, context: CollectionContext) -> Fetched
     if not stdout.data.strip():
         return Fetched(entry._replace(outcome="failed", reason=f"`{way.how}` produced no output{_error_suffix(stderr.text)}"))
     return record_data(entry, bytes(stdout.data), item)
-
-
-def _is_about_permissions(error_text: str) -> bool:
-    return "permission denied" in error_text.lower() or "insufficient privileges" in error_text.lower()
 
 
 def _error_suffix(error_text: str) -> str:

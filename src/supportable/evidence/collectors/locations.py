@@ -24,16 +24,13 @@ def glob_under(root: Path, pattern: str) -> list[Path]:
     """Return the paths that an absolute pattern matches below the root, in order."""
     if set(pattern).isdisjoint("*?["):
         path = root / pattern.lstrip("/")
-        return [path] if os.path.lexists(path) or not _may_enter(path.parent) else []
+        # The files in a folder that this user cannot enter are reported as "permission denied".
+        is_folder_closed = os.access(path.parent, os.F_OK) and not os.access(path.parent, os.X_OK)
+        return [path] if is_folder_closed or os.path.lexists(path) else []
     try:
         return sorted(root.glob(pattern.lstrip("/")))
     except OSError:
         return []
-
-
-def _may_enter(folder: Path) -> bool:
-    """Return false if the folder exists but this user cannot enter it, so that its files are reported as "permission denied"."""
-    return not os.access(folder, os.F_OK) or os.access(folder, os.X_OK)
 
 
 def programs(name: str, home: Home, root: Path) -> list[Path]:

@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.errors import SupportableError, UsageError, reason_of
+from supportable.files.decoding import secret_text
 from supportable.files.save import save_files
-from supportable.files.secret_files import secret_text
 
 TOKEN_FILE = "/etc/supportable/token"  # noqa: S105 - a path
 TOKEN_VARIABLE = "SUPPORTABLE_TOKEN"  # noqa: S105 - a name

@@ -68,22 +68,18 @@ def find_meant_servers(records: Findings, servers: Mapping[Source, str]) -> list
     return [servers[entry.source] for entry in server_releases if entry.value in stated_elsewhere]
 
 
-class GroupChoice(NamedTuple):
-    """The DAGs that are meant. If that is known and there are none, the evidence is from a server that is in no DAG."""
+def find_meant_groups(groups: Sequence[Group], records: Findings) -> list[Group] | None:
+    """Return the group whose name is stated, or else that of the server which the evidence is from.
 
-    is_known: bool
-    groups: Sequence[Group] = ()
-
-
-def find_meant_groups(groups: Sequence[Group], records: Findings) -> GroupChoice:
-    """Return the group whose name is stated, or else that of the server which the evidence is from."""
+    The list is empty if that server is in no DAG. `None` means that the evidence does not tell which is meant.
+    """
     servers = list_servers(records)
     asked_for = set(map(node_key, servers.asked_for.values()))
     chosen = choose_groups(groups, records)
     if not chosen:
         chosen = [group for group in groups if group.members & asked_for]
     if chosen:
-        return GroupChoice(is_known=True, groups=chosen)
+        return chosen
 
     listed_nodes = set(map(node_key, servers.listed.values())) & list_nodes(records)
     is_from_a_server = bool(records.values_of(NODE_RELEASE) or asked_for or listed_nodes)
@@ -91,5 +87,5 @@ def find_meant_groups(groups: Sequence[Group], records: Findings) -> GroupChoice
     named_groups = [group for group in groups if group.name]
     truncated_groups = [group for group in named_groups if not group.is_listed]
     if is_from_a_server and len(truncated_groups) < 2:
-        return GroupChoice(is_known=True, groups=truncated_groups)
-    return GroupChoice(is_known=False)
+        return truncated_groups
+    return None

@@ -25,7 +25,8 @@ def with_fenced_members(records: Findings) -> Findings:
     """Replace the records of fencing with facts. The most detailed outputs decide; if they differ, the fact is disputed."""
     records = _mark_excerpts(records)
     sbd = _describe_sbd(records)
-    outputs = _choose_most_detailed(records.of(FencingShown))
+    most_detail = max((output.setup.detail for output in records.of(FencingShown)), default=None)
+    outputs = [output for output in records.of(FencingShown) if output.setup.detail is most_detail]
     members = _list_members(records)
     facts = Findings(fact for output in outputs for fact in _observe_members(output, sbd, members))
     from_replies = _observe_queries(records, facts, sbd)
@@ -34,11 +35,6 @@ def with_fenced_members(records: Findings) -> Findings:
         # The options say that the watchdog fences, but the outputs show a node that it leaves out.
         records = records.without(records.about(_BY_WATCHDOG, Observation))
     return records.without(records.of(FencingShown, DevicesFound)).plus([*facts, *from_replies, *_report_hidden_devices(outputs, sbd)])
-
-
-def _choose_most_detailed(outputs: Sequence[FencingShown]) -> list[FencingShown]:
-    most_detail = max((output.setup.detail for output in outputs), default=None)
-    return [output for output in outputs if output.setup.detail is most_detail]
 
 
 def _observe_queries(records: Findings, facts: Findings, sbd: Sbd) -> Iterator[Observation | Unsettled]:

@@ -57,9 +57,11 @@ def split_instances(records: Findings, current: Findings) -> dict[str, Findings]
     logs = _list_logs_of_instances(records)
     records, current = _mark_by_log(records, logs), _mark_by_log(current, logs)
     marked = [entry for entry in _list_marked(current) if entry.instance != UNCLUSTERED]
-    setups = _list_incompatible_setups(records, {entry.source.file for entry in marked})
+    files = {entry.source.file for entry in marked}
+    has_several_in_a_file = len({(entry.source.file, entry.instance) for entry in marked}) > len(files)
+    setups = _list_incompatible_setups(records, files)
     # The replicas of one availability group may have another name on each node, so different names alone are no reason.
-    if not (logs or setups or _has_several_in_a_file(marked)):
+    if not (logs or setups or has_several_in_a_file):
         return {}
 
     values = _list_values(marked, setups)
@@ -76,11 +78,6 @@ def split_instances(records: Findings, current: Findings) -> dict[str, Findings]
 def _list_marked(records: Findings) -> list[Observation]:
     """Return the observations that name their instance."""
     return [entry for entry in records.of(Observation) if entry.instance]
-
-
-def _has_several_in_a_file(marked: Sequence[Observation]) -> bool:
-    pairs = {(entry.source.file, entry.instance) for entry in marked}
-    return len(pairs) > len({file for file, _ in pairs})
 
 
 def _list_incompatible_setups(records: Findings, files: Collection[str]) -> dict[str, set[str]]:

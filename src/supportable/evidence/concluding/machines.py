@@ -18,7 +18,7 @@ from supportable.facts.item_names import UNNAMED_MACHINE
 
 
 class Machines:
-    """Looks up the machines behind some records. `written` are the deployment files, which are from no machine."""
+    """Looks up the machines behind some records. `written_files` are the deployment files, which are from no machine."""
 
     def __init__(self, records: Findings, written_files: Collection[str]) -> None:
         self._written_files = written_files
@@ -53,7 +53,6 @@ class Machines:
         return self._name_node(name or "")
 
     def key_of(self, entry: Observation | Hint) -> str:
-        """Return the key of that machine."""
         return node_key(self.name(entry))
 
     def list_described(self, file: str) -> set[str]:

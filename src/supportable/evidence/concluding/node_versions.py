@@ -112,7 +112,7 @@ def move_versions_to_nodes(records: Findings, written_files: Collection[str]) ->
     unreported = [member for member in members if member not in by_member]
     if not unreported:
         for entry in of_cluster:
-            if not any(_agrees(entry, member_versions) for member_versions in by_member.values()):
+            if all(_differ([entry, *member_versions], entry.field) for member_versions in by_member.values()):
                 disputed.add(entry.field)
     elif not disputed:
         by_member |= dict.fromkeys(unreported, of_cluster)
@@ -175,10 +175,6 @@ def _list_node_versions(by_member: Mapping[str, Sequence[Observation]], names: M
 def _differ(observations: Sequence[Observation], field: str) -> bool:
     field_observations = [entry for entry in observations if entry.field == field]
     return len(field_observations) > 1 and isinstance(fact_of(field_observations), Unknown)
-
-
-def _agrees(stated: Observation, member_versions: Sequence[Observation]) -> bool:
-    return not _differ([stated, *member_versions], stated.field)
 
 
 def _find_conflicts(observations: Sequence[Observation]) -> set[str]:

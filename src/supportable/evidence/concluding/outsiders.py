@@ -31,13 +31,13 @@ def _keep_meant_groups(records: Findings) -> tuple[Findings, list[Observation]]:
     if not groups:
         return records, []
     meant = find_meant_groups(groups, records)
-    if not meant.is_known:
+    if meant is None:
         # Whichever is meant, it is a DAG.
         topology = Observation(TOPOLOGY, "database-availability-group", groups[0].findings[0].source)
         return keep_groups(records, []).plus([topology]), []
-    other_groups = [group for group in groups if group not in meant.groups]
+    other_groups = [group for group in groups if group not in meant]
     names = [Observation(OTHER_GROUP, group.name, group.findings[0].source) for group in other_groups if group.name]
-    return keep_groups(records, meant.groups), names
+    return keep_groups(records, meant), names
 
 
 def _keep_meant_servers(records: Findings) -> tuple[Findings, list[Observation]]:
@@ -48,7 +48,9 @@ def _keep_meant_servers(records: Findings) -> tuple[Findings, list[Observation]]
     servers = server_marks.listed | outside_dag
     observations = [entry for entry in records.of(Observation) if entry.source in servers]
     members = records.members()
-    if not observations or (not members and _are_alike(observations)):
+    # If each field has only one value, it does not matter which server is meant.
+    are_alike = len({(entry.field, entry.value) for entry in observations}) == len({entry.field for entry in observations})
+    if not observations or (not members and are_alike):
         return records, []
 
     server_observations = [(servers[entry.source], entry) for entry in observations if servers[entry.source]]
@@ -77,8 +79,3 @@ def _find_outside_dag(asked_for: Mapping[Source, str], records: Findings) -> dic
     if not members:
         return {}
     return {source: name for source, name in asked_for.items() if not find_member([name], members)}
-
-
-def _are_alike(observations: Sequence[Observation]) -> bool:
-    """Return whether each field has only one value, so that it does not matter which server is meant."""
-    return len({(entry.field, entry.value) for entry in observations}) == len({entry.field for entry in observations})

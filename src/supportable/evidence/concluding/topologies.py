@@ -47,7 +47,8 @@ def without_network_names(records: Findings) -> Findings:
 
 def split_topologies(records: Findings) -> dict[str, Findings]:
     """Return the records for each topology, by its name."""
-    return {"availability group": _keep_group(records), "failover cluster instance": _keep_instance(records)}
+    of_instance = records.without([*_list_signs(records, GROUP), *_find_stand_alone_replicas(records)])
+    return {"availability group": _keep_group(records), "failover cluster instance": of_instance}
 
 
 def _keep_group(records: Findings) -> Findings:
@@ -58,10 +59,6 @@ def _keep_group(records: Findings) -> Findings:
         # Always On is not enabled in the instance, so it only shares the cluster.
         return kept
     return kept.plus(Observation("uses.replica-on-fci", True, sign.source) for sign in signs)
-
-
-def _keep_instance(records: Findings) -> Findings:
-    return records.without([*_list_signs(records, GROUP), *_find_stand_alone_replicas(records)])
 
 
 def _find_stand_alone_replicas(records: Findings) -> list[Observation]:

@@ -23,9 +23,12 @@ from supportable.facts.item_names import is_placeholder_name
 
 def without_unlisted_machines(records: Findings, written_files: Collection[str]) -> tuple[Findings, list[Observation]]:
     """Return the records about the cluster, and those about other machines. `written_files` are the deployment files."""
-    members = _list_agreed_members(records)
+    distinct_lists = {frozenset(map(node_key, listed.names)) for listed in records.member_lists()}
+    if len(distinct_lists) != 1:
+        return records, []
+    (members,) = distinct_lists
     # Most evidence is spared the work: with no more records than members, no further machine can have reported beside all of them.
-    if members is None or len(records.showing(SYSTEM, RELEASE)) <= len(members):
+    if len(records.showing(SYSTEM, RELEASE)) <= len(members):
         return records, []
     machines = Machines(records, written_files)
     reporting = _list_reporting(records, machines)
@@ -35,12 +38,6 @@ def without_unlisted_machines(records: Findings, written_files: Collection[str])
     possible_members = members | _list_claimed(records, written_files) | _list_possible_servers(records, machines, members)
     unlisted = {key: reporting[key] for key in sorted(reporting.keys() - possible_members)}
     return _set_aside(unlisted, records, machines)
-
-
-def _list_agreed_members(records: Findings) -> frozenset[str] | None:
-    """Return the keys of the members, if there are complete lists of them and all are alike."""
-    lists = {frozenset(map(node_key, listed.names)) for listed in records.member_lists()}
-    return lists.pop() if len(lists) == 1 else None
 
 
 def _list_reporting(records: Findings, machines: Machines) -> dict[str, Observation | Hint]:

@@ -97,7 +97,7 @@ def without_older_validations(parts: Sequence[Deployment]) -> list[Deployment]:
     newest = max(parts, key=_rank_by_date, default=None)
     if newest is None or _DATE not in newest.values:
         return list(parts)
-    return [_without_validation(part) if _is_replaced(part, newest) else part for part in parts]
+    return [part.without(_FIELDS) if _is_replaced(part, newest) else part for part in parts]
 
 
 def _rank_by_date(part: Deployment) -> tuple[str, bool, bool]:
@@ -112,7 +112,3 @@ def _is_replaced(part: Deployment, newest: Deployment) -> bool:
     if part is newest or has_undated_result:
         return False
     return result != _FAILED or newest.values.get(_RESULT) == _FAILED
-
-
-def _without_validation(part: Deployment) -> Deployment:
-    return part.with_own_facts({field: fact for field, fact in part.facts.items() if field not in _FIELDS})

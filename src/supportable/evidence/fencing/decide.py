@@ -110,7 +110,6 @@ class _Fencer:
         return hosts
 
     def decide(self, member: str) -> Fenceable:
-        """Return the result for a member."""
         by_device = {name: self._try_device(device, member) for name, device in self.devices.items()}
         without_levels = _choose_best([by_device[name] for name in self.real_devices]) or self._explain_refusal(member, by_device)
         results = []

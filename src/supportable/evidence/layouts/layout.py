@@ -78,14 +78,15 @@ class Layout(NamedTuple):
             yield self.node_list
 
 
-def _translate_to_regex(pattern: str) -> str:
+@cache
+def _compile_pattern(pattern: str) -> re.Pattern[str]:
     """Return the regular expression for a path of a layout. A name with `*` never stands for a hidden file or a backup."""
     file, separator, title = pattern.partition(SECTION)
     names = []
     for name in file.split("/"):
         guard = _NO_COPY if "*" in name else ""
         names.append(guard + re.escape(name).replace(r"\*", "[^/]*"))
-    return "/".join(names) + separator + re.escape(title).replace(r"\*", ".*")
+    return re.compile("/".join(names) + separator + re.escape(title).replace(r"\*", ".*"))
 
 
 def matches(pattern: str, path: str) -> bool:
@@ -98,8 +99,3 @@ def matches(pattern: str, path: str) -> bool:
     if not wildcard:
         return path == pattern
     return path.startswith(start) and _compile_pattern(pattern).fullmatch(path) is not None
-
-
-@cache
-def _compile_pattern(pattern: str) -> re.Pattern[str]:
-    return re.compile(_translate_to_regex(pattern))

@@ -68,7 +68,6 @@ class Manifest(NamedTuple):
         return tuple(item for item in self.items if item.outcome == "collected")
 
     def ended(self, *outcomes: str) -> tuple[CollectedItem, ...]:
-        """Return the items with one of these outcomes."""
         return tuple(item for item in self.items if item.outcome in outcomes)
 
 

@@ -30,17 +30,14 @@ def feature_named(text: str) -> WrittenValue | None:
         return None
     # A key takes a list in one text, which would hide words between its items.
     is_list = BETWEEN_PARTS.search(text) and joined(text) not in index().values
+    mentions_fencing = any(sign in text.casefold() for sign in ("fenc", "stonith", "external/"))
     for key in () if is_list else FEATURE_KEYS:
         value = read_value(text, key)
         fits_key = not value.stated.keys().isdisjoint({key, *FIELDS[key].or_else} - _FIELDS_NEEDING_KEY)
         # Without the key, `Azure` is the cloud and `SCSI` a bus.
-        is_ambiguous = "cluster.fence_agent" in value.stated and not _names_a_fence_agent(text)
+        is_ambiguous = "cluster.fence_agent" in value.stated and not mentions_fencing
         is_exact = not value.unread and not value.has_typo
         if fits_key and is_exact and not is_ambiguous:
             return value
     field = feature_called(text)
     return WrittenValue({field: True}) if field and FIELDS[field].kind == "boolean" else None
-
-
-def _names_a_fence_agent(text: str) -> bool:
-    return any(sign in text.casefold() for sign in ("fenc", "stonith", "external/"))

@@ -94,6 +94,7 @@ def _build_index() -> Index:
     for group, key, _, line in lines_joined("names/words.yaml"):
         words.setdefault(group, {}).update(dict.fromkeys(line.split(";"), key))
     files = {(field, series): table()[field][series].listed_in for field, series in releases}
+    identifiers = {joined(value) for field in (*FIELDS.values(), *TOPICS.values()) for value in field.values}
     return Index(
         values=values,
         heads=heads,
@@ -104,13 +105,8 @@ def _build_index() -> Index:
         earlier=_map_earlier_releases(releases),
         secondary=_list_secondary(releases, implied_facts),
         listed_in={series: file for series, file in files.items() if file},
-        spellings=_sort_spellings(values, heads, *words.values()),
+        spellings=tuple(sorted(identifiers.union(values, heads, *words.values()))),
     )
-
-
-def _sort_spellings(*names: Iterable[str]) -> tuple[str, ...]:
-    identifiers = [joined(value) for field in (*FIELDS.values(), *TOPICS.values()) for value in field.values]
-    return tuple(sorted(set(identifiers).union(*names)))
 
 
 def _list_secondary(

@@ -12,8 +12,7 @@ from collections.abc import Sequence
 
 from supportable.evidence.names.atoms import Atom
 from supportable.evidence.names.index import Index
-from supportable.evidence.names.mentions import NameMention, find_last_value
-from supportable.evidence.names.pieces import ATTACHED, Meaning, Piece
+from supportable.evidence.names.pieces import ATTACHED, Meaning, NameMention, Piece, find_last_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release, dotted, numbers_of, release_with
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS

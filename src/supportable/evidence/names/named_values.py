@@ -21,8 +21,8 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 
 if TYPE_CHECKING:
-    from supportable.evidence.names.mentions import NameMention
     from supportable.evidence.names.parsing import ParsedText
+    from supportable.evidence.names.pieces import NameMention
 
 Facts = Mapping[str, Value | Absence]
 

@@ -56,7 +56,7 @@ def _name_bare_release(text: str, product: str) -> str:
 
 
 def refuse_foreign(text: str, field: str, system_values: Facts, *, hint: str) -> None:
-    """Raise `UsageError` if a value for a field names another product than the `system_values` one."""
+    """Raise `UsageError` if a value for a field names another product than `system_values` do."""
     typed_facts = read_value(text, field).facts
     outdated = restate(system_values, typed_facts).outdated
     for owner in OWNERS:

@@ -21,8 +21,7 @@ from typing import NamedTuple
 from supportable.evidence.names.atoms import Atom, atoms, joined
 from supportable.evidence.names.index import Index, Sense, index
 from supportable.evidence.names.meanings import find_meanings, is_enterprise_of_application, list_subjects, read_suffix
-from supportable.evidence.names.mentions import NameMention, Question
-from supportable.evidence.names.pieces import AtomText, Piece
+from supportable.evidence.names.pieces import AtomText, NameMention, Piece, Question
 from supportable.evidence.names.secondary import drop_secondary_names, is_desktop
 from supportable.evidence.names.segmenter import Segmenter
 from supportable.evidence.names.sentences import (
@@ -65,7 +64,6 @@ class ParsedText(NamedTuple):
 
     @property
     def not_understood(self) -> tuple[str, ...]:
-        """The unrecognised words."""
         return tuple(self.text[start:end] for start, end in self.left)
 
 

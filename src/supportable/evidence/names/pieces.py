@@ -1,4 +1,4 @@
-"""The types with which `segmenter.py` cuts a text into pieces.
+"""The types with which `segmenter.py` cuts a text into pieces, and those of the parts that `parsing.py` then recognises.
 
 An *atom* is a run of letters or a number. A *piece* is one or more atoms that belong together: `SQL Server 2019 SP1` has five atoms,
 and the pieces `SQL Server 2019` and `SP1`. A *series* is the releases of one product, such as `rhel-*`.
@@ -96,3 +96,25 @@ class AtomText:
             return False
         # In `vSphere 8, Server 2022` the word begins the next name.
         return not self.prose or self.atoms[at].start - self.atoms[at - 1].end < 2
+
+
+class NameMention(NamedTuple):
+    """A recognised part of a text: its offsets, the field values it states, and those it implies."""
+
+    start: int
+    end: int
+    fields: Mapping[str, Value | Absence]
+    implied: Mapping[str, Value | Absence] = {}
+
+
+class Question(NamedTuple):
+    """An ambiguous part of a text, with the facts of each thing that it may mean."""
+
+    start: int
+    end: int
+    meanings: tuple[Mapping[str, Value | Absence], ...]
+
+
+def find_last_value(mentions: Sequence[NameMention], field: str) -> str:
+    """Return the value that the latest mention of a field states; empty if there is none."""
+    return next((str(mention.fields[field]) for mention in reversed(mentions) if field in mention.fields), "")

@@ -20,9 +20,9 @@ from supportable.evidence.names.index import Sense
 from supportable.evidence.names.name_versions import read_version
 from supportable.evidence.names.pieces import ATTACHED, STANDALONE, AtomText, Meaning, Piece
 from supportable.evidence.names.release_pieces import match_release
-from supportable.evidence.names.single_values import table_value
-from supportable.evidence.names.table import SERIES
+from supportable.evidence.names.single_values import find_implied
 from supportable.facts.fact import Absence, Value
+from supportable.facts.fields import FIELDS
 
 _NOT_IBM_POWER = ("fenc", "switch", "suppl", "outage", "fail", "loss", "off", "down", "cycl", "manag", "based", "cut", "plan", "sav")
 """Before these prefixes, `power` does not mean IBM Power."""
@@ -184,9 +184,8 @@ class Segmenter:
                 fitting_senses = self._list_senses_for_other_fields(senses, name, at)
             if fitting_senses:
                 version, end = read_version(self.text, fitting_senses[0], name, last)
-                return Piece(
-                    kind="name", first=at, last=end, meanings=tuple(self._make_meaning(sense, version) for sense in fitting_senses)
-                )
+                meanings = tuple(self._make_meaning(sense, version) for sense in fitting_senses)
+                return Piece(kind="name", first=at, last=end, meanings=meanings)
         return None
 
     def _list_senses_for_other_fields(self, senses: Sequence[Sense], name: str, at: int) -> list[Sense]:
@@ -207,8 +206,8 @@ class Segmenter:
         return is_separate_number and (self.text.field is None or self.text.is_counted(last))
 
     def _make_meaning(self, sense: Sense, version: Mapping[str, Value | Absence]) -> Meaning:
-        implied = {name: table_value(name, text) for name, text in self.index.also.get(sense, ()) if text[0] != SERIES}
-        return Meaning({sense[0]: table_value(*sense), **version}, implied)
+        field, value = sense
+        return Meaning({field: FIELDS[field].parse(value), **version}, find_implied(sense, self.index))
 
     def _match_word(self, at: int) -> Piece | None:
         """Match a keyword of `names/words.yaml`. Another product's name (`elsewhere`) takes its release with it."""

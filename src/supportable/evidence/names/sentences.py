@@ -11,8 +11,7 @@ import re
 from collections.abc import Sequence
 
 from supportable.evidence.names.atoms import Atom
-from supportable.evidence.names.mentions import NameMention, Question, find_last_value
-from supportable.evidence.names.pieces import Meaning, Piece
+from supportable.evidence.names.pieces import Meaning, NameMention, Piece, Question, find_last_value
 from supportable.facts.field_names import EDITION
 
 _DAY_OR_MONTH = re.compile(r"(?:\d\d?\.)?(?!0+\.)\d\d?\.20[0-3]\d|20[0-3]\d(?:\.\d\d?){1,2}")

@@ -11,12 +11,11 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.index import index
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import MINOR, SYSTEM
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.vocabulary import per_catalogue
 
 KERNEL = "nodes.os.kernel"
-MINOR = "nodes.os.minor_release"
 _BITS = re.compile(r"(?<=\d)/(32|64)$")
 _KERNEL = re.compile(r"(?i)(?:\bkernel:? )?(?<![\w.])(?P<version>[2-7]\.\d{1,2}\.\d{1,3}-\d+(?:\.\d+)*)(?P<suffix>[\w.+-]*)")
 """`4.18.0-513.5.1` as the version, and `.el8_9.x86_64` as the suffix."""

@@ -42,7 +42,7 @@ def _is_plain_other(entry: Observation) -> bool:
 
 
 def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observation]) -> list[_Entry | Program | Interpretation]:
-    """Remove the facts of the `side_applications` applications from the entries, and add a record of each one's name instead.
+    """Remove the facts of the `side_applications` from the entries, and add a record of each one's name instead.
 
     Beside SQL Server, the product and the release that `SharePoint 2019` gave become one record of that name.
     """

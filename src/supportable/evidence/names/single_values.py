@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 
 from supportable.evidence.names.atoms import joined
-from supportable.evidence.names.index import Index, index
+from supportable.evidence.names.index import Index, Sense, index
 from supportable.evidence.names.table import SERIES
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import IN_PROGRESS
@@ -111,7 +111,7 @@ def _look_up_name(normalised: str, field: Field, names: Index) -> SingleValue | 
         return None
     if senses:
         sense = senses[0]
-        return field.parse(sense[1]), {name: table_value(name, text) for name, text in names.also.get(sense, ()) if text[0] != SERIES}
+        return field.parse(sense[1]), find_implied(sense, names)
     value = _by_joined_text(field.values).get(normalised)
     return None if value is None or _names_another_release(normalised, field, value, names) else (value, {})
 
@@ -130,6 +130,6 @@ def _names_another_release(normalised: str, field: Field, value: str, names: Ind
     return False
 
 
-def table_value(field: str, text: str) -> Value | Absence:
-    """Parse a value from a vocabulary table. `none` means absent."""
-    return FIELDS[field].parse(text)
+def find_implied(sense: Sense, names: Index) -> dict[str, Value | Absence]:
+    """Return the facts that a value implies, without those that need a written number."""
+    return {field: FIELDS[field].parse(text) for field, text in names.also.get(sense, ()) if text[0] != SERIES}

@@ -47,7 +47,7 @@ from supportable.evidence.names.named_values import (
     without,
 )
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, NODE_RELEASE, PRODUCT, RELEASE, VERSION_ON_NODE
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, MINOR, NODE_RELEASE, PRODUCT, RELEASE, VERSION_ON_NODE
 from supportable.facts.fields import FIELDS, NOT_SET, family_of
 from supportable.facts.system_roles import find_roles
 from supportable.facts.vocabulary import per_catalogue
@@ -252,7 +252,7 @@ def _read_short_release(text: str, field: str, known: Mapping[str, Value], text_
     """Read an operating system as inventories shorten it (`Ubuntu 22`), or one followed by its kernel. `text_reading` is reading 3."""
     if not any(map(str.isdigit, text)):
         return None
-    from supportable.evidence.names.short_releases import KERNEL, MINOR, spell_out
+    from supportable.evidence.names.short_releases import KERNEL, spell_out
 
     def read(name: str) -> WrittenValue:
         usual_reading = text_reading if name == text else read_for_first_fitting_field(name, field, known)

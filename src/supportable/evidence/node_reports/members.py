@@ -206,7 +206,9 @@ def is_same_machine(one: Collected, other: Collected) -> bool:
         return False
     if has_stand_in_name(one) or has_stand_in_name(other):
         # Their addresses are stand-ins too.
-        return bool(one.node_id and other.node_id) or _is_copy(one, other)
+        has_same_name = one.folder.rpartition("/")[2] == other.folder.rpartition("/")[2]
+        is_copy = has_same_name and one.date == other.date and not are_different(one.time, other.time)
+        return bool(one.node_id and other.node_id) or is_copy
     has_addresses = bool(one.addresses and other.addresses)
     return not has_addresses or not set(one.addresses).isdisjoint(other.addresses)
 
@@ -218,11 +220,6 @@ def are_different(one: str | int | None, other: str | int | None) -> bool:
 
 def _domain(record: Collected) -> str:
     return record.host.casefold().partition(".")[2]
-
-
-def _is_copy(one: Collected, other: Collected) -> bool:
-    has_same_name = one.folder.rpartition("/")[2] == other.folder.rpartition("/")[2]
-    return has_same_name and one.date == other.date and not are_different(one.time, other.time)
 
 
 def _is_same_instance(one: Collected, other: Collected) -> bool:

@@ -40,7 +40,6 @@ class Report:
         return bool(self.record.losses)
 
     def remove(self, indices: Iterable[int]) -> None:
-        """Let these findings count no longer."""
         for index in indices:
             del self.found[index]
 

@@ -148,7 +148,7 @@ class FileFindings:
         self.unopened += [record for record in describe_unopened(file, beginning) if record.field not in fields_to_skip]
 
     def _record_losses(self, losses: Mapping[str, Loss], first_record: int) -> None:
-        """Note on each machine's report, from `self.found[first]` on, if it is inside one of the damaged archives in `losses`.
+        """Note on each machine's report, from `first_record` on, if it is inside one of the damaged archives in `losses`.
 
         A damaged archive without any report gets a record of its own in `unplaced`.
         """

@@ -97,7 +97,6 @@ def _render_unread_files(unread: tuple[Unread, ...], width: int) -> Iterator[str
 
 
 def _render_unrecognised(deployment: Deployment, width: int) -> Iterator[str]:
-    """Yield the values that were not recognised."""
     field_phrases = [phrase for phrase in deployment.words if phrase.field]
     unread = [phrase.words for phrase in field_phrases if phrase.is_unread]
     if unread:

@@ -8,7 +8,7 @@
 
 from __future__ import annotations
 
-from supportable.facts.fact import Absent, Fact, Known
+from supportable.facts.fact import Fact, Known, Unknown, spell_value
 from supportable.facts.fields import LISTINGS, collect_hint
 from supportable.pages.words import and_more, counted, printable
 
@@ -18,13 +18,9 @@ _SILENT_MAX = 3
 
 def shown(fact: Fact) -> str:
     """Return the value of a fact as a deployment file writes it; for an unknown one the reason."""
-    match fact:
-        case Known(value):
-            return str(value).lower() if isinstance(value, bool) else printable(str(value))
-        case Absent():
-            return "none"
-        case _:
-            return f"unknown: {printable(fact.reason)}"
+    if isinstance(fact, Unknown):
+        return f"unknown: {printable(fact.reason)}"
+    return printable(spell_value(fact.value)) if isinstance(fact, Known) else "none"
 
 
 def slot_name(field: str, item: str | None) -> str:

@@ -13,7 +13,7 @@ from typing import Any
 
 from supportable.evidence.output.formatting import collect, shown
 from supportable.evidence.output.origins import Origin, Origins
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Observation, Source, Unknown, Unread
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Observation, Source, Unknown, Unread, spell_value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.pages.words import printable, wrap_lines
 from supportable.redaction.text import redact_with_accounts
@@ -89,18 +89,11 @@ def _write_heading(origin: Origin) -> str:
 def _render_observation(observation: Observation, readers: dict[str, str], width: int) -> Iterator[str]:
     reader = readers.get(observation.source.file)
     reader_note = f", read as {reader}" if reader else ", read in part"
-    yield from wrap_lines(f"`{_spell_value(observation)}` in {printable(str(observation.source))}{reader_note}", width, 4, 6)
+    value = printable(redact_with_accounts(spell_value(observation.value)))
+    yield from wrap_lines(f"`{value}` in {printable(str(observation.source))}{reader_note}", width, 4, 6)
     if observation.written is not None:
         mapping_note = f", mapped by {printable(observation.named_by)}" if observation.named_by else ", mapped by its reader"
         yield from wrap_lines(f"written as `{printable(redact_with_accounts(observation.written))}`{mapping_note}", width, 6, 8)
-
-
-def _spell_value(observation: Observation) -> str:
-    if observation.value is ABSENT:
-        return "none"
-    if isinstance(observation.value, bool):
-        return str(observation.value).lower()
-    return printable(redact_with_accounts(str(observation.value)))
 
 
 def _render_listing(report: Origins, readers: dict[str, str], width: int) -> Iterator[str]:

@@ -58,7 +58,7 @@ def _list_overridden_options(records: Sequence[Found]) -> set[str]:
             # The place of an option ends with its name.
             place = entry.source.place or ""
             options_shown.add(place.rpartition(" ")[2])
-    return {old for old, new_values in NEW_NAMES.items() if new_values in options_shown and old not in options_shown}
+    return {old for old, new in NEW_NAMES.items() if new in options_shown and old not in options_shown}
 
 
 def _read_change(command: str, source: Source, overridden: set[str]) -> tuple[set[str], list[Observation]]:

@@ -266,7 +266,6 @@ def _without_numbers(text: str) -> str:
 
 
 def _without_indentation(text: str) -> str:
-    """Remove the indentation that all lines share."""
     lines = text.split("\n")
     filled_lines = [line for line in lines if line.strip()]
     indentation = filled_lines[0][: len(filled_lines[0]) - len(filled_lines[0].lstrip(" \t"))][:80] if filled_lines else ""

@@ -15,7 +15,7 @@ from math import ceil, prod
 
 from supportable.evidence.phrases.matching import Fields, Match, Slot, Text
 from supportable.facts.derived import conclude
-from supportable.facts.fact import ABSENT, Absence, Absent, Fact, Known, Value
+from supportable.facts.fact import ABSENT, Absence, Fact, Known, Value, fact_for
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.facts.vocabulary import per_catalogue
@@ -84,14 +84,12 @@ class Context:
 @partial(per_catalogue, maxsize=64)
 def _with_derived(named_facts: tuple[tuple[str, Value | Absence], ...]) -> _NamedFacts:
     """Add what follows from the named facts. Each pass over a text comes back to the same few sets of them."""
-    facts: dict[str, Fact] = {field: Absent(()) if isinstance(value, Absence) else Known(value) for field, value in named_facts}
+    facts: dict[str, Fact] = {field: fact_for(value) for field, value in named_facts}
     node_facts = {field: fact for field, fact in facts.items() if FIELDS[field].listing}
     cluster_facts = {field: fact for field, fact in facts.items() if field not in node_facts}
     conclude(cluster_facts, [node_facts], usual=True)
-    return _NamedFacts(
-        {field: fact.value if isinstance(fact, Known) else ABSENT for field, fact in (cluster_facts | node_facts).items()}
-        | dict(named_facts)
-    )
+    values = {field: fact.value if isinstance(fact, Known) else ABSENT for field, fact in (cluster_facts | node_facts).items()}
+    return _NamedFacts(values | dict(named_facts))
 
 
 def facts_of(settings: Settings, match: Match | None = None, nodes: int | None = None) -> dict[str, Value | Absence]:

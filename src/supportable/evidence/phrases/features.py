@@ -189,7 +189,7 @@ def _locate_contrasts(matched: _MatchedText, phrase_positions: set[int]) -> set[
 
 
 def _find_unread(matched: _MatchedText, read_positions: set[int], system: Fields) -> set[str]:
-    """Return the words outside the `read_positions` positions, except fillers and the names of the system's own products."""
+    """Return the words outside the `read_positions`, except fillers and the names of the system's own products."""
     own_products = places_in((name.first, name.last) for name in matched.text.names if _names_own_product(system, name))
     accounted = read_positions | own_products
     tokens = matched.text.tokens[: matched.end]

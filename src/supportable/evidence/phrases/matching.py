@@ -123,7 +123,6 @@ class Text:
         return [(self.tokens[place].start, self.tokens[place].end) for place in places]
 
     def in_one_sentence(self, one: int, other: int) -> bool:
-        """Return whether no sentence ends between two tokens."""
         return all(token.stem != STOP for token in self.tokens[min(one, other) : max(one, other)])
 
     @cached_property
@@ -153,7 +152,9 @@ class Text:
     def _find(self, template: Template) -> list[Match]:
         matches = []
         for place in self._list_starts(template):
-            best = min(self._match_from(template, place), key=lambda match: (-len(match.taken), match.last), default=None)
+            self._steps = 0
+            candidates = self._match_sequence(template, 0, Match(place, place))
+            best = min(candidates, key=lambda match: (-len(match.taken), match.last), default=None)
             if best is not None and best.last > best.first:
                 matches.append(best)
         return matches
@@ -169,7 +170,6 @@ class Text:
         return True
 
     def _list_starts(self, template: Template) -> Sequence[int]:
-        """Return the tokens at which a template may begin."""
         possible_first_words = first_words(template)
         if possible_first_words is None:
             return range(len(self.tokens))
@@ -179,10 +179,6 @@ class Text:
             if token.stem in possible_first_words or token.text in possible_first_words or place in slots:
                 starts.append(place)
         return starts
-
-    def _match_from(self, template: Template, place: int) -> Iterator[Match]:
-        self._steps = 0
-        return self._match_sequence(template, 0, Match(place, place))
 
     def _match_sequence(self, template: Template, index: int, match: Match) -> Iterator[Match]:
         self._steps += 1

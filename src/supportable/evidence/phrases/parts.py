@@ -9,7 +9,6 @@ A `place` is the index of a token. The user's words stop at the place `end`; aft
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import NamedTuple
 
 from supportable.evidence.phrases.choosing import Statement, statement_of
 from supportable.evidence.phrases.context import Context
@@ -23,15 +22,11 @@ from supportable.language.words import word_list
 DENYING = frozenset({"no", "without", "disabled", "off"})
 
 
-class WithParts(NamedTuple):
-    """The statements of a text with those of its parts, and the tokens that the parts account for."""
+def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fields) -> tuple[list[Statement], set[int]]:
+    """Return the statements with those of the parts before `end`, and the tokens that the parts account for.
 
-    statements: list[Statement]
-    places: set[int]
-
-
-def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fields) -> WithParts:
-    """Add the parts in the tokens before `end`. The name of a part replaces what was read from only some of its words."""
+    The name of a part replaces what was read from only some of its words.
+    """
     known_facts = dict(system)
     for statement in statements:
         known_facts = {**statement.fields, **known_facts}
@@ -64,7 +59,7 @@ def add_parts(statements: Sequence[Statement], text: Text, end: int, system: Fie
     for detail, match in details:
         all_statements.append(statement_of(detail, match))
         places.update(match.taken)
-    return WithParts(all_statements, places)
+    return all_statements, places
 
 
 def _list_matches(context: Context, cue: str, end: int) -> list[tuple[Phrase, Match]]:

@@ -30,7 +30,7 @@ def split_organisation(records: Findings) -> dict[str, Findings]:
 
 def _split_groups(records: Findings, groups: Sequence[Group]) -> dict[str, Findings]:
     """Return for each named DAG the records without those about the members of other DAGs."""
-    if find_meant_groups(groups, records).is_known:
+    if find_meant_groups(groups, records) is not None:
         return {}
     servers = list_servers(records).listed
     all_members = {member for group in groups for member in group.members}

@@ -31,10 +31,10 @@ def several_clusters(records: Findings, *, written_files: Container[str]) -> Unr
         # The `place` of a list's source says which part of which output it is from.
         earlier = first_of_format.setdefault(node_list.source.place, node_list)
         if _node_keys(node_list).isdisjoint(_node_keys(earlier)):
-            return _refusal(earlier, node_list)
+            return refuse_clusters(node_list.source.file, _describe_nodes(earlier), _describe_nodes(node_list))
         # Two formats may name the same machines differently. So lists of different formats count only if the clusters' names differ too.
         if has_several_cluster_names and _have_other_hosts(lists[0], node_list):
-            return _refusal(lists[0], node_list)
+            return refuse_clusters(node_list.source.file, _describe_nodes(lists[0]), _describe_nodes(node_list))
     return None
 
 
@@ -46,10 +46,6 @@ def _have_other_hosts(one: Listed, other: Listed) -> bool:
     """Return whether two lists share no name. An address may be that of any host."""
     first, second = _node_keys(one), _node_keys(other)
     return first.isdisjoint(second) and not any(map(ADDRESS.fullmatch, first | second))
-
-
-def _refusal(first: Listed, second: Listed) -> Unread:
-    return refuse_clusters(second.source.file, _describe_nodes(first), _describe_nodes(second))
 
 
 def refuse_clusters(file: str, first: str, second: str) -> Unread:

@@ -22,6 +22,7 @@ from supportable.evidence.opening.file_findings import FileFindings
 from supportable.evidence.separating.deployment_names import DEFAULT_NAME
 from supportable.evidence.separating.several_clusters import ADDRESS
 from supportable.evidence.separating.stated_facts import StatedFacts
+from supportable.facts.attribution import list_path_and_parents
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Collected, Interpretation, Observation, Unsettled
 from supportable.facts.field_names import NODES, SERVICE, SYSTEM, TOPOLOGY
@@ -134,7 +135,8 @@ class _DeploymentFiles:
 
     def _contradict(self, one: str, other: str, group: set[str]) -> bool:
         """Return whether two deployment files describe two systems. In the examples, one states RHEL 8 and the other RHEL 9."""
-        if not self._have_other_nodes(one, other):
+        have_other_nodes = one in self._machines and other in self._machines and self._machines[one].isdisjoint(self._machines[other])
+        if not have_other_nodes:
             # Both are about db1, or one names no node: two systems.
             return self._stated.differ(one, other)
         # From here on, one is about db1 and the other about db2.
@@ -146,9 +148,6 @@ class _DeploymentFiles:
         has_same_name = self._names[one] == self._names[other] != DEFAULT_NAME
         may_be_one_cluster = has_same_name or self._are_members({one, other}, group)
         return self._stated.differ(one, other, nodes_may_differ=may_be_one_cluster)
-
-    def _have_other_nodes(self, one: str, other: str) -> bool:
-        return one in self._machines and other in self._machines and self._machines[one].isdisjoint(self._machines[other])
 
     def _are_members(self, pair: set[str], group: set[str]) -> bool:
         """Return whether two files may describe nodes of one cluster.
@@ -201,11 +200,11 @@ def _assign_by_folder(named_systems: Sequence[set[str]], file_names: Sequence[st
     systems_below: dict[str, set[int]] = {}
     for number, deployment_files in enumerate(named_systems):
         for file in deployment_files:
-            for path in _with_folders(file):
+            for path in list_path_and_parents(file):
                 systems_below.setdefault(path, set()).add(number)
     unassigned: set[str] = set()
     for file in file_names:
-        nearest = next((systems_below[path] for path in _with_folders(file) if path in systems_below), set())
+        nearest = next((systems_below[path] for path in list_path_and_parents(file) if path in systems_below), set())
         if len(nearest) == 1:
             systems[min(nearest)].add(file)
         else:
@@ -233,16 +232,6 @@ def system_title(deployment: Deployment) -> str:
     return f"{cluster} on {', '.join(shortened(nodes, _NODES_NAMED))}" if len(nodes) > 1 else deployment.name
 
 
-def _with_folders(file: str) -> list[str]:
-    """Return a file and the folders that it is in, the nearest first.
-
-    >>> _with_folders("a/b/cib.xml")
-    ['a/b/cib.xml', 'a/b', 'a', '']
-    """
-    parts = file.split("/")
-    return ["/".join(parts[:length]) for length in range(len(parts), -1, -1)]
-
-
 def _clusters_by_file(records: Findings) -> dict[str, set[str]]:
     return {entry.source.file: {str(entry.value).casefold()} for entry in records.about("cluster.name", Observation)}
 
@@ -252,7 +241,7 @@ def _machines_by_file(records: Findings) -> dict[str, set[str]]:
     bundles = {report.folder: report.machine for report in records.of(Collected) if report.folder}
     machines: dict[str, set[str]] = {}
     for file, names in _list_named_machines(records).items():
-        bundle_machine = [bundles[folder] for folder in _with_folders(file) if folder in bundles][:1]
+        bundle_machine = [bundles[folder] for folder in list_path_and_parents(file) if folder in bundles][:1]
         for name in (*names, *bundle_machine):
             # An address identifies no machine: two clusters may use the same private addresses.
             if name and not is_placeholder_name(name) and not ADDRESS.fullmatch(name):
