@@ -15,11 +15,11 @@ import pytest
 
 from doc_examples import PAGES, ROOT, Transcript, Typed, blocks, commands, transcripts
 from supportable.cli import main
-from supportable.cli.commands import every_command, with_default_subcommand
+from supportable.cli.commands import command_table, with_default_subcommand
 from supportable.cli.terminal import parser_of
 
 TYPED, TRANSCRIPTS = list(commands()), list(transcripts())
-COMMANDS = every_command()
+COMMANDS = command_table().every_command()
 GROUPS = {path[0] for path in COMMANDS if len(path) == 2}
 
 STANDS_FOR = {"PATH": "bundle/", "KEY": "mail", "FILE": "made.txt", "CLAUSE": "kb810986.own-cluster-service", "CASE": "contoso-mail-1"}

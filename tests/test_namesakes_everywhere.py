@@ -11,7 +11,7 @@ import pytest
 from console_in_process import console_in_process
 from prerequisites import INPUTS
 from supportable import Advisor, Case, read_evidence
-from supportable.cli.commands import every_command
+from supportable.cli.commands import command_table
 from supportable.cli.terminal import parser_of
 from supportable.evidence.exported_values import values_from
 
@@ -41,7 +41,7 @@ ARGUMENTS = {
 def list_command_lines() -> list[str]:
     """Return the commands that have a system among their arguments, with `{}` in its place."""
     lines = []
-    for words, command in every_command().items():
+    for words, command in command_table().every_command().items():
         names = "|".join(action.metavar or "" for action in parser_of("", command)._actions if not action.option_strings)
         if {"PATH", "SYSTEM"} & set(names.split("|")):
             name = " ".join(words)

@@ -82,9 +82,9 @@ def test_every_command_starts_and_the_main_ones_answer(tmp_path):
     done = like_windows(
         """
 import contextlib, io, json
-from supportable.cli.commands import every_command, main
+from supportable.cli.commands import command_table, main
 codes = {}
-for line in [[*path, "--help"] for path in every_command()] + json.loads(sys.argv[1]):
+for line in [[*path, "--help"] for path in command_table().every_command()] + json.loads(sys.argv[1]):
     said = io.StringIO()
     with contextlib.redirect_stdout(said), contextlib.redirect_stderr(said):
         try:

@@ -12,7 +12,7 @@ import tree_sitter
 import tree_sitter_powershell
 
 import prerequisites
-from supportable.cli.commands import command_table, every_command, top_commands
+from supportable.cli.commands import command_table, top_commands
 from supportable.cli.completion import SCRIPTS, completions
 from supportable.report import FORMATS
 
@@ -42,7 +42,7 @@ def candidates(*words: str) -> list[str]:
 def test_every_command_and_option_can_be_completed():
     """Completion offers every top-level command and subcommand, and completes a long option for each of them."""
     assert candidates("") == list(top_commands())
-    for path, command in every_command().items():
+    for path, command in command_table().every_command().items():
         assert path[-1] in candidates(*path), path
         assert "--color" in candidates(*path, "--col"), command
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from prerequisites import program
-from supportable.cli.commands import every_command, subcommands_of, top_commands
+from supportable.cli.commands import command_table, subcommands_of, top_commands
 from supportable.cli.help_layout import ADVANCED_OPTIONS, SECTIONS
 
 pytestmark = pytest.mark.quick
@@ -68,7 +68,9 @@ def test_the_manual_page_is_current_and_names_every_command(command):
     page = PAGE.read_text()
 
     assert page == command("help", "--man").stdout
-    assert [path for path in every_command() if f"\\fBsupportable {' '.join(path)}\\fR\n".replace("-", r"\-") not in page] == []
+    assert [
+        path for path in command_table().every_command() if f"\\fBsupportable {' '.join(path)}\\fR\n".replace("-", r"\-") not in page
+    ] == []
 
 
 @pytest.mark.system("needs groff")

@@ -15,7 +15,7 @@ from unittest.mock import patch
 
 from fixed_day import CLOCK_VARIABLE
 from supportable.cli import main
-from supportable.cli.settings import settings
+from supportable.cli.terminal import settings
 from supportable.facts.catalogue import BUILT_IN, PROCESS
 
 _INHERITED = ("PATH", "HOME", "LANG", "VIRTUAL_ENV", "PYTHONPATH", "PYTHONPYCACHEPREFIX", "OPENBLAS_NUM_THREADS", CLOCK_VARIABLE)

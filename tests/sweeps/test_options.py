@@ -16,7 +16,7 @@ from command_runs import this_process
 from option_systems import DAY, ROWS, System
 from schema_checks import validator
 from supportable.answer.groups import Group
-from supportable.cli.commands import every_command
+from supportable.cli.commands import command_table
 from supportable.cli.terminal import parser_of
 from supportable.evidence.names import issuer_name
 
@@ -421,7 +421,7 @@ def time_alone_fails_a_gate_when_check_finds_a_more_urgent_group(system, command
 
 def test_each_option_of_a_judging_command_has_a_relation():
     missing = []
-    for path, command in every_command().items():
+    for path, command in command_table().every_command().items():
         name = " ".join(path)
         options = [action.option_strings for action in parser_of("", command)._actions if action.dest not in ("help", "color")]
         if ["--as-of"] in options and not name.startswith(JUDGE_NO_SYSTEM):

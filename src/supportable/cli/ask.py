@@ -21,8 +21,7 @@ from typing import TYPE_CHECKING
 
 from supportable.cli.given_system import is_description, spell_arguments, spell_command
 from supportable.cli.question import question_arguments, question_of
-from supportable.cli.settings import settings
-from supportable.cli.terminal import MET, colour, exit_code, print_note, print_report, read_line, require_choice, width
+from supportable.cli.terminal import MET, colour, exit_code, print_note, print_report, read_line, require_choice, settings, width
 from supportable.errors import UsageError
 from supportable.files.save import free_name
 

@@ -49,6 +49,7 @@ from supportable.cli.case_shared import (
     note_unknown_cluster,
     open_store,
     read_attached,
+    read_case,
     report_in,
     store_arguments,
     store_location,
@@ -206,8 +207,7 @@ def _shown_location(options: argparse.Namespace) -> str:
 
 
 def _show(options: argparse.Namespace) -> int:
-    with open_store(options) as store:
-        case = load(store, options)
+    case = read_case(options)
     print_report(report_in(options).show(case))
     return MET
 
@@ -221,8 +221,7 @@ def _next_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _next(options: argparse.Namespace) -> int:
-    with open_store(options) as store:
-        case = load(store, options)
+    case = read_case(options)
     party = require_party(case, options.party) if options.party else ""
     duties = case.next_acts(only_of_the_case=options.format != "json")
     print_report(report_in(options).next_acts(case, duties, party, options.all))
@@ -236,8 +235,7 @@ def _conduct_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _conduct(options: argparse.Namespace) -> int:
     until = parse_date(options.as_of) if options.as_of else today()
-    with open_store(options) as store:
-        case = load(store, options)
+    case = read_case(options)
     problems = case.conduct(until)
     print_report(report_in(options).conduct(case, problems, until))
     return NOT_MET if problems else MET

@@ -282,12 +282,6 @@ def _read_description(options: argparse.Namespace) -> str:
     return " ".join(redact_typed(" ".join(options.system)).split())
 
 
-def _component_of(options: argparse.Namespace) -> Component | str:
-    if options.kind or options.maker:
-        return component_given(options.component, options.kind, options.maker)
-    return str(options.component)
-
-
 def _read_subject(
     options: argparse.Namespace, mail: MailFacts | None, packs: Sequence[Compiled], *, for_table: bool = False
 ) -> _AdviceSubject:
@@ -296,7 +290,9 @@ def _read_subject(
     from supportable.case.advice.choices import NO_DOUBTS
     from supportable.case.advice.reported import read_report
 
-    question, component = question_of(options), _component_of(options)
+    question = question_of(options)
+    is_described = options.kind or options.maker
+    component = component_given(options.component, options.kind, options.maker) if is_described else str(options.component)
     if text := _read_description(options):
         report = read_report(text, question, packs, options.issuer, for_table=for_table)
         return _AdviceSubject(report.reading, component or report.component, report.issuer, NO_DOUBTS)

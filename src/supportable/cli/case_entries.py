@@ -28,7 +28,17 @@ from supportable.case.log.command_types import Command as Entry
 from supportable.case.log.commands import EVERY_TIME, REPLIES, ROLES
 from supportable.case.log.date_input import local_time, parse_date
 from supportable.case.log.state import reproduction_of
-from supportable.cli.case_shared import cache, component_argument, entry_arguments, load, open_store, read_attached, report_in, system_given
+from supportable.cli.case_shared import (
+    cache,
+    component_argument,
+    entry_arguments,
+    load,
+    open_store,
+    read_attached,
+    read_case,
+    report_in,
+    system_given,
+)
 from supportable.cli.terminal import MET, Command, print_note, print_report, require_choice, today
 from supportable.errors import UsageError
 from supportable.evidence.read import Reading
@@ -273,8 +283,7 @@ def kind_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _component(options: argparse.Namespace) -> int:
     if not (options.name or options.kind):
-        with open_store(options) as store:
-            case = load(store, options)
+        case = read_case(options)
         print_report(report_in(options).next_acts(case, case.next_acts(), "", False))
         return MET
     component = component_given(options.name, options.kind, options.maker)

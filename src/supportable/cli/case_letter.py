@@ -20,9 +20,8 @@ from supportable.case.log.case_file import CaseFile
 from supportable.case.log.proposals import propose_effort
 from supportable.case.output import ticket_fields
 from supportable.case.output.text import trial_hint
-from supportable.cli.case_shared import load, missing_issue, open_store, store_arguments
+from supportable.cli.case_shared import missing_issue, read_case, store_arguments
 from supportable.cli.terminal import MET, NOT_MET, Command, print_note, print_report, require_choice, width
-from supportable.facts.component import Component
 from supportable.files.save import check_places, save_files
 from supportable.pages.words import printable, wrap_lines
 
@@ -63,8 +62,7 @@ def _letter(options: argparse.Namespace) -> int:
         require_choice(options.kind, KINDS, "kind of letter")
     sender, recipient = person_from(options.sender), person_from(options.to)
     check_places([output] if output else [], options.force)
-    with open_store(options) as store:
-        case = load(store, options)
+    case = read_case(options)
     choice = choose_letter(case, options.kind, options.component)
     letter = write_letter(case, choice.due, sender, recipient) if choice.due else None
     if options.format == "json":
@@ -108,7 +106,10 @@ def _list_reminders(case: CaseFile, due: Due) -> Iterator[str]:
         if step and step.asks_for_grounds:
             yield f"Before you send it, record whether support gave a ground: {component_case.component_command('next')}"
     if due.kind == ENGAGE:
-        yield from _ask_for_version(case, due.component)
+        if not find_version(case.deployment, due.component):
+            fields = list_version_fields(due.component)
+            remedy = case.command("evidence", f"{fields[0]}=VERSION") if fields else "add it to the letter"
+            yield printable(f"The version of {due.component.name} is not recorded: {remedy}")
         if not case.ledger.efforts:
             yield f"To list what was tried: {case.command(*propose_effort('').command)}"
     if due.asks_about_test(case):
@@ -118,14 +119,6 @@ def _list_reminders(case: CaseFile, due: Due) -> Iterator[str]:
     yield from missing_issue(case)
     if not case.ledger.about.ticket:
         yield f"The case has no ticket number yet: {case.command('record', 'ticket', 'NUMBER')}"
-
-
-def _ask_for_version(case: CaseFile, component: Component) -> Iterator[str]:
-    if find_version(case.deployment, component):
-        return
-    fields = list_version_fields(component)
-    remedy = case.command("evidence", f"{fields[0]}=VERSION") if fields else "add it to the letter"
-    yield printable(f"The version of {component.name} is not recorded: {remedy}")
 
 
 def _ticket_arguments(parser: argparse.ArgumentParser) -> None:
@@ -140,8 +133,7 @@ def _ticket_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _ticket(options: argparse.Namespace) -> int:
     require_choice(options.system, tuple(ticket_fields.SYSTEMS), "ticket system")
-    with open_store(options) as store:
-        case = load(store, options)
+    case = read_case(options)
     print_report(ticket_fields.document(case, options.system, vars(options)))
     system = ticket_fields.SYSTEMS[options.system]
     missing_options = [f"{what} (`{_option_name(name)}`)" for name, what in system.needs.items() if not getattr(options, name)]

@@ -2,7 +2,7 @@
 
 A *case* is the log of one support issue, and the *store* is the file or PostgreSQL database that holds the cases. A *component* is a
 third-party product that may cause the issue; a case can have several, and is shown for one at a time. A typical command does
-`with open_store(options) as store: case = load(store, options)`, and prints one of the reports of `report_in(options)`.
+`case = read_case(options)`, and prints one of the reports of `case_reports(options)`.
 """
 
 from __future__ import annotations
@@ -21,9 +21,8 @@ from supportable.case.log.date_input import local_time
 from supportable.case.output.reports import CaseReport, reporter
 from supportable.case.stores.places import users_store
 from supportable.case.stores.store import CaseStore
-from supportable.cli import identifiers
 from supportable.cli.given_system import is_description, read_system
-from supportable.cli.question import question_arguments
+from supportable.cli.question import parse_issuer, question_arguments
 from supportable.cli.terminal import print_note, require_choice, width
 from supportable.errors import UnknownCase, UsageError
 from supportable.evidence.names.cluster_software import find_written_software
@@ -84,7 +83,7 @@ def entry_arguments(parser: argparse.ArgumentParser) -> None:
 
 def judging_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the options that select the vendor, the policies and the dates."""
-    parser.add_argument("--issuer", type=identifiers.issuer, metavar="ISSUER", default="", help="the vendor of the case, if several apply")
+    parser.add_argument("--issuer", type=parse_issuer, metavar="ISSUER", default="", help="the vendor of the case, if several apply")
     question_arguments(parser)
 
 
@@ -132,6 +131,12 @@ def cache() -> Path | None:
 def load(store: CaseStore, options: argparse.Namespace) -> CaseFile:
     """Return the case that the command names, for the component that it names."""
     return load_case(store, options.case, cache()).about(getattr(options, "component", ""))
+
+
+def read_case(options: argparse.Namespace) -> CaseFile:
+    """Like `load_named_case`, for a command that needs nothing else from the store."""
+    with open_store(options) as store:
+        return load(store, options)
 
 
 def load_instead_of_file(name: str, options: argparse.Namespace) -> CaseFile:

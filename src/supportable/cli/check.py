@@ -10,11 +10,9 @@ import argparse
 from collections.abc import Sequence
 from pathlib import Path
 
-from supportable.cli import identifiers
 from supportable.cli.fail_on import add_fail_on, refuse_without_groups
-from supportable.cli.question import question_arguments, question_of
-from supportable.cli.settings import settings
-from supportable.cli.terminal import output, require_choice
+from supportable.cli.question import issuers_argument, question_arguments, question_of
+from supportable.cli.terminal import output, outputs_argument, require_choice, settings
 from supportable.errors import SupportableError, UsageError
 from supportable.policy.question import PolicyQuery
 from supportable.report import FORMATS
@@ -51,22 +49,8 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     )
     add("--require", metavar="LEVEL", default="full", help="the lowest level that passes: full, limited, unsupported (default: full)")
     add("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(_FORMATS)} (default: text)")
-    add(
-        "-o",
-        "--output",
-        action="append",
-        default=[],
-        metavar="FILE",
-        help="also write FILE, in the format of its extension, or FORMAT:FILE (repeatable)",
-    )
-    add(
-        "--issuer",
-        type=identifiers.issuer,
-        action="append",
-        default=[],
-        metavar="NAME",
-        help="apply only this vendor's rules, such as microsoft (repeatable)",
-    )
+    outputs_argument(parser, "also write FILE, in the format of its extension, or FORMAT:FILE (repeatable)")
+    issuers_argument(parser, "apply only this vendor's rules, such as microsoft (repeatable)")
     add("--full", action=argparse.BooleanOptionalAction, default=settings().full, help="also show all assumptions, facts and sources")
     add("--quiet", action="store_true", help="print one line")
     add("--report-wrong", metavar="FILE", help="write the facts and the answer without names, to report a wrong answer to the project")

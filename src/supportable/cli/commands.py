@@ -136,11 +136,6 @@ def command_table() -> CommandTable:
     return CommandTable(ABOUT, top_commands(), subcommands_of)
 
 
-def every_command() -> dict[tuple[str, ...], Command]:
-    """Return every command by its words, including the subcommands of groups."""
-    return command_table().every_command()
-
-
 def subcommands_of(name: str) -> Mapping[str, Command]:
     """Return the subcommands of a group, or none if `name` is not a group."""
     group: Mapping[str, Command] = import_module(f"supportable.cli.{name}").commands() if name in _GROUPS else {}

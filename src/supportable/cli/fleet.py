@@ -29,6 +29,7 @@ from supportable.cli.fleet_shared import (
     fleet_arguments,
     fleet_question,
     full_argument,
+    hide_pandas,
     inventory_argument,
     mapping_argument,
     mapping_file,
@@ -36,7 +37,6 @@ from supportable.cli.fleet_shared import (
     show_progress,
 )
 from supportable.cli.given_system import spell_command
-from supportable.cli.hidden_pandas import hide_pandas
 from supportable.cli.question import packs_of, vocabulary_argument
 from supportable.cli.terminal import MET, NOTHING, Command, colour, exit_code, print_note, print_report, require_choice, width, write_draft
 from supportable.errors import UsageError

@@ -13,7 +13,6 @@ import sys
 from collections import Counter
 from pathlib import Path
 
-from supportable.cli import identifiers
 from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_without_groups
 from supportable.cli.fleet_shared import (
     BY_EXTENSION,
@@ -29,7 +28,7 @@ from supportable.cli.fleet_shared import (
     save_or_print,
     show_progress,
 )
-from supportable.cli.question import packs_of
+from supportable.cli.question import documents_argument, issuers_argument, packs_of
 from supportable.cli.terminal import (
     MET,
     NOT_MET,
@@ -56,14 +55,7 @@ from supportable.pages.words import printable
 def _plan_arguments(parser: argparse.ArgumentParser) -> None:
     fleet_arguments(parser)
     parser.add_argument("--to", metavar="LEVEL", default="full", help="the target support level: full or limited (default: full)")
-    parser.add_argument(
-        "--issuer",
-        type=identifiers.issuer,
-        action="append",
-        default=[],
-        metavar="NAME",
-        help="plan only for this vendor (repeatable; default: all)",
-    )
+    issuers_argument(parser, "plan only for this vendor (repeatable; default: all)")
     parser.add_argument("--until", metavar="DATE", help="the date until which the result must stay supported (default: three years ahead)")
     parser.add_argument("--keep", action="append", default=[], metavar="FIELD", help="do not change this field (repeatable)")
     parser.add_argument(
@@ -142,14 +134,7 @@ def _diff_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--later-mapping", metavar="FILE", help="the mapping of LATER (default: the same)")
     parser.add_argument("--before", action="append", default=[], metavar="PACK@REV", help="use this pack for the earlier side (repeatable)")
     parser.add_argument("--after", action="append", default=[], metavar="PACK@REV", help="use this pack for the later side (repeatable)")
-    parser.add_argument(
-        "--document",
-        type=identifiers.document,
-        action="append",
-        default=[],
-        metavar="ID",
-        help="check against this document only (repeatable)",
-    )
+    documents_argument(parser, "check against this document only (repeatable)")
     parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="also use this pack, on both sides (repeatable)")
     parser.add_argument("--as-of", metavar="DATE[..DATE]", help="the dates to check for, before and after (default: today)")
     parser.add_argument(

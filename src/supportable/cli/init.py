@@ -28,7 +28,6 @@ if TYPE_CHECKING:
     from supportable.evidence.read import Reading
     from supportable.facts.deployment import Deployment
     from supportable.facts.fact import Value
-    from supportable.policy.tables.choices import Choice
 
 QUESTIONS_MAX = 8
 TRIED_MAX = 3
@@ -72,7 +71,9 @@ def run(options: argparse.Namespace) -> int:
     check_arguments = " ".join([shell_word(str(target or "FILE")), *(f"--pack {shell_word(pack)}" for pack in options.pack)])
     text = start_file(deployment, questions, check_arguments, examples)
     fields_with_line = {*deployment.node_views()[0], *(question.fields[0] for question in questions)}
-    text += write_faults(_list_faults(interview_questions), written=fields_with_line)
+    # The last choice of a checklist is no fault: it denies them all.
+    faults = [fault for question in interview_questions if question.takes_several for fault in question.choices[:-1]]
+    text += write_faults(faults, written=fields_with_line)
     if target is None:
         print_report(text)
     else:
@@ -128,12 +129,6 @@ def _find_questions(advisor: Advisor, reading: Reading, first_examples: Mapping[
             examples[question.field] = sample
     checklists = [question for question in advice.questions if question.takes_several]
     return questions + checklists, examples
-
-
-def _list_faults(questions: list[NextQuestion]) -> list[Choice]:
-    """Return the faults of the checklists among the questions. The last choice of a checklist is no fault: it denies them all."""
-    checklists = [question for question in questions if question.takes_several]
-    return [fault for checklist in checklists for fault in checklist.choices[:-1]]
 
 
 def _with_enough_nodes(advisor: Advisor, deployment: Deployment, examples: Mapping[str, Value]) -> Deployment:

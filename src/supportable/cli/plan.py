@@ -16,10 +16,20 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from supportable.cli import identifiers
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system, spell_command
-from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import colour, exit_code, output, parse_date, print_report, progress, read_line, require_choice, width
+from supportable.cli.question import issuers_argument, question_arguments, question_of
+from supportable.cli.terminal import (
+    colour,
+    exit_code,
+    output,
+    outputs_argument,
+    parse_date,
+    print_report,
+    progress,
+    read_line,
+    require_choice,
+    width,
+)
 from supportable.errors import ContradictionError, UsageError
 
 if TYPE_CHECKING:
@@ -35,14 +45,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
 
     parser.add_argument("paths", metavar="PATH", nargs="+", help=SYSTEM_HELP)
     parser.add_argument("--to", metavar="LEVEL", default="full", help="the support level to reach: full or limited (default: full)")
-    parser.add_argument(
-        "--issuer",
-        type=identifiers.issuer,
-        action="append",
-        default=[],
-        metavar="NAME",
-        help="plan for this vendor only (repeatable; default: all)",
-    )
+    issuers_argument(parser, "plan for this vendor only (repeatable; default: all)")
     parser.add_argument("--keep", action="append", default=[], metavar="FIELD", help="do not change or update this field (repeatable)")
     parser.add_argument(
         "--allow", action="append", default=[], metavar="FIELD=VALUES", help="restrict this field to these comma-separated values"
@@ -66,14 +69,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--yes", action="store_true", help="with --apply-to: write without asking")
     question_arguments(parser)
     parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
-    parser.add_argument(
-        "-o",
-        "--output",
-        action="append",
-        default=[],
-        metavar="FILE",
-        help="also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)",
-    )
+    outputs_argument(parser, "also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)")
 
 
 def run(options: argparse.Namespace) -> int:
@@ -183,12 +179,11 @@ def _apply(planned: Planned, path: Path, without_asking: bool) -> None:
         print_report(f"{line}\n")
     if edit.new == edit.old:
         return
-    if not (without_asking or _user_confirms(path)):
+    is_confirmed = without_asking
+    if not is_confirmed and sys.stdin.isatty():
+        is_confirmed = read_line(f"write `{path}`? [y/N] ").strip().lower() in ("y", "yes")
+    if not is_confirmed:
         print_report(f"nothing was written to `{path}`; use `--yes` to write it")
         return
     apply.save(edit)
     print_report(f"`{path}` was written\n")
-
-
-def _user_confirms(path: Path) -> bool:
-    return sys.stdin.isatty() and read_line(f"write `{path}`? [y/N] ").strip().lower() in ("y", "yes")

@@ -14,8 +14,8 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from supportable.authoring import packs as policies
-from supportable.cli import identifiers, policy_feeds, policy_freshness
-from supportable.cli.question import packs_of
+from supportable.cli import policy_feeds, policy_freshness
+from supportable.cli.question import documents_argument, packs_of
 from supportable.cli.terminal import (
     FAILED,
     MET,
@@ -162,9 +162,7 @@ def _coverage(options: argparse.Namespace) -> int:
 
 def _gaps_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("names", nargs="*", help=argparse.SUPPRESS)
-    parser.add_argument(
-        "--document", type=identifiers.document, action="append", default=[], metavar="ID", help="use only this document (repeatable)"
-    )
+    documents_argument(parser, "use only this document (repeatable)")
     parser.add_argument("--as-of", metavar="DATE", help="use the rules in effect on this date (default: today)")
     _witness_arguments(parser)
     _pack_argument(parser)

@@ -8,18 +8,21 @@ from __future__ import annotations
 
 import argparse
 import os
+import re
 import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from supportable.cli import identifiers
 from supportable.cli.terminal import parse_date, today
 from supportable.errors import UsageError
 from supportable.policy.question import PolicyQuery
 
 if TYPE_CHECKING:
     from supportable.policy.engine.clauses import Pack
+
+
+_KB = re.compile(r"(?:KB)?[ -]?([0-9]{5,8})", re.IGNORECASE)
 
 
 def question_arguments(
@@ -31,19 +34,22 @@ def question_arguments(
 ) -> None:
     """Add the arguments that `question_of` reads; `as_of` and `known` are what their help says."""
     if by_document:
-        parser.add_argument(
-            "--document",
-            type=identifiers.document,
-            action="append",
-            default=[],
-            metavar="ID",
-            help="use only this document (repeatable)",
-        )
+        documents_argument(parser, "use only this document (repeatable)")
     else:
         parser.set_defaults(document=[])
     parser.add_argument("--pack", action="append", default=[], metavar="DIR", help="also use the policy pack in DIR (repeatable)")
     parser.add_argument("--as-of", metavar="DATE", help=as_of)
     parser.add_argument("--known", metavar="DATE", help=known)
+
+
+def documents_argument(parser: argparse.ArgumentParser, about: str) -> None:
+    """Add the repeatable `--document`, with `about` as its help."""
+    parser.add_argument("--document", type=parse_document, action="append", default=[], metavar="ID", help=about)
+
+
+def issuers_argument(parser: argparse.ArgumentParser, about: str) -> None:
+    """Add the repeatable `--issuer`, with `about` as its help."""
+    parser.add_argument("--issuer", type=parse_issuer, action="append", default=[], metavar="NAME", help=about)
 
 
 def vocabulary_argument(parser: argparse.ArgumentParser) -> None:
@@ -93,3 +99,25 @@ def _parse_known(text: str, words: Sequence[str]) -> str:
         return parse_date(text)
     except UsageError as error:
         raise UsageError(error.message, hint=", or ".join([str(error.hint), *(f"`{word}`" for word in words)])) from None
+
+
+def parse_issuer(text: str) -> str:
+    """Return the identifier of an issuer: the vendor that publishes a policy.
+
+    >>> parse_issuer("Red Hat"), parse_issuer("vmware")
+    ('red-hat', 'broadcom')
+    """
+    # Imported here because few commands name a vendor, and the command must start fast.
+    from supportable.evidence.names import issuer_called
+
+    return issuer_called(text)
+
+
+def parse_document(text: str) -> str:
+    """Return the identifier of a document. A bare article number becomes a `KB` number; an old `Q` number is left as it is.
+
+    >>> parse_document("kb 810986"), parse_document("810986"), parse_document("Q224971"), parse_document("article-3069031")
+    ('KB810986', 'KB810986', 'Q224971', 'article-3069031')
+    """
+    match = _KB.fullmatch(text.strip())
+    return f"KB{match[1]}" if match else text

@@ -17,7 +17,17 @@ from supportable.case.entries import now, person
 from supportable.case.log.causes import attribution_of
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.state import reproduction_of
-from supportable.cli.case_shared import PLAIN, cache, case_arguments, format_argument, load, open_store, report_in, store_arguments
+from supportable.cli.case_shared import (
+    PLAIN,
+    cache,
+    case_arguments,
+    format_argument,
+    load,
+    open_store,
+    read_case,
+    report_in,
+    store_arguments,
+)
 from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, progress, require_choice, today
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
@@ -57,8 +67,7 @@ def _plan(options: argparse.Namespace) -> int:
 
 
 def _status(options: argparse.Namespace) -> int:
-    with open_store(options) as store:
-        case = load(store, options)
+    case = read_case(options)
     environments = reproduction_of(case.ledger)
     print_report(report_in(options).reproduction(case, environments))
     if not environments:

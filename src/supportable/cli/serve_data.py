@@ -8,23 +8,24 @@ from __future__ import annotations
 
 import argparse
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from supportable.cli.settings import settings
-from supportable.cli.terminal import MET, Command, print_report
+from supportable.cli.terminal import MET, Command, print_report, settings
 from supportable.errors import UsageError
 from supportable.files.data_folder import databases_folder
 from supportable.files.installation import shell_word
 from supportable.files.moved import refuse_if_moved
 from supportable.files.postgresql import SCHEMES, URL_FORM, without_password
-from supportable.pages.words import counted
+from supportable.pages.words import counted, day_in_words, printable
+from supportable.serve import clock
 from supportable.serve.storage.folder import DATABASE, Folder
 from supportable.serve.storage.schema import STEPS
 
 if TYPE_CHECKING:
     from supportable.serve.storage.backup import Contents
+    from supportable.serve.storage.backup_tokens import SavedToken
 
 DATABASE_VARIABLE = "SUPPORTABLE_DATABASE"
 
@@ -137,7 +138,6 @@ def _restore_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _restore(options: argparse.Namespace) -> int:
-    from supportable.cli.restored_tokens import describe_tokens
     from supportable.serve.storage.backup import check_backup, restore_backup
 
     if options.check:
@@ -147,8 +147,35 @@ def _restore(options: argparse.Namespace) -> int:
         folder = folder_of(options)
         backup = restore_backup(Path(options.file), folder, with_tokens=options.with_tokens)
         print_report(f"{folder.shown}: {_describe_contents(backup.contents)}.\n")
-    print_report(describe_tokens(backup.tokens, with_tokens=options.with_tokens, is_check=options.check))
+    print_report(_describe_tokens(backup.tokens, with_tokens=options.with_tokens, is_check=options.check))
     return MET
+
+
+def _describe_tokens(tokens: Sequence[SavedToken], *, with_tokens: bool, is_check: bool) -> str:
+    """Return the tokens by name, in a paragraph for those that are restored and one for the others."""
+    if not tokens:
+        return "The backup has no valid tokens. Create those that you need on the Account page.\n"
+    restored = [token for token in tokens if token.node or with_tokens]
+    left_out = [token for token in tokens if not (token.node or with_tokens)]
+    lines = []
+    if restored:
+        which = counted(len(restored), "token") if with_tokens else f"the tokens of enrolled nodes ({len(restored):,})"
+        heading = f"A restore brings back {which}:" if is_check else f"Restored {which}:"
+        works = "would work" if is_check else "works"
+        warning = f"Any that was revoked since the backup {works} again: revoke it again on the Account page."
+        lines += ["", heading, *map(_token_line, restored), warning]
+    if left_out:
+        which = counted(len(left_out), "other token" if restored else "token")
+        heading = f"A restore leaves out {which}:" if is_check else f"Did not restore {which}:"
+        how = "add --with-tokens" if is_check else "restore again with --with-tokens, into an empty folder or database"
+        lines += ["", heading, *map(_token_line, left_out)]
+        lines += [f"Create new ones, or {how}.", "With that option, any that was revoked since the backup would work again."]
+    return "".join(f"{line}\n" for line in lines)
+
+
+def _token_line(token: SavedToken) -> str:
+    kind = f"{token.may} for {token.limited_to}" if token.limited_to and not token.node else token.may
+    return printable(f"  {token.name} ({kind}; made by {token.person}; expires {day_in_words(clock.day_of(token.ends_at))})")
 
 
 def _check(options: argparse.Namespace) -> int:

@@ -1,7 +1,7 @@
 """What all commands share: exit codes, argument parsing, terminal width and colours, and progress output.
 
 `run_chosen_command` parses a command line and runs a `Command`. The command prints its result with `print_report` (standard output), and
-anything else with `print_note` or `progress` (standard error), so that the progress line never mixes with other text.
+anything else with `print_note` or `set_progress` (standard error), so that the progress line never mixes with other text.
 `run_chosen_command` also sets the only state here: `_display` and `_lines`.
 
 Every run imports this module, so it must import nothing slow.
@@ -15,14 +15,14 @@ import sys
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from functools import cache
 from io import TextIOWrapper
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, NoReturn
 
 from supportable.cli.help_layout import ADVANCED, is_advanced_option, overview
-from supportable.cli.settings import settings
 from supportable.errors import UsageError, nearest, unknown_word
-from supportable.files.settings import WHEN
+from supportable.files.settings import WHEN, Settings, read_settings
 
 if TYPE_CHECKING:
     from supportable.answer.gate import GateResult
@@ -91,12 +91,13 @@ class Parser(argparse.ArgumentParser):
 
 
 class Command(NamedTuple):
-    """A command: its one-line help, a function that adds its arguments, and one that runs it. `machine` if a program reads its output."""
+    """A command: its one-line help, a function that adds its arguments, and one that runs it."""
 
     help: str
     arguments: Callable[[argparse.ArgumentParser], None]
     run: Callable[[argparse.Namespace], int]
     machine: bool = False
+    """Whether a program reads its output."""
 
 
 def no_arguments(_parser: argparse.ArgumentParser) -> None:
@@ -230,6 +231,11 @@ def require_choice(text: str, known: Sequence[str], what: str) -> None:
         raise unknown_word(text, known, what)
 
 
+def outputs_argument(parser: argparse.ArgumentParser, about: str) -> None:
+    """Add the repeatable `-o`, whose values `parse_output` reads."""
+    parser.add_argument("-o", "--output", action="append", default=[], metavar="FILE", help=about)
+
+
 def output(text: str, by_suffix: Mapping[str, str]) -> tuple[str, Path]:
     """Return the format and path of FILE or FORMAT:FILE; `by_suffix` maps extensions to formats."""
     form, colon, name = text.partition(":")
@@ -240,6 +246,12 @@ def output(text: str, by_suffix: Mapping[str, str]) -> tuple[str, Path]:
         hint = f"use FORMAT:FILE, for example `json:{text}`, or one of the extensions {', '.join(by_suffix)}"
         raise UsageError(f"cannot tell the format of `{text}` from its extension", hint=hint)
     return by_suffix[suffix], Path(text)
+
+
+@cache
+def settings() -> Settings:
+    """Return the user's settings; raise `UsageError` if the file is unreadable or invalid."""
+    return read_settings(os.environ)
 
 
 def width() -> int:

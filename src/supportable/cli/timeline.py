@@ -9,7 +9,7 @@ import argparse
 
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system
 from supportable.cli.question import question_arguments, question_of
-from supportable.cli.terminal import MET, NOTHING, output, parse_date, print_report, require_choice, width
+from supportable.cli.terminal import MET, NOTHING, output, outputs_argument, parse_date, print_report, require_choice, width
 from supportable.errors import UsageError
 
 _FORMAT_BY_SUFFIX = {".txt": "text", ".json": "json", ".html": "html", ".ics": "ics"}
@@ -32,14 +32,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
         "--full", action="store_true", help="also show each vendor's level without assumptions, and the rules behind each change"
     )
     parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
-    parser.add_argument(
-        "-o",
-        "--output",
-        action="append",
-        default=[],
-        metavar="FILE",
-        help="also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)",
-    )
+    outputs_argument(parser, "also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)")
 
 
 def run(options: argparse.Namespace) -> int:

@@ -65,8 +65,8 @@ STRICT_TITLE = "Strict verdicts: nothing is assumed, so a missing fact can leave
 def outline(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool = True) -> Report:
     """Return the content of the report for a judgement.
 
-    Without `every_clause`, skipped packs are not loaded: `rows` and `documents` stay empty, as does `because` unless no vendor applies. A
-    deployment without facts has no vendor sections, nor has a report without `by_vendor`.
+    Without `every_clause`, skipped packs are not loaded: `rows` and `documents` stay empty, as does `excluding_facts` unless no vendor
+    applies. A deployment without facts has no vendor sections, nor has a report without `by_vendor`.
     """
     waivers = tuple(_describe_waiver(waiver, judgement) for waiver in judgement.waivers)
     if not by_vendor:

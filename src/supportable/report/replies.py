@@ -7,7 +7,7 @@ A line has the field's full name. Such a key is valid at the top of any file, ho
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -106,7 +106,10 @@ def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[
     """Return the lines for a point. Only a `file` that describes the whole system can take a line under one of its nodes."""
     deployment = judgement.deployment
     if point.fields == (NODES,) and point.assumption is not None:
-        return list(_describe_other_nodes(deployment, file))
+        # An example of what the other nodes run.
+        systems = [node.values[SYSTEM] for node in deployment.nodes if SYSTEM in node.values]
+        line = _spell_line(Stated(SYSTEM, systems[0], is_example=True), deployment, file) if systems else None
+        return [line] if line else []
     if not file and (command := _find_command(point)):
         return [Addition(command, is_command=True)]
     lines = (_spell_line(fact, deployment, file) for fact in choose_values(point, judgement))
@@ -124,12 +127,6 @@ def _find_command(point: OpenPoint) -> str:
     commands = [command for command in list_commands(point.how) if takes_output(point.fields[0], f"`{command}`")]
     # More commands are those of all products, while the product is not known either.
     return "` or `".join(commands) if len(commands) <= _COMMANDS_MAX else ""
-
-
-def _describe_other_nodes(deployment: Deployment, file: str) -> Iterator[Addition]:
-    systems = [node.values[SYSTEM] for node in deployment.nodes if SYSTEM in node.values]
-    if systems and (line := _spell_line(Stated(SYSTEM, systems[0], is_example=True), deployment, file)):
-        yield line
 
 
 def _spell_line(fact: Stated, deployment: Deployment, file: str) -> Addition | None:

@@ -65,7 +65,8 @@ def find_causes(answer: Answer) -> Causes:
     alarms = tuple(filter(None, (alarm, answer.list_remarks.os_dispute)))
     if problem := worst_finding(answer):
         more = len(answer.problems) - 1
-        return causes._replace(problem=_describe_problem(problem), ended_on=problem.last_day, more_problems=more, warnings=alarms)
+        text = f"{problem.brief_text}, unless extended" if problem.unless else problem.brief_text
+        return causes._replace(problem=text, ended_on=problem.last_day, more_problems=more, warnings=alarms)
     doubt = ""
     if answer.certainty.has_doubt:
         doubt = answer.certainty.overdue_reason or _describe_doubt(answer) or alarm or _describe_gap(answer)
@@ -79,10 +80,6 @@ def find_causes(answer: Answer) -> Causes:
 def worst_finding(answer: Answer) -> Problem | None:
     """Return the problem that a system is counted under, which is that of its headline."""
     return next(iter(answer.findings), None)
-
-
-def _describe_problem(problem: Problem) -> str:
-    return f"{problem.brief_text}, unless extended" if problem.unless else problem.brief_text
 
 
 def _describe_doubt(answer: Answer) -> str:

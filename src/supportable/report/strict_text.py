@@ -184,11 +184,6 @@ def _name_items(items: list[str]) -> str:
 
 def _write_unchecked(vendor: IssuerReport, width: int) -> Iterator[str]:
     """Yield the section "Not checked": the facts to find out, then the undecided rules. It is shorter if the rules may not apply at all."""
-    yield from _list_deciding_facts(vendor, width)
-    yield from _list_undecided_rules(vendor, width)
-
-
-def _list_deciding_facts(vendor: IssuerReport, width: int) -> Iterator[str]:
     facts_max = _DECIDING_MAX if vendor.applies else SCOPE_FACTS_MAX
     if vendor.deciding_sentence:
         yield from wrap_lines(sentence(vendor.deciding_sentence) + (":" if vendor.deciding else ""), width, 2, 2)
@@ -201,6 +196,7 @@ def _list_deciding_facts(vendor: IssuerReport, width: int) -> Iterator[str]:
         if not vendor.applies:
             remaining_text = f"then, if the rules apply: {', '.join(names[:_OPEN_MAX])}{and_more(names, _OPEN_MAX)}"
         yield from wrap_lines(remaining_text, width, 4, 6)
+    yield from _list_undecided_rules(vendor, width)
 
 
 def _list_undecided_rules(vendor: IssuerReport, width: int) -> Iterator[str]:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.answer.answer import Answer
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.full_text import add_title, full_lines, lay_out_item, lay_out_list
 from supportable.answer.output.layout import indented, separated
@@ -25,7 +24,9 @@ from supportable.report.replies import Invocation, follow_up_for
 def render(judgement: Judgement, width: int = 80, colour: bool = False, invocation: Invocation | None = None) -> str:
     """Return the long answer or, where single documents were checked, all of their results."""
     answer, deployment, paint = judgement.answer, judgement.deployment, painter(colour)
-    report = outline(judgement, every_clause=False, by_vendor=answer is None or _judges_one_system(answer))
+    # The strict verdicts are shown only if they are about the same thing as the answer.
+    by_vendor = answer is None or (answer.kind == VERDICT and answer.about == ONE_SYSTEM and not answer.only_rule)
+    report = outline(judgement, every_clause=False, by_vendor=by_vendor)
     if answer is None:
         return strict_text.render(report, width, paint)
     record = build_record(judgement, answer, report)
@@ -41,11 +42,6 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False, invocati
     ]
     blocks += [add_title(title, body, width, paint) for title, body in bodies.items()]
     return "\n".join(separated(blocks)) + "\n"
-
-
-def _judges_one_system(answer: Answer) -> bool:
-    """Return whether the strict verdicts are about the same thing as the answer."""
-    return answer.kind == VERDICT and answer.about == ONE_SYSTEM and not answer.only_rule
 
 
 def _lay_out_facts(record: Record, width: int) -> Iterator[str]:

@@ -18,14 +18,14 @@ import command_runs
 from doc_examples import ROOT, blocks
 from prerequisites import program
 from running_console import Console
-from supportable.cli.commands import every_command, with_default_subcommand
+from supportable.cli.commands import command_table, with_default_subcommand
 from supportable.cli.terminal import parser_of
 
 PAGE, API_PAGE = ROOT / "docs" / "server/operation.md", ROOT / "docs" / "programs/api.md"
 
 
 def start_options(words):
-    return parser_of("", every_command()["serve", "start"]).parse_args(with_default_subcommand(words)[2:])
+    return parser_of("", command_table().every_command()["serve", "start"]).parse_args(with_default_subcommand(words)[2:])
 
 
 @pytest.mark.system("needs curl")
