@@ -36,7 +36,6 @@ _SERVER = re.compile(r"([a-z][a-z0-9_-]{0,22})(?: |$)")
 _CLUSTER_RESOURCE = re.compile(r"ora\.(?:.+\.vip|net[0-9]+\.network|LISTENER_SCAN[0-9]+\.lsnr|crsd)")
 _DATABASE = re.compile(r"ora\..+\.db")
 _APPLICATION = "oracle-database"
-_AGAIN = "run `crsctl status resource -t` again and save its output"
 
 
 class _InstanceRow(NamedTuple):
@@ -84,7 +83,7 @@ def _database_facts(rows: list[_InstanceRow]) -> Iterator[Found]:
 def _parse_rows(evidence: Evidence) -> Iterator[_InstanceRow]:
     """Yield each row of states, with the name of the resource that stands on a line above it."""
     resource = ""
-    for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
+    for number, line in enumerate(lines_of(evidence, "run `crsctl status resource -t` again and save its output"), 1):
         text = line[:1000].strip()
         if row := _ROW.fullmatch(text):
             server_cell = _SERVER.match(row["rest"])

@@ -115,7 +115,7 @@ def recognises(evidence: Evidence) -> bool:
     servers, facts, results = _read_results(lines, evidence.name)
     if servers or facts or sql_server_modules.modules_in(lines, evidence.name):
         return True
-    return bool(sql_server_results.machines_by_line(results)) and sql_server_version.recognises(evidence)
+    return bool(sql_server_results.machines_by_line(results)) and sql_server_version.READER.recognises(evidence)
 
 
 def read(evidence: Evidence) -> Iterator[Found]:

@@ -47,7 +47,6 @@ _TOPOLOGIES = {"Availability": "availability-group", "Failover": "failover-clust
 _MODULE = re.compile(r"\b([A-Za-z]:\\[^\"|:]{1,260}) - suspected dangerous third party module")
 _SEARCHED_CHARS_MAX = 4_000_000
 """The number of characters that are searched for the server's findings, which come last."""
-_AGAIN = "run `sp_Blitz @CheckServerInfo = 1` again and save its output"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -59,7 +58,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts of the findings. With several servers in one result, only their versions can be told apart."""
     # A finding may be wrapped, so the lines are searched as one.
-    lines = [" ".join(line.split()) for line in lines_of(evidence, _AGAIN)]
+    lines = [" ".join(line.split()) for line in lines_of(evidence, "run `sp_Blitz @CheckServerInfo = 1` again and save its output")]
     text = " ".join(filter(None, lines))
     line_ends = list(accumulate(len(line) + 1 if line else 0 for line in lines))
 

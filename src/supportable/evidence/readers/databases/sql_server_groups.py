@@ -73,7 +73,8 @@ def _group_flags(rows: Sequence[Row], file: str) -> Iterator[Observation]:
     """Yield whether any availability group is basic, contained or distributed."""
     for title, field in GROUP_FLAGS.items():
         rows_with_flag = [row for row in rows if title in row]
-        groups = [row for row in rows_with_flag if _describes_group(row)]
+        # A row is a group if it has a second column of `sys.availability_groups`, or a group's name.
+        groups = [row for row in rows_with_flag if len(row.keys() & _GROUP_KIND_COLUMNS) > 1 or "agname" in row]
         if not groups and title == "basicfeatures":
             # This column counts even on its own.
             groups = rows_with_flag
@@ -82,11 +83,6 @@ def _group_flags(rows: Sequence[Row], file: str) -> Iterator[Observation]:
             source = Source(file, group[title].line, "availability_groups")
             yield Observation("workload.topology", "availability-group", source)
             yield Observation(field, is_flag_set(group, title), source)
-
-
-def _describes_group(row: Row) -> bool:
-    """Whether a row with one of the flags has a second column of `sys.availability_groups`, or a group's name."""
-    return len(row.keys() & _GROUP_KIND_COLUMNS) > 1 or "agname" in row
 
 
 def _cluster_types(rows: Sequence[Row], file: str) -> Iterator[Observation]:

@@ -19,7 +19,6 @@ from supportable.facts.fact import Observation, Source
 _PATH = r"\b[A-Za-z]:\\[^\t\"|:*?<>]{0,260}?\.(?i:dll|exe|rll)\b"
 _COLUMNS = Columns({"name": re.compile(_PATH), "company": re.compile(r"\S.{0,255}"), "description": re.compile(r"\S.{0,255}")}, _PATH)
 _VIEW = "dm_os_loaded_modules"
-_NO_COMPANY = ("NULL", "")
 
 
 def modules_in(lines: Sequence[str], file: str) -> list[Entry]:
@@ -41,7 +40,7 @@ def modules_in(lines: Sequence[str], file: str) -> list[Entry]:
     entries = []
     for number, path in paths.items():
         company = companies.get(number, "")
-        if company in _NO_COMPANY:
+        if company == "NULL":
             company = ""
         entry = library(path, company, Source(file, number))
         if is_damaged or not rows:

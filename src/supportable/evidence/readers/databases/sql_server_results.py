@@ -75,7 +75,8 @@ def identify_cells_by_value(lines: Sequence[str], columns: Columns, results: Seq
     A cell on the line of a known row is added to that row, so this changes `results`. The other lines become the rows of one new,
     incomplete result. Return a list with that result, or an empty list.
     """
-    rows_by_line = _rows_by_line(results)
+    known_rows = [row for result in results for row in result.rows]
+    rows_by_line = {cell.line: row for row in known_rows for cell in row.values()}
     untitled_result = Result([], whole=False)
     names_before_mode: dict[int, str] = {}
     for number, line in filled_lines(lines):
@@ -102,11 +103,6 @@ def identify_cells_by_value(lines: Sequence[str], columns: Columns, results: Seq
             untitled_result.rows.append(cells)
     _add_replica_names(untitled_result.rows, names_before_mode)
     return [untitled_result] if untitled_result.rows else []
-
-
-def _rows_by_line(results: Sequence[Result]) -> dict[int, Row]:
-    rows = [row for result in results for row in result.rows]
-    return {cell.line: row for row in rows for cell in row.values()}
 
 
 def _add_replica_names(rows: list[Row], names_before_mode: dict[int, str]) -> None:

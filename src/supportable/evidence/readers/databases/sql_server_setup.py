@@ -40,7 +40,6 @@ _DISCOVERY = "RunDiscovery"
 _ACTIONS_THAT_KEEP = (_DISCOVERY, "Patch", "RemovePatch", "Repair")
 """The actions after which the instances have the same release and edition as before."""
 _ACTIONS_THAT_CLUSTER = ("InstallFailoverCluster", "CompleteFailoverCluster", "AddNode")
-_AGAIN = "run `setup.exe /q /action=RunDiscovery`, and use the `Summary.txt` that it writes"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -52,7 +51,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts of the machine, and of the instances that exist after the action."""
     values: dict[str, SourcedText] = {}
-    lines = list(filled_lines(lines_of(evidence, _AGAIN)))
+    lines = list(filled_lines(lines_of(evidence, "run `setup.exe /q /action=RunDiscovery`, and use the `Summary.txt` that it writes")))
     for number, line in lines:
         if pair := _PAIR.fullmatch(line.strip()):
             values.setdefault(pair[1], SourcedText(pair[2], Source(evidence.name, number, _PLACE)))

@@ -21,7 +21,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.naming.windows_releases import server_builds, windows_named
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
-from supportable.evidence.readers.reader import Evidence, Found, Reader
+from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 from supportable.facts.fields import FIELDS
 
@@ -48,6 +48,7 @@ _KNOW_LATER_WINDOWS = ((10, 50, 6220), (11, 0, 5058))
 """The first versions of SQL Server 2008 R2 and 2012 that public outputs show with `Windows NT 6.3`. From 12.0 on, all know it."""
 # Desktop Windows has the same build numbers as Windows Server. With one of these editions, a build does not show a server.
 _DESKTOP_EDITIONS = re.compile(r"(?:Developer|Express|Evaluation) Edition")
+# No other product prints this line.
 _LAST_LINE = re.compile(r" Edition[^\n]{0,40} \(64-bit\) on (?:Windows|Linux) [^\n]{1,100} <X64>")
 _NAME_BEFORE = re.compile(r"([\w.\\$-]{1,255})\t")
 _FIRMWARE = re.compile(r"System Manufacturer: '([^'\n]{1,120})', System Model: '([^'\n]{1,120})'")
@@ -58,18 +59,11 @@ _REPLICA = re.compile(r"The state of the local availability replica in availabil
 _UPDATES = {"SP": "workload.service_pack", "CU": "workload.cumulative_update"}
 _LOG_CHARS_MAX = 200_000
 """The number of characters after a version that are searched for facts about the machine."""
-_AGAIN = "run `SELECT @@VERSION` again and save its output"
-
-
-def recognises(evidence: Evidence) -> bool:
-    """Match text with the name, the release and the version of SQL Server, or with the last line, which no other product prints."""
-    head = evidence.head
-    return (_VERSION.search(head) or _LAST_LINE.search(head)) is not None
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts about each server in the text."""
-    lines = lines_of(evidence, _AGAIN)
+    lines = lines_of(evidence, "run `SELECT @@VERSION` again and save its output")
     yield from server_facts(servers_in(lines, evidence.name, {}))
     yield from system_signs(lines, evidence.name)
 
@@ -205,7 +199,7 @@ def _error_log_facts(text: str, start: Source) -> Iterator[Observation]:
 READER = Reader(
     name="sql-server-version",
     reads="`SELECT @@VERSION` of SQL Server, also in its error log",
-    recognises=recognises,
+    recognises=head_has(_VERSION, _LAST_LINE),
     read=read,
     by_beginning=True,
 )

@@ -47,12 +47,11 @@ _SERVER_TYPES: dict[str, tuple[tuple[str, Value], ...]] = {
 """The facts of each type of server. Older reports write `VMWare`."""
 _Values = dict[tuple[str, str], SourcedText]
 """The values of a report, by section and label."""
-_AGAIN = "use the .xml file that the Health Checker wrote to the same folder"
 
 
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts about the server."""
-    values = _parse_values(lines_of(evidence, _AGAIN), evidence.name)
+    values = _parse_values(lines_of(evidence, "use the .xml file that the Health Checker wrote to the same folder"), evidence.name)
     name = values.get((_EXCHANGE_SECTION, "Name"))
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:

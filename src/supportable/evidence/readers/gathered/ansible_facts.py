@@ -44,8 +44,6 @@ _UNPREFIXED = re.compile(
 )
 _TEXT_FACT = re.compile(r'"(ansible_\w{1,60})": "([^"\\\n]{0,300})"')
 _BUILD = re.compile(r"([0-9]{1,2}\.[0-9]{1,2}\.[0-9]{3,6})(?:\.[0-9]{1,8})?")
-# The hint for a damaged file.
-_AGAIN = "run `ansible HOST -m setup --tree DIRECTORY` and use the host's file"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -60,7 +58,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     """Yield the observations; raise `UnreadableEvidence` for invalid JSON."""
     document = evidence._replace(text=_PREFIX.sub("", evidence.text))
     try:
-        tree = read_json(document, _AGAIN)
+        tree = read_json(document, "run `ansible HOST -m setup --tree DIRECTORY` and use the host's file")
     except UnreadableEvidence:
         # Report what the damaged file still shows, but no absence.
         for entry in _host_facts(_intact_facts(document)):

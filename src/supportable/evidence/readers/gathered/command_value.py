@@ -17,7 +17,7 @@ from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES
 from supportable.evidence.readers.naming.other_systems import read_system_name
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.naming.windows_releases import functional_levels
-from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_listed
+from supportable.evidence.readers.parsing.texts import SourcedText, find_line, lines_of, observe_listed
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.evidence.readers.windows.failover_cluster import WORKGROUP
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, Value
@@ -140,7 +140,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the facts from the output."""
     parse = _find_parser(evidence.name)
     lines = lines_of(evidence, "run the command again")
-    first_line = next((number for number, line in enumerate(lines, 1) if line.strip()), None)
+    first_line = find_line(lines, str.strip)
     if parse is not None and first_line is not None:
         text = "\n".join(lines[first_line - 1 :]).strip()
         yield from parse(text, Source(evidence.name, first_line, evidence.name.rpartition("/")[2]))

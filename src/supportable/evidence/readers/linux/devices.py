@@ -30,12 +30,8 @@ def sbd_disk_layers(text: str, source: Source) -> Iterator[Hint]:
         if row and (row["type"].startswith(("lvm", "raid")) or row["name"].startswith("drbd")):
             yield Hint("cluster.sbd_disk_plain", False, source._replace(line=number), needs=_SBD_IN_USE)
             return
-    if all(row and _is_plain_disk(row) for row in rows):
+    if all(row and row["type"] in _PLAIN_TYPES and row["content"] in ("", "mpath_member") for row in rows):
         yield Hint("cluster.sbd_disk_plain", True, source, needs=_SBD_IN_USE, from_absence=True)
-
-
-def _is_plain_disk(row: re.Match[str]) -> bool:
-    return row["type"] in _PLAIN_TYPES and row["content"] in ("", "mpath_member")
 
 
 def watchdog_kind(text: str, source: Source) -> Iterator[Hint]:

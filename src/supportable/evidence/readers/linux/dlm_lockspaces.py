@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import Observation, Source
 
@@ -22,10 +22,9 @@ def recognises(evidence: Evidence) -> bool:
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield that the cluster uses DLM."""
-    for number, line in enumerate(lines_of(evidence, "run `dlm_tool ls` again and save its output"), 1):
-        if line.strip() == _HEADING:
-            yield Observation("cluster.resilient_storage", True, Source(evidence.name, number, _HEADING))
-            return
+    lines = lines_of(evidence, "run `dlm_tool ls` again and save its output")
+    if number := find_line(lines, lambda line: line.strip() == _HEADING):
+        yield Observation("cluster.resilient_storage", True, Source(evidence.name, number, _HEADING))
 
 
 READER = Reader(name="dlm-lockspaces", reads="the output of `dlm_tool ls`", recognises=recognises, read=read)

@@ -14,14 +14,13 @@ import re
 from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.third_party import component_with, loaded
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.component_tables import Trace
 from supportable.facts.fact import Observation, Source
 
 _MODULE = "drbd"
 _DISK = "Diskless|Attaching|Detaching|Failed|Negotiating|Inconsistent|Outdated|DUnknown|Consistent|UpToDate"
-# Recognises text with the module's version line, a device of `/proc/drbd`, or the state of a disk.
 # Lines that only DRBD prints: `version: 8.4.11 (api:1/proto:86-101)`, a device as above, or `disk:UpToDate`.
 _OWN_LINE = re.compile(
     r"(?m)^[ \t]{0,12}(?:version: [0-9]\S{1,30} \(api:[0-9]{1,3}/proto:[0-9]"
@@ -31,13 +30,12 @@ _OWN_LINE = re.compile(
 _PROTOCOL = re.compile(r"[0-9]{1,7}: cs:\w+ (?:ro|st):\w+/\w+ ds:\w+/\w+ ([AC]) [rs]")
 # With protocol B, a write is complete once it is in the peer's memory, which is neither synchronous nor asynchronous.
 _TIMING = {"A": "asynchronous", "C": "synchronous"}
-_AGAIN = "run `drbdadm status` again and save its output"
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield that the third-party product DRBD is loaded, and the timing of each protocol that is shown."""
-    lines = lines_of(evidence, _AGAIN)
-    first = next((number for number, line in enumerate(lines, 1) if _OWN_LINE.match(line)), None)
+    lines = lines_of(evidence, "run `drbdadm status` again and save its output")
+    first = find_line(lines, _OWN_LINE.match)
     component = component_with(Trace.MODULE, _MODULE)
     if first is not None and component is not None:
         yield from loaded(component, Source(evidence.name, first, "DRBD's status"))

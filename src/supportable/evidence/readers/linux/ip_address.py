@@ -28,7 +28,6 @@ _HEADER = re.compile(r"[0-9]{1,9}: (?P<name>[^\s@]{1,30})(?:@(?P<parent>\S{1,30}
 _ADDRESS = re.compile(r"inet6? (?P<address>[0-9a-f.:]{3,45}/[0-9]{1,3}) .{0,80}scope global\b(?P<flags>.*)")
 _ADAPTER_NAME = re.compile(r"(?:eth|en|em|p[0-9])\w+")
 _REDUNDANCY = {"bond": "bonding", "team": "teaming"}
-_AGAIN = "run `ip -details address show` again and save its output"
 
 
 class _Device:
@@ -62,7 +61,7 @@ def read(evidence: Evidence) -> Iterator[Interface]:
 
 def _parse_devices(evidence: Evidence) -> list[_Device]:
     devices: list[_Device] = []
-    for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
+    for number, line in enumerate(lines_of(evidence, "run `ip -details address show` again and save its output"), 1):
         words = line[:1000].split()
         text = " ".join(words)
         if header := _HEADER.fullmatch(text):

@@ -52,7 +52,7 @@ def recognises(evidence: Evidence) -> bool:
     text = evidence.text.strip()
     if "\0" in text or not text:
         return False
-    if "\n" not in text and _is_uname_or_release(text):
+    if "\n" not in text and (_UNAME.fullmatch(text) or _match_unix_uname(text) or _RELEASE.fullmatch(text)):
         return True
     if _wrapped_uname(text.split("\n")):
         return True
@@ -90,10 +90,6 @@ def read(evidence: Evidence) -> Iterator[Found]:
     elif command is not None:
         for line_number, word in lines:
             yield from observed_by_name("evidence/virtualisation", word, Source(evidence.name, line_number, command[1]), THIS_MACHINE)
-
-
-def _is_uname_or_release(line: str) -> bool:
-    return bool(_UNAME.fullmatch(line) or _match_unix_uname(line) or _RELEASE.fullmatch(line))
 
 
 def _match_unix_uname(text: str) -> re.Match[str] | None:

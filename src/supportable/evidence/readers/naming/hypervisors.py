@@ -96,7 +96,8 @@ def machine_kind(vendor: SourcedText | None, model: SourcedText | None, item: st
         return
     if not model_name and vendor_name.casefold().startswith(_NO_HARDWARE_ALONE):
         return
-    if vendor is not None and _is_physical_server(vendor_name, model_name):
+    is_physical_server = model_name and vendor_name.casefold() in _SERVER_MAKERS and not _NO_SERVER.search(model_name)
+    if vendor is not None and is_physical_server:
         yield Observation(field="nodes.virtual", value=False, source=vendor.source, item=item, written=f"{vendor_name} {model_name}")
     for field, value, text in (("hardware.vendor", vendor, vendor_name), ("hardware.model", model, model_name)):
         if value is not None and text and not _PLACEHOLDERS.fullmatch(text):
@@ -105,10 +106,6 @@ def machine_kind(vendor: SourcedText | None, model: SourcedText | None, item: st
 
 def _cloud_in(name: str) -> str | None:
     return next((cloud for beginning, cloud in _CLOUDS if name.casefold().startswith(beginning)), None)
-
-
-def _is_physical_server(vendor: str, model: str) -> bool:
-    return bool(model) and vendor.casefold() in _SERVER_MAKERS and not _NO_SERVER.search(model)
 
 
 def cloud_of_chassis(tag: SourcedText | None, item: str) -> Iterator[Observation]:

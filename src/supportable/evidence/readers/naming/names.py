@@ -28,18 +28,9 @@ class Name(NamedTuple):
     source: str
 
 
-def named(table: str, text: str) -> Name | None:
-    """Look up `text` in a table.
-
-    >>> named("evidence/virtualisation", "docker") is None
-    True
-    """
-    return _load_table(table).get(fold(text))
-
-
 def observed_by_name(table: str, text: str, source: Source, item: str | None) -> Iterator[Observation]:
     """Yield the observations for a name. `item` is ignored for deployment-level fields."""
-    entry = named(table, text)
+    entry = _load_table(table).get(fold(text))
     if entry is None:
         return
     for field, value in entry.values.items():

@@ -24,12 +24,11 @@ _TYPICAL_LINE = re.compile(r"(?:^|\n)[ \t]*Member Status: (?:Quorate|Inquorate)\
 _NAME = re.compile(r"Cluster Status for (\S{1,80}) @ .{1,60}")
 _QUORUM = re.compile(r"Member Status: (Quorate|Inquorate)\b.*")
 _MEMBER = re.compile(r"(?![0-9]+\s)(\S{1,255})[ \t]+(?:[0-9]{1,5}[ \t]+)?(?:Online|Offline)(?:, (?:Local|rgmanager|Estranged|RG-Master))*")
-_AGAIN = "run `clustat` again and save its output"
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts from the lines."""
-    for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
+    for number, line in enumerate(lines_of(evidence, "run `clustat` again and save its output"), 1):
         stripped_line = line.strip()
         cluster = _NAME.fullmatch(stripped_line)
         name = plain_words(cluster[1]) if cluster else None

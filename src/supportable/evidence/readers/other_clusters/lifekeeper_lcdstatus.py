@@ -17,7 +17,7 @@ from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Listed, Observation, Source
 
@@ -35,7 +35,7 @@ _MACHINE = re.compile(r'machine=(\S{1,255}) state="?([A-Z]{2,20})"?')
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _AGAIN)
-    heading_line = _find_first_heading(lines)
+    heading_line = find_line(lines, lambda line: _SHORT.match(line) or _DETAILED.match(line))
     yield Observation("cluster.service", "lifekeeper", Source(evidence.name, heading_line or 1, "lcdstatus"))
     if heading_line is not None and lines[heading_line - 1].startswith("LOCAL"):
         # The first column of the row below `LOCAL TAG ID ...` is the machine that printed it.
@@ -47,13 +47,6 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
             yield from nodes_named([machine_name(path[1])], Source(evidence.name, number, "MACHINE"), whole=False)
     if _MACHINES_HEADING in lines:
         yield from _read_known_machines(lines, evidence.name)
-
-
-def _find_first_heading(lines: list[str]) -> int | None:
-    for number, line in enumerate(lines, 1):
-        if _SHORT.match(line) or _DETAILED.match(line):
-            return number
-    return None
 
 
 def _read_known_machines(lines: list[str], file: str) -> Iterator[Observation | Listed]:

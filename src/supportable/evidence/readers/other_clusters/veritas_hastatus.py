@@ -17,7 +17,7 @@ from collections.abc import Iterator
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Listed, Observation, Source
 
@@ -31,7 +31,7 @@ _AGAIN = "run `hastatus -sum` again and save its output"
 def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     """Yield the service and the systems; raise `UnreadableEvidence` when it is truncated among them."""
     lines = lines_of(evidence, _AGAIN)
-    heading_line = _find_heading(lines)
+    heading_line = find_line(lines, lambda line: line.replace(" ", "") == "--SYSTEMSTATE" or _TITLES.match(line))
     if heading_line is None:
         raise UnreadableEvidence("it contains no system states", Place(evidence.name, 1), _AGAIN)
     source = Source(evidence.name, heading_line, "SYSTEM STATE")
@@ -52,13 +52,6 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     checker = LineChecker(evidence.name, _AGAIN)
     yield from nodes_named(names, source, whole=checker.of(system_lines, _SYSTEM, _TITLES))
     checker.settle()
-
-
-def _find_heading(lines: list[str]) -> int | None:
-    for number, line in enumerate(lines, 1):
-        if line.replace(" ", "") == "--SYSTEMSTATE" or _TITLES.match(line):
-            return number
-    return None
 
 
 READER = Reader(

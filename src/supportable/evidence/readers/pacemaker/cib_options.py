@@ -13,7 +13,6 @@ between versions. An option that depends on a rule is not reported, because rule
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import NamedTuple
 
 from supportable.evidence.readers.pacemaker.pacemaker_options import (
     OLDER_NAMES,
@@ -24,18 +23,14 @@ from supportable.evidence.readers.pacemaker.pacemaker_options import (
     watchdog,
 )
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value, parse_score
+from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.evidence.readers.parsing.xml import Element
 from supportable.facts.fact import ABSENT, Observation, Source
 
 _BOOTSTRAP = "cib-bootstrap-options"
 
 
-class _Setting(NamedTuple):
-    text: str
-    source: Source
-
-
-_Settings = dict[str, _Setting | None]
+_Settings = dict[str, SourcedText | None]
 """The effective setting of each option that is set. It is `None` if the value depends on a rule or is not in the file."""
 
 
@@ -95,7 +90,7 @@ def _find_settings(config: Element, file: str, *, is_intact: bool) -> tuple[_Set
             if has_rule or text is None:
                 settings.setdefault(option, None)
             elif option not in settings:
-                settings[option] = _Setting(text, Source(file, pair.line, f"nvpair {option}"))
+                settings[option] = SourcedText(text, Source(file, pair.line, f"nvpair {option}"))
     return settings, is_intact
 
 

@@ -53,7 +53,9 @@ def read(evidence: Evidence) -> Iterator[Found]:
     yield Observation("cluster.stack", "corosync", Source(evidence.name, first_line, "corosync keys"))
     yield from read_name_and_transport(keys, evidence.name)
     checker = LineChecker(evidence.name, _AGAIN)
-    is_complete = _runs_from_nodes_to_totem(keys) and checker.of(lines, _KEY)
+    has_first_node = any(key.startswith("nodelist.node.0.") for key in keys)
+    has_totem = any(key.startswith("totem.") for key in keys)
+    is_complete = has_first_node and has_totem and checker.of(lines, _KEY)
     token_key = "totem.token" if "totem.token" in keys else "runtime.config.totem.token"
     yield from read_number(keys, token_key, "cluster.token_timeout_ms", evidence.name)
     yield from _read_quorum(keys, evidence.name, is_complete=is_complete)
@@ -63,12 +65,6 @@ def read(evidence: Evidence) -> Iterator[Found]:
     yield from _read_nodes(keys, evidence.name, is_complete=is_complete)
     yield from shown_by_settings("corosync", keys, evidence.name)
     checker.settle()
-
-
-def _runs_from_nodes_to_totem(keys: _Keys) -> bool:
-    """Whether the keys run from node 0 through to `totem`."""
-    has_first_node = any(key.startswith("nodelist.node.0.") for key in keys)
-    return has_first_node and any(key.startswith("totem.") for key in keys)
 
 
 def _read_quorum(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Observation]:

@@ -23,12 +23,11 @@ from supportable.facts.fact import Observation, Source
 _TYPICAL_LINE = re.compile(r"(?m)^[ \t]{0,12}(?:Qdevice(?:-net)? information\r?$|QNetd host:[ \t])")
 _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,40}):[ \t]+(.{1,200})")
 _HEURISTICS = {"Enabled": True, "Enabled only on sync": True, "Disabled": False}
-_AGAIN = "run `corosync-qdevice-tool -s -v` again and save its output"
 
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the facts. A device that is not connected is still configured."""
-    for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
+    for number, line in enumerate(lines_of(evidence, "run `corosync-qdevice-tool -s -v` again and save its output"), 1):
         pair = _PAIR.fullmatch(line.strip())
         if pair is None:
             continue

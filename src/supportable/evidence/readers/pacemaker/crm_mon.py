@@ -89,7 +89,9 @@ def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iter
     resources = list(_list_resources(section, evidence.name))
     yield from resource_facts(resources)
     source = Source(evidence.name, section.line, "resources of class stonith")
-    if configured_count is not None and _shows_all(section, configured_count.get("number")):
+    instances = list(section.all("resource"))
+    shows_all = configured_count is not None and configured_count.get("number") == str(len(instances))
+    if shows_all and not any(boolean(instance.get("orphaned")) for instance in instances):
         yield from without_resources(resources, Source(evidence.name, section.line))
         yield from fencing_facts(resources, source, Detail.STATUS)
     else:
@@ -133,12 +135,6 @@ def _list_resources(section: Element, file: str) -> Iterator[Resource]:
             yield Resource(name, agent, Source(file, instance.line), disabled=disabled)
     for container in section.all("bundle"):
         yield bundle(container.get("id") or "", container.get("type"), Source(file, container.line))
-
-
-def _shows_all(section: Element, configured_count: str | None) -> bool:
-    """Return whether all resource instances are shown and none is orphaned."""
-    instances = list(section.all("resource"))
-    return configured_count == str(len(instances)) and not any(boolean(resource.get("orphaned")) is True for resource in instances)
 
 
 READER = Reader(name="crm-mon", reads="the output of `crm_mon --output-as=xml`", recognises=recognises, read=read)

@@ -20,7 +20,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA_VERSION, TIMINGS, Attribute, replication_timing
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.parsing.result_tables import filled_lines
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import Observation, Source
 
@@ -45,7 +45,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Found]:
     """Yield the hosts, their versions, the topology and the mode of the replication."""
     lines = lines_of(evidence, _AGAIN)
-    titles_line = next((number for number, line in enumerate(lines, 1) if _TITLES.match(line)), None)
+    titles_line = find_line(lines, _TITLES.match)
     if titles_line is None:
         yield from _read_script_format(lines, evidence.name)
     else:

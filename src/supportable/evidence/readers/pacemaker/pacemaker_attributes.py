@@ -68,14 +68,10 @@ def replication_timing(hana_systems: Sequence[Sequence[Attribute]]) -> Iterator[
     One asynchronous system decides for the cluster. Modes that differ within one system are all yielded, so that the fact is disputed.
     """
     modes_by_system = [_modes_in_cluster(hana_system) for hana_system in hana_systems]
-    asynchronous = [modes for modes in modes_by_system if _is_asynchronous(modes)]
+    asynchronous = [modes for modes in modes_by_system if {mode.value for mode in modes} == {"async"}]
     for modes in asynchronous or modes_by_system:
         for mode in modes:
             yield Hint("replication.timing", TIMINGS[mode.value], mode.source, written=mode.value, rank=RUNS, applications=HANA)
-
-
-def _is_asynchronous(modes: list[Attribute]) -> bool:
-    return {mode.value for mode in modes} == {"async"}
 
 
 def _modes_in_cluster(hana_system: Sequence[Attribute]) -> list[Attribute]:

@@ -91,7 +91,8 @@ def faults_in_cib(cib: Element, resources: Sequence[Resource], file: str) -> Ite
             continue
         # A node without a state was not seen since the cluster started.
         state = states.get(node.get("uname"))
-        if state is None or _is_offline(state):
+        # For `crmd`, newer releases write the time of joining, or 0.
+        if state is None or state.get("crmd") in ("offline", "0") or boolean(state.get("in_ccm")) is False:
             source = Source(file, node.line if state is None else state.line)
             yield from _observe(FaultKind.OFFLINE_NODE, machine_name(node.get("uname")), source)
             continue
@@ -102,11 +103,6 @@ def faults_in_cib(cib: Element, resources: Sequence[Resource], file: str) -> Ite
                 failed_names.add(_resource_name(history))
     devices = {device.name: device.source for device in resources if device.is_fencing_device and not device.disabled}
     yield from _observe_failed_devices(devices, failed_names - running_names)
-
-
-def _is_offline(state: Element) -> bool:
-    # Newer releases write the time of joining, or 0.
-    return state.get("crmd") in ("offline", "0") or boolean(state.get("in_ccm")) is False
 
 
 def _is_running(history: Element) -> bool:

@@ -24,7 +24,6 @@ _ATTRIBUTE = re.compile(rf"scope=crm_config\s+name=({_NAMES}) value=(\S{{1,200}}
 _LINES_MAX = 40
 """Excerpts are short, so longer text is assumed to be another format."""
 _FORMS = (_OPTION, _PAIR, _ATTRIBUTE)
-_AGAIN = "run `pcs property config` or `crm configure show` and save the complete output"
 
 
 def recognises(evidence: Evidence) -> bool:
@@ -38,7 +37,7 @@ def recognises(evidence: Evidence) -> bool:
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the options. Conflicting lines are both yielded, so that the conflict is reported later."""
     options: list[tuple[re.Match[str], int]] = []
-    for number, line in enumerate(lines_of(evidence, _AGAIN), 1):
+    for number, line in enumerate(lines_of(evidence, "run `pcs property config` or `crm configure show` and save the complete output"), 1):
         for form in _FORMS:
             if option := form.fullmatch(line.strip()):
                 options.append((option, number))

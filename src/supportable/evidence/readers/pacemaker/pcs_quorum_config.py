@@ -23,8 +23,7 @@ from supportable.evidence.readers.reader import Evidence, Found, Reader, head_ha
 from supportable.facts.fact import ABSENT, Observation, Source
 
 _AGAIN = "run `pcs quorum config` again and save its output"
-# Recognises text that starts with options of votequorum, or with a device that has a model.
-# The options of votequorum(5) that pcs shows, or the model of a device.
+# Recognises text that starts with options of votequorum(5), or with a device that has a model.
 _TYPICAL_START = re.compile(
     r"\A\s{0,80}(?:(?:Options:\r?\n\s{0,80})?(?:auto_tie_breaker|last_man_standing(?:_window)?|wait_for_all): "
     r"|Device:\r?\n(?:[^\n]{0,300}\n){0,4}?\s{0,80}Model: )"

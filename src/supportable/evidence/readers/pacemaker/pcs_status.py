@@ -25,7 +25,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_fac
 from supportable.evidence.readers.pacemaker.pacemaker_status import cluster_status
 from supportable.evidence.readers.pacemaker.status_fencing import read_listed_devices
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named, numbered
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader, head_has
 from supportable.facts.fact import Listed, Observation, Source, SourceKind
 
@@ -50,7 +50,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     checker = LineChecker(evidence.name, _AGAIN)
     status_facts = list(cluster_status(lines, evidence.name))
     if not any(_is_about(fact, "cluster.service") for fact in status_facts):
-        online_line = next((number for number, line in enumerate(lines, 1) if _ONLINE.match(line.strip())), None)
+        online_line = find_line(map(str.strip, lines), _ONLINE.match)
         if online_line is not None:
             yield Observation("cluster.service", "pacemaker", Source(evidence.name, online_line, "Online"))
     daemon_facts = list(_read_daemons(lines, evidence.name, checker, status_facts))

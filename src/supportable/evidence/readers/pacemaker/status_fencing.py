@@ -18,6 +18,7 @@ from supportable.evidence.fencing.records import Detail
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, hidden_resource, status_resource
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker
+from supportable.evidence.readers.parsing.texts import find_line
 from supportable.evidence.readers.reader import Found
 from supportable.facts.fact import Source
 
@@ -40,16 +41,16 @@ def read_listed_devices(lines: list[str], file: str, checker: LineChecker) -> It
     for number, line in enumerate(lines, 1):
         if resource := status_resource(" ".join(line.split()), Source(file, number)):
             resources.append(resource)
-    heading_line = _find_line(_LIST_HEADING, lines)
+    heading_line = find_line(map(str.strip, lines), _LIST_HEADING.fullmatch)
     first_line: int | None
     if heading_line:
         first_line = heading_line
     elif resources:
         first_line = resources[0].source.line
     else:
-        first_line = _find_line(_CLONE, lines)
+        first_line = find_line(map(str.strip, lines), _CLONE.fullmatch)
     if not first_line:
-        if zero_count_line := _find_line(_NONE_CONFIGURED, lines):
+        if zero_count_line := find_line(map(str.strip, lines), _NONE_CONFIGURED.fullmatch):
             yield from fencing_facts([], Source(file, zero_count_line, "no resources"), Detail.STATUS)
         return
     source = Source(file, first_line, "resources of class stonith")
@@ -57,10 +58,6 @@ def read_listed_devices(lines: list[str], file: str, checker: LineChecker) -> It
         yield from fencing_facts(resources, source, Detail.STATUS)
     else:
         yield from fencing_facts([*resources, hidden_resource(source)], source, Detail.EXCERPT)
-
-
-def _find_line(form: re.Pattern[str], lines: list[str]) -> int | None:
-    return next((number for number, line in enumerate(lines, 1) if form.fullmatch(line.strip())), None)
 
 
 def _is_whole(lines: list[str], heading_line: int, checker: LineChecker) -> bool:

@@ -122,12 +122,7 @@ class PowerShellObject(NamedTuple):
         value = self.get(name)
         if value is None:
             return ""
-        if text := value.text:
-            return text
-        inner_name = value.get("Name")
-        if inner_name is None:
-            return ""
-        return inner_name.text or ""
+        return value.text or text_of(value.get("Name"))
 
     @property
     def names(self) -> list[str]:
@@ -172,6 +167,13 @@ class PowerShellObject(NamedTuple):
             target = self.document.objects.get(element.get("RefId") or "")
             return None if target is None else PowerShellObject(target, self.document)
         return PowerShellObject(element, self.document)
+
+
+def text_of(value: PowerShellObject | None) -> str:
+    """Return a property's text, or an empty string if it is missing or empty."""
+    if value is None:
+        return ""
+    return value.text or ""
 
 
 def read_clixml(evidence: Evidence) -> tuple[PowerShellObject, ...]:

@@ -91,15 +91,12 @@ def valid_for_partial_text(records: Iterable[Found]) -> Iterator[Found]:
         elif isinstance(entry, (LinkAddresses, Interface, Part, NodeEntry)):
             # A lost line hides a link or a part, or puts an address below another interface.
             continue
-        elif isinstance(entry, (Observation, Hint)) and _needs_all_lines(entry):
-            continue
+        elif isinstance(entry, (Observation, Hint)):
+            needs_all_lines = entry.value is ABSENT or entry.field in _COUNT_FIELDS or entry.from_absence
+            if not needs_all_lines:
+                yield entry
         else:
             yield entry
-
-
-def _needs_all_lines(entry: Observation | Hint) -> bool:
-    """Whether a fact is an absence or a count, which a lost line could change."""
-    return entry.value is ABSENT or entry.field in _COUNT_FIELDS or entry.from_absence
 
 
 def numbered(lines: Iterable[str]) -> list[Line]:

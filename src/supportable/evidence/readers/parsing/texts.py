@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple
 
 from supportable.errors import Place, UnreadableEvidence
@@ -35,3 +35,8 @@ def lines_of(evidence: Evidence, again: str) -> list[str]:
         if "\0" in line:
             raise UnreadableEvidence("it contains binary data", Place(evidence.name, number), again)
     return [line.removesuffix("\r") for line in lines]
+
+
+def find_line(lines: Iterable[str], fits: Callable[[str], object]) -> int | None:
+    """Return the number of the first line that `fits`, counted from 1."""
+    return next((number for number, line in enumerate(lines, 1) if fits(line)), None)

@@ -19,12 +19,10 @@ from supportable.evidence.readers.marks import OF_ONLY_SERVER, of_server
 from supportable.evidence.readers.naming.installed_programs import list_windows_programs
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
-from supportable.evidence.readers.platforms.powercli import vsphere_hosts
-from supportable.evidence.readers.platforms.vmware_memory import guest_memory
+from supportable.evidence.readers.platforms.vsphere import guest_memory, vsphere_hosts
 from supportable.evidence.readers.reader import Found, GroupName, Hint
 from supportable.evidence.readers.windows import clixml_windows as windows
 from supportable.evidence.readers.windows.active_directory import directory
-from supportable.evidence.readers.windows.application_storage import application_storage
 from supportable.evidence.readers.windows.cluster_roles import cluster_roles
 from supportable.evidence.readers.windows.computer_info import objects_of, observe_other_properties
 from supportable.evidence.readers.windows.failover_cluster import failover_cluster
@@ -32,7 +30,7 @@ from supportable.evidence.readers.windows.node_views import node_view
 from supportable.evidence.readers.windows.service_lists import service_facts
 from supportable.evidence.readers.windows.windows_settings import settings_of
 from supportable.evidence.readers.windows.windows_software_objects import features, signatures, software
-from supportable.evidence.readers.windows.windows_storage import storage
+from supportable.evidence.readers.windows.windows_storage import application_storage, storage
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
 
 Objects = Mapping[str, Sequence[PowerShellObject]]
@@ -80,21 +78,13 @@ def observed_rows(ps_objects: Sequence[tuple[str, PowerShellObject]], *, whole: 
         yield from (Hint(OF_ONLY_SERVER, name, entry.source) for entry in server_facts)
     facts = observed_objects(ps_objects)
     if servers:
-        facts = (entry for entry in facts if not _is_about_one_item(entry))
+        facts = (entry for entry in facts if not isinstance(entry, Observation) or entry.item is None)
     if whole:
         yield from facts
         return
     # A host whose line was not recognised may have another version.
-    yield from valid_for_partial_text(entry for entry in facts if not _is_hypervisor_version(entry))
-
-
-def _is_about_one_item(entry: Found) -> bool:
-    """Whether an entry is about one member of a list, such as a node, rather than about the whole system."""
-    return isinstance(entry, Observation) and entry.item is not None
-
-
-def _is_hypervisor_version(entry: Found) -> bool:
-    return isinstance(entry, Observation) and entry.field == "nodes.hypervisor_version"
+    facts = (entry for entry in facts if not isinstance(entry, Observation) or entry.field != "nodes.hypervisor_version")
+    yield from valid_for_partial_text(facts)
 
 
 def _group_names(objects: Objects) -> Iterator[GroupName]:

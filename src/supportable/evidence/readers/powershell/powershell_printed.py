@@ -4,7 +4,7 @@
     ----  --  -----
     N1    1   Up
 
-Each row of a table, or block of `Name : value` lines, becomes a `Row`: the text and line number of each property. It gets a
+Each row of a table, or block of `Name : value` lines, becomes a `PrintedRow`: the text and line number of each property. It gets a
 kind, here `node`, and `powershell_facts` turns it into facts.
 
 No sample was available; the format follows Microsoft's cmdlet reference. Objects are identified by the command in the prompt or by their

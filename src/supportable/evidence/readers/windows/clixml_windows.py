@@ -27,7 +27,7 @@ from supportable.evidence.readers.naming.windows_releases import (
     release_in,
     server_builds,
 )
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed, text_of
 from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.facts.fact import ABSENT, Observation, Source
 from supportable.facts.fields import FIELDS
@@ -54,16 +54,9 @@ def operating_system(system: PowerShellObject, command: str, machine: str) -> It
         yield observed("nodes.os.service_pack", service_pack.number, service_pack, f"{command}.ServicePackMajorVersion", machine)
     bits = system.get("OSArchitecture")
     if bits is not None:
-        architecture = architecture_of(bits.text or "", _text_of(system.get("Caption")))
+        architecture = architecture_of(bits.text or "", text_of(system.get("Caption")))
         if architecture is not None:
             yield observed("nodes.os.architecture", architecture, bits, f"{command}.OSArchitecture", machine)
-
-
-def _text_of(value: PowerShellObject | None) -> str:
-    """Return a property's text, or an empty string if it is missing or empty."""
-    if value is None:
-        return ""
-    return value.text or ""
 
 
 def _with_revision(version: str, system: PowerShellObject) -> str:
@@ -79,12 +72,12 @@ def _with_revision(version: str, system: PowerShellObject) -> str:
 def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the release. If the caption and the build number disagree, yield both so that the conflict is reported."""
     caption = system.get("Caption")
-    by_caption = release_in(_text_of(caption))
+    by_caption = release_in(text_of(caption))
     if by_caption == "windows-server-2003":
         by_caption = _release_of_2003(system)
     if caption is not None and by_caption is not None:
         yield observed("nodes.os.release", by_caption, caption, f"{command}.Caption", machine)
-        yield from evaluation_in(_text_of(caption), Source(caption.file, caption.line, f"{command}.Caption"))
+        yield from evaluation_in(text_of(caption), Source(caption.file, caption.line, f"{command}.Caption"))
 
     build = system.get("BuildNumber")
     if build is None or by_caption == AZURE_LOCAL:
@@ -106,7 +99,7 @@ def _edition_facts(system: PowerShellObject, command: str, machine: str) -> Iter
     """Yield the edition by the SKU number, and by the caption if that differs."""
     sku, caption = system.get("OperatingSystemSKU"), system.get("Caption")
     by_sku = EDITIONS_BY_SKU.get(sku.number or 0) if sku is not None else None
-    by_caption = edition_in(_text_of(caption))
+    by_caption = edition_in(text_of(caption))
     if sku is not None and by_sku is not None:
         yield observed("nodes.os.edition", by_sku, sku, f"{command}.OperatingSystemSKU", machine)
     if caption is not None and by_caption is not None and by_caption != by_sku:
@@ -144,8 +137,8 @@ def _hardware_facts(system: PowerShellObject, command: str, machine: str) -> Ite
     vendor, model = system.get("Manufacturer"), system.get("Model")
     if vendor is None or model is None:
         return
-    vendor_name = SourcedText(_text_of(vendor), Source(vendor.file, vendor.line, f"{command}.Manufacturer"))
-    model_name = SourcedText(_text_of(model), Source(model.file, model.line, f"{command}.Model"))
+    vendor_name = SourcedText(text_of(vendor), Source(vendor.file, vendor.line, f"{command}.Manufacturer"))
+    model_name = SourcedText(text_of(model), Source(model.file, model.line, f"{command}.Model"))
     facts = list(machine_kind(vendor_name, model_name, machine))
     yield from facts
     is_virtual = any(fact.field == "nodes.virtual" and fact.value is True for fact in facts)
@@ -165,7 +158,7 @@ def enclosure(chassis: PowerShellObject) -> Iterator[Observation]:
 def windows_feature(feature: PowerShellObject) -> Iterator[Observation]:
     """Yield whether Windows' own cluster feature is installed; its tools (RSAT-Clustering) are another feature."""
     name, state = feature.get("Name"), feature.get("InstallState")
-    if name is None or state is None or _text_of(name).casefold() != "failover-clustering":
+    if name is None or state is None or text_of(name).casefold() != "failover-clustering":
         return
     installed = {"Installed": True, "Available": False}.get(state.text or "")
     if installed is not None:
@@ -178,7 +171,7 @@ def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
     running = guard.get("SecurityServicesRunning")
     if running is None or running.is_nil:
         return
-    if printed_list := re.fullmatch(r"\{([0-9, ]*)\}", _text_of(running)):  # "{1, 2}"
+    if printed_list := re.fullmatch(r"\{([0-9, ]*)\}", text_of(running)):  # "{1, 2}"
         numbers = printed_list[1].replace(" ", "").split(",")
     elif running.is_string:
         return
@@ -192,7 +185,7 @@ def device_guard(guard: PowerShellObject) -> Iterator[Observation]:
 def forest(settings: PowerShellObject) -> Iterator[Observation]:
     """Yield the functional level of a forest, which is called `Windows2016Forest` (Get-ADForest, ForestMode)."""
     mode = settings.get("ForestMode")
-    match = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", _text_of(mode))
+    match = re.fullmatch(r"Windows(20[0-9]{2})(R2)?Forest", text_of(mode))
     if match is None:
         return
     release = f"windows-server-{match[1]}{'-r2' if match[2] else ''}"

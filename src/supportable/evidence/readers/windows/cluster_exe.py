@@ -17,8 +17,7 @@ from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name
-from supportable.evidence.readers.parsing.completeness import numbered
-from supportable.evidence.readers.parsing.texts import lines_of
+from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
 from supportable.facts.fact import Observation, Source
 
@@ -31,17 +30,14 @@ _AGAIN = "run `cluster node` again and save its output"
 
 def read(evidence: Evidence) -> Iterator[Observation]:
     """Yield the service and the nodes."""
-    lines = numbered(lines_of(evidence, _AGAIN))
-    for number, line in lines:
-        if line.startswith("Listing status ") or _TITLES.match(line):
-            heading_number, heading = number, line
-            break
-    else:
+    lines = lines_of(evidence, _AGAIN)
+    heading_number = find_line(lines, lambda line: line.startswith("Listing status ") or _TITLES.match(line))
+    if heading_number is None:
         raise UnreadableEvidence("it contains no list", Place(evidence.name, 1), _AGAIN)
     yield Observation("cluster.service", "mscs", Source(evidence.name, heading_number, "cluster.exe"))
-    if "resource" in heading:
+    if "resource" in lines[heading_number - 1]:
         return
-    for number, line in lines[heading_number:]:
+    for number, line in enumerate(lines[heading_number:], heading_number + 1):
         match = _NODE.fullmatch(line.strip())
         if match is not None and (name := machine_name(match[1])):
             yield Observation(field="nodes", value=name, source=Source(evidence.name, number, "cluster node"), item=name)

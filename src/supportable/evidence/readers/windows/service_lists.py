@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.naming.signatures import cluster_product
-from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed
+from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observed, text_of
 from supportable.facts.fact import ABSENT, Observation
 
 # The information store of every Exchange Mailbox server (Microsoft, "Services Installed by Exchange Setup", short names).
@@ -30,7 +30,7 @@ def service_facts(services: Iterable[PowerShellObject]) -> Iterator[Observation]
     by_machine: dict[str, list[PowerShellObject]] = {}
     for service in services:
         name = service.get("MachineName") or service.get("SystemName")
-        machine = machine_name(name.text if name is not None else None)
+        machine = machine_name(text_of(name))
         by_machine.setdefault(machine, []).append(service)
     for machine, machine_services in by_machine.items():
         yield from _machine_facts(machine_services, machine)
@@ -49,7 +49,8 @@ def _machine_facts(services: Sequence[PowerShellObject], machine: str) -> Iterat
         if folded_name == _EXCHANGE_STORE:
             # The status is ignored, because the service is stopped on a passive node.
             yield observed("workload.product", "exchange-server", name, "Get-Service MSExchangeIS")
-        product = _cluster_product(service)
+        products = (cluster_product(text_of(service.get(key))) for key in ("Name", "ServiceName", "DisplayName"))
+        product = next(filter(None, products), None)
         if product is None:
             continue
         # Our collector adds `InCluster: False` if the feature is only installed.
@@ -77,13 +78,3 @@ def service_state(service: PowerShellObject) -> str:
     """Return whether a service or driver is `Running`, `Stopped` or in another state. WMI has its health in `Status`."""
     state = service.word("State") or service.word("Status")
     return _SERVICE_STATES.get(state, state)
-
-
-def _cluster_product(service: PowerShellObject) -> str | None:
-    """Return the cluster product of a service, matching its name or display name."""
-    for name in ("Name", "ServiceName", "DisplayName"):
-        value = service.get(name)
-        product = cluster_product(value.text or "") if value is not None else None
-        if product is not None:
-            return product
-    return None

@@ -32,15 +32,12 @@ def read(evidence: Evidence) -> Iterator[Found]:
 
 
 def _read_rows(lines: Iterable[str], file: str) -> Iterator[Found]:
-    services = list(_services(lines, file))
-    yield from software_in(services)
-    yield from shown_by_services(Named(entry.name, entry.source, {"state": "Running"}) for entry in services if entry.is_running)
-
-
-def _services(lines: Iterable[str], file: str) -> Iterator[Entry]:
+    services = []
     for number, line in enumerate(lines, 1):
         if row := _ROW.fullmatch(line.strip()):
-            yield Entry(Trace.SERVICE, row["name"], Source(file, number), row["status"] == "Running", row["title"])
+            services.append(Entry(Trace.SERVICE, row["name"], Source(file, number), row["status"] == "Running", row["title"]))
+    yield from software_in(services)
+    yield from shown_by_services(Named(entry.name, entry.source, {"state": "Running"}) for entry in services if entry.is_running)
 
 
 READER = Reader(name="service-rows", reads="rows of `Get-Service` without their titles", recognises=recognises, read=read)

@@ -3,7 +3,7 @@
 A deployment file is the YAML in which a user describes a cluster. `deployment_lines.py` first gives each line the field that it would
 have alone. This module then makes the choices that depend on several lines, in this order:
 
-1. Which lines list the nodes. Beside `hosts: 3` and `os: ESXi 8`, `vms: 40` does not (`_FileRewriter.__init__`).
+1. Which lines list the nodes. Beside `hosts: 3` and `os: ESXi 8`, `vms: 40` does not (`FileRewriter.__init__`).
 2. Which names are the user's own, and which are products: `name: SQL Server 2019` is both (`_read_names`).
 3. Which application is checked: of `application: Acme Shop` and `database: SQL Server 2019`, the database (`_choose_application`).
 4. Which lines only repeat what hosts have anyway: `cluster: corosync` beside `os: Proxmox VE 8` (`_drop_parts_of_hosts`).
@@ -60,12 +60,7 @@ _NUMBERED_NAME = re.compile(r"[A-Za-z][\w-]*(?<!\d)0\d{1,2}")
 """A word that ends in a padded number, as `MAILCL01` does and no product."""
 
 
-def rewrite_aliases(tree: Table) -> Rewritten:
-    """Return the file with the usual keys."""
-    return _FileRewriter(tree).rewrite()
-
-
-class _FileRewriter:
+class FileRewriter:
     """The rewriting of one file. Call `rewrite` once: its steps add to `problems`, `readings` and `renamed`."""
 
     def __init__(self, tree: Table) -> None:
@@ -96,7 +91,7 @@ class _FileRewriter:
         """Return the lines without the field `nodes` on those that only seem to list them."""
         if any(map(shows_a_guest, lines)):
             # The hosts of a platform are not the nodes of the cluster that runs on it: `hypervisor: {type: ESXi, hosts: 3}`.
-            lines = [line.rewrite("notes") if _lists_hosts_of_platform(line) else line for line in lines]
+            lines = [line.rewrite("notes") if line.field == NODES and HYPERVISOR in line.about else line for line in lines]
         for line in filter(_describes_machines, lines):
             self._leave_unread(line.key.text, line, UNKNOWN_KEY)
         lines = [line for line in lines if not _describes_machines(line)]
@@ -119,7 +114,8 @@ class _FileRewriter:
         note_lines = [line for line in self.renamed if line.field in NOTES]
         fact_lines = [line for line in self.renamed if line.field not in NOTES]
         unread_keys = [line.key.text for line in note_lines if not _is_empty(line)]
-        remarks = [line.key for line in note_lines if _is_remark(line)]
+        # A line such as `memory: 64 GB` became a note, which is still searched for facts.
+        remarks = [line.key for line in note_lines if line.field == "notes" and _takes_remarks(line)]
         product_lines = [(line.key, line.value) for line in top_lines if _says_more_than_a_product(line)]
         guesses = [(line.shown, line.field) for line in fact_lines if _is_guess(line)]
         aliases = [(line.key.text, line.field) for line in fact_lines if line.key.text != line.field]
@@ -301,18 +297,9 @@ class _FileRewriter:
         return line
 
 
-def _lists_hosts_of_platform(line: KeyLine) -> bool:
-    return line.field == NODES and HYPERVISOR in line.about
-
-
 def _says_physical(line: KeyLine) -> bool:
     is_platform = HYPERVISOR in (line.field, line.named) and VIRTUAL in meanings_of(line.key.text)
     return is_platform and _states_field_exactly(line, VIRTUAL) and read_value(line.text, VIRTUAL).stated[VIRTUAL] is False
-
-
-def _is_remark(line: KeyLine) -> bool:
-    """Whether a line such as `memory: 64 GB` became a note, which is still searched for facts."""
-    return line.field == "notes" and _takes_remarks(line)
 
 
 def _takes_remarks(line: KeyLine) -> bool:

@@ -25,6 +25,7 @@ from supportable.evidence.names.applications import (
 )
 from supportable.evidence.names.written import Facts, read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
+from supportable.evidence.readers.written.deployment_facts import Line
 from supportable.evidence.readers.written.deployment_keys import COUNTS_OF_APPLICATIONS
 from supportable.evidence.readers.written.deployment_software import (
     are_programs,
@@ -34,7 +35,7 @@ from supportable.evidence.readers.written.deployment_software import (
     split_numbered,
 )
 from supportable.facts.builds import VERSION
-from supportable.facts.fact import ABSENT, Absence, Source, Value
+from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
 from supportable.facts.fields import SOFTWARE
 from supportable.facts.programs import Program
@@ -57,7 +58,7 @@ def separate_applications(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine
     unknown_lines = list_unknown_software(split_lines, file_lines)
     known_lines = [line for line in split_lines if line not in unknown_lines]
     program_lines = [*_list_other_releases(known_lines, file_lines), *unknown_lines]
-    programs = [Program(line.text, _locate(line), node=node) for line in program_lines]
+    programs = [Program(line.text, Line(line.value.place, line.key.text).source, node=node) for line in program_lines]
     fact_lines = [] if node else list_stating_facts(unknown_lines, split_lines)
     names = [Scalar(line.text, line.value.place) for line in unknown_lines if line not in fact_lines]
     kept_lines = [line for line in split_lines if line not in program_lines]
@@ -179,8 +180,3 @@ def _runs_beside(facts: Facts, main: Facts, *, is_listed: bool) -> bool:
     if facts[PRODUCT] != main[PRODUCT]:
         return True
     return is_listed and any(main.get(field, value) != value for field, value in facts.items())
-
-
-def _locate(line: KeyLine) -> Source:
-    place = line.value.place
-    return Source(place.file, place.line, line.key.text)

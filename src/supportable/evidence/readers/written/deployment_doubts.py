@@ -126,8 +126,9 @@ def read_accepted(node: Node, entries: Sequence[Entry], problems: list[ErrorDeta
 
 def _read_fields(name: str, node: Node, facts: WrittenFacts) -> Iterator[tuple[Scalar, Facts]]:
     """Yield each key of a mapping of full field names, with what its value states."""
+    hint = f"write `{name}: {{FIELD: VALUE}}` with a full name from `supportable facts --fields`"
     if not isinstance(node, Table):
-        facts.problems.append(ErrorDetail(f"`{name}` must be a group of fields", node.place, _describe_form(name)))
+        facts.problems.append(ErrorDetail(f"`{name}` must be a group of fields", node.place, hint))
         return
     for key, value_node in node.pairs:
         field = key.text
@@ -135,13 +136,9 @@ def _read_fields(name: str, node: Node, facts: WrittenFacts) -> Iterator[tuple[S
         value = read_value(value_node.text, field) if is_field and isinstance(value_node, Scalar) else WrittenValue({})
         if value.unread or field not in value.stated:
             message = f"`{field}` under `{name}` is not a field with one of its values"
-            facts.problems.append(ErrorDetail(message, key.place, _describe_form(name)))
+            facts.problems.append(ErrorDetail(message, key.place, hint))
         else:
             yield key, value.stated
-
-
-def _describe_form(name: str) -> str:
-    return f"write `{name}: {{FIELD: VALUE}}` with a full name from `supportable facts --fields`"
 
 
 def doubt_name(name: str, line: Line, facts: WrittenFacts) -> None:

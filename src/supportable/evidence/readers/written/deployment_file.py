@@ -2,7 +2,7 @@
 
 The result is a list of entries, mostly observations: a field, its value and its line, such as `nodes.os.release` is `rhel-9` on node 1.
 A file is parsed and cleared of passwords, its guessed keys are replaced by the usual ones (`with_usual_keys`), its facts are recorded
-(`Walk`), and what it leaves unsaid is inferred: here, that the cluster software is Pacemaker (`infer_unstated`).
+(`DeploymentWalk`), and what it leaves unsaid is inferred: here, that the cluster software is Pacemaker (`infer_unstated`).
 
 Every field is optional. An omitted or `null` field is unknown, `none` means absent or no, and a list is complete unless it has
 `partial: true`. Keys and values can be identifiers or common names. All problems in a file are reported together.
@@ -144,9 +144,9 @@ def with_usual_keys(tree: Table) -> Rewritten:
     if has_usual_keys(cleaned):
         return Rewritten(cleaned, names=names)
     # Imported lazily for fast startup: most files have the usual keys.
-    from supportable.evidence.readers.written.deployment_aliases import rewrite_aliases
+    from supportable.evidence.readers.written.deployment_aliases import FileRewriter
 
-    return rewrite_aliases(cleaned)._replace(names=names)
+    return FileRewriter(cleaned).rewrite()._replace(names=names)
 
 
 def observe(tree: Table, problems: list[ErrorDetail], *, in_pack: bool = False, is_strict: bool = True) -> Iterator[Entry]:

@@ -36,7 +36,7 @@ def is_guessed_file(evidence: Evidence, *, has_data_suffix: bool) -> bool:
     if not isinstance(tree, Table):
         return False
     lines = read_lines(tree.pairs, "")
-    unknown_lines = [line for line in lines if not _has_known_key(line)]
+    unknown_lines = [line for line in lines if not (line.field or line.detail) and line.key.text.casefold() not in NOTES]
     near_misses = set(filter(None, (closest_alias(line.key.text) for line in unknown_lines)))
     node_lines = read_lines_of_nodes(lines)
     # A person mistypes one key. Several similar ones are another program's.
@@ -48,10 +48,6 @@ def is_guessed_file(evidence: Evidence, *, has_data_suffix: bool) -> bool:
         has_data_suffix = len(lines) > 1 and not unknown_lines
     has_cluster_key = any(line.field in (NODES, SERVICE) for line in lines)
     return has_data_suffix or has_cluster_key or not near_misses.isdisjoint(_CLUSTER_KEYS)
-
-
-def _has_known_key(line: KeyLine) -> bool:
-    return bool(line.field or line.detail) or line.key.text.casefold() in NOTES
 
 
 def _read_loosely(evidence: Evidence, *, is_json: bool) -> Table:

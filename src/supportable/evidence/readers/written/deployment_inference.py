@@ -3,7 +3,7 @@
 The file must count several nodes or have a fact about a cluster. A list of nodes alone is not enough.
 
 The rules for this are those for typed questions, and come from the packs (the data of each vendor). So the file's products are put
-into a short sentence, and that is read. Only the `_INFERABLE_FIELDS` fields are inferred, and the answer says so.
+into a short sentence, and that is read. Only the `_INFERABLE_FIELDS` are inferred, and the answer says so.
 """
 
 from __future__ import annotations
@@ -104,6 +104,6 @@ def _describes_a_cluster(entries: Sequence[Entry]) -> bool:
 
 
 def _sets_only_inferable_fields(entry: Phrase) -> bool:
-    """Whether a phrase of the packs sets only `_INFERABLE_FIELDS` fields, and adds no condition to a "supported" answer (`provided`)."""
+    """Whether a phrase of the packs sets only `_INFERABLE_FIELDS`, and adds no condition to a "supported" answer (`provided`)."""
     fields = {field for field, _ in entry.sets or ()}
     return bool(fields) and fields <= _INFERABLE_FIELDS and not entry.provided

@@ -54,7 +54,7 @@ def read_leftovers(leftovers: LeftLines, rewritten: Rewritten, facts: WrittenFac
         facts.problems.append(ErrorDetail(f"more than {_UNKNOWN_KEYS_MAX} keys are unknown", leftovers.keys[0].key.place, hint))
         leftovers = leftovers._replace(keys=[])
 
-    without_variant = list(filter(_lacks_variant, leftovers.values))
+    without_variant = [line for line in leftovers.values if not line.error and list_open_variants(line.value, line.text)]
     leftovers = leftovers._replace(values=[line for line in leftovers.values if line not in without_variant])
     leftovers = _read_with_phrases(leftovers, facts, in_pack=in_pack)
     for line in without_variant:
@@ -77,10 +77,6 @@ def read_leftovers(leftovers: LeftLines, rewritten: Rewritten, facts: WrittenFac
         if not record_remark(key, node, item, facts):
             unread_keys.add(key.text)
     return {remark.key.text for remark in leftovers.remarks} - unread_keys
-
-
-def _lacks_variant(leftover: LeftValue) -> bool:
-    return not leftover.error and bool(list_open_variants(leftover.value, leftover.text))
 
 
 def _read_with_phrases(leftovers: LeftLines, facts: WrittenFacts, *, in_pack: bool) -> LeftLines:

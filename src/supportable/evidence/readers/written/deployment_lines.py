@@ -65,7 +65,8 @@ def read_lines_of_nodes(lines: Sequence[KeyLine]) -> list[KeyLine]:
 def _read_line(line: KeyLine) -> Iterator[KeyLine]:
     key = line.key.text
     usual_field = full_name(line.prefix, key)
-    meanings = _list_key_meanings(line)
+    group = line.prefix.removesuffix(".") or "top"
+    meanings = meanings_of(key, group) or meanings_of(key)
     if _is_never_rewritten(line, usual_field):
         yield line
     elif _lists_nodes(line, usual_field, meanings):
@@ -151,11 +152,6 @@ def _split_names(line: KeyLine, meanings: tuple[str, ...]) -> list[KeyLine]:
         if release is None or releases_of_parts - {None} == {release}:
             return list(map(line.rewrite, fields, names))
     return []
-
-
-def _list_key_meanings(line: KeyLine) -> tuple[str, ...]:
-    group = line.prefix.removesuffix(".") or "top"
-    return meanings_of(line.key.text, group) or meanings_of(line.key.text)
 
 
 def _read_mapping(line: KeyLine, table: Table, usual_field: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:

@@ -104,14 +104,11 @@ def _values_hint(field: Field) -> str:
         return f"Write the name that its vendor uses. All values of `{field.name}`: `supportable facts --fields`"
     alternatives = [FIELDS[name] for name in field.or_else if name not in PRODUCT_FIELDS]
     with_values = [alternative for alternative in alternatives if alternative.values]
-    lists = [f"values of `{option.name}`: {_list_values(option)}" for option in (field, *with_values)]
+    lists = []
+    for option in (field, *with_values):
+        values = "true, false" if option.kind == "boolean" else ", ".join(option.values)
+        lists.append(f"values of `{option.name}`: {values or option.kind}")
     return "; ".join(lists)
-
-
-def _list_values(field: Field) -> str:
-    if field.kind == "boolean":
-        return "true, false"
-    return ", ".join(field.values) or field.kind
 
 
 def _find_meant_key(key: str, prefix: str) -> str | None:

@@ -42,8 +42,11 @@ def recognises(evidence: Evidence) -> bool:
         foreign_keys = keys - _KEYS - _NEUTRAL_KEYS
         if not keys.isdisjoint(_MAIN_KEYS) or len(foreign_keys) <= len(keys & _KEYS):
             return True
-    if has_data_suffix and _has_only_fields(head):
-        return True
+    if has_data_suffix:
+        # Each key is the full name of a field, as in the lines that an answer says to add.
+        top_keys = _TOP_KEY.findall(head)
+        if top_keys and all(key in FIELDS for key in top_keys):
+            return True
     # What is left may be a short file that has only guessed keys, such as `database`.
     if len(evidence.text) > len(head):
         return False
@@ -56,9 +59,3 @@ def recognises(evidence: Evidence) -> bool:
     from supportable.evidence.readers.written.deployment_guesses import is_guessed_file
 
     return is_guessed_file(evidence, has_data_suffix=has_data_suffix)
-
-
-def _has_only_fields(head: str) -> bool:
-    """Return whether each key is the full name of a field, as in the lines that an answer says to add."""
-    keys = _TOP_KEY.findall(head)
-    return bool(keys) and all(key in FIELDS for key in keys)

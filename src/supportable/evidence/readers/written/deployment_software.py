@@ -30,7 +30,7 @@ _SEPARATORS = ",;+"
 
 def list_unknown_software(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the lines with such software. For the lines of a node, `file_lines` has those of the whole file."""
-    software_lines = list(filter(_is_about_software, lines))
+    software_lines = [line for line in lines if line.field == PRODUCT or meanings_of(line.key.text, "lists")]
     application_lines = [line for line in (*file_lines, *lines) if line.field in (PRODUCT, RELEASE, NODE_RELEASE)]
     if len(application_lines) == 1 and software_lines == application_lines:
         return []  # A file's only application stays the main one.
@@ -82,10 +82,6 @@ def are_programs(names: Sequence[str]) -> bool:
         return False
     system = _read_applications(names)
     return all(read_application(name) or _is_other_software(name, system) for name in names)
-
-
-def _is_about_software(line: KeyLine) -> bool:
-    return line.field == PRODUCT or bool(meanings_of(line.key.text, "lists"))
 
 
 def _read_applications(names: Iterable[str]) -> Facts:

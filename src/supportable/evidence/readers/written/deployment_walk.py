@@ -6,7 +6,7 @@
 - a listing such as `nodes`, whose members are called items;
 - `uses`, the list of topics: things that the system uses or does, such as BitLocker.
 
-A value is tried as an identifier (`rhel-9`), and then as a name (`RHEL 9.4`). What neither explains is kept in `Walk.left`, and tried
+A value is tried as an identifier (`rhel-9`), and then as a name (`RHEL 9.4`). What neither explains is kept in `leftovers`, and tried
 again by `deployment_leftovers.py` once the rest of the file is known.
 """
 

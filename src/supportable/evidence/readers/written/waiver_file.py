@@ -83,7 +83,8 @@ def _read_waiver(table: Table, problems: Problems) -> Waiver:
     end = Ending("", "")
     if until is not None:
         try:
-            texts["until"] = _with_iso_date(texts["until"])
+            if with_zone := _DATE_AND_ZONE.fullmatch(texts["until"]):
+                texts["until"] = iso_date(with_zone[1]) + with_zone[2]
             end = ending(texts["until"])
         except ValueError as error:
             problems.add(str(error), until.place, _HINTS["until"])
@@ -109,12 +110,6 @@ def _read_waiver(table: Table, problems: Problems) -> Waiver:
         leaves=leaves.text if isinstance(leaves, Scalar) else "",
         source=source,
     )
-
-
-def _with_iso_date(until: str) -> str:
-    """Rewrite the date of an end such as `31 Dec 2026 +01:00`. Leave any other text as it is."""
-    match = _DATE_AND_ZONE.fullmatch(until)
-    return iso_date(match[1]) + match[2] if match else until
 
 
 def _read_deployments(table: Table, problems: Problems) -> tuple[str, ...]:
