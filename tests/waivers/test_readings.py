@@ -19,7 +19,7 @@ from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge
 from supportable.verdict.pack_runs import judge_by_reference
 from supportable.waivers.edits import cost_of
-from supportable.waivers.readings import PARTS, edited, other_readings, reaches
+from supportable.waivers.readings import PARTS, edited, other_readings
 
 pytestmark = pytest.mark.quick
 
@@ -36,6 +36,12 @@ def yielding_packs(draw):
         to = draw(st.sampled_from([None, *names[:number]]))
         clauses.append(original._replace(yields_to=(YieldsTo(to, "later-document", "so"),)) if to else original)
     return select(pack._replace(clauses=tuple(clauses)))
+
+
+def reaches(packs: list[Pack], deployment, level: Level) -> bool:
+    """Whether, by the reference evaluator, some requirement definitely applies and no unmet one blocks the level."""
+    results = [(pack, judge_by_reference(pack, deployment)[0]) for pack in packs]
+    return any(outcomes.applies for _, outcomes in results) and all(pack.tiers[outcomes.best].level >= level for pack, outcomes in results)
 
 
 def waived(pack: Pack, names: set[str]) -> Pack:

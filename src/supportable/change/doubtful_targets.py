@@ -81,11 +81,8 @@ def _list_unread_words(words: Iterable[str], system: Deployment) -> set[str]:
         if phrase.fields:
             read_words.update(_split_words(phrase.words))
     unread = set(words).difference(read_words, _TO)
-    return {word for word in unread if not _asks_for_plan(word)}
-
-
-def _asks_for_plan(word: str) -> bool:
-    return _is_wish(word) or re.fullmatch(LEAD_IN, word) is not None or not word_list("requesting").isdisjoint(forms_of(word))
+    unread = {word for word in unread if not _is_wish(word) and not re.fullmatch(LEAD_IN, word)}
+    return {word for word in unread if word_list("requesting").isdisjoint(forms_of(word))}
 
 
 def _is_wish(word: str) -> bool:

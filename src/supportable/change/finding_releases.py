@@ -20,7 +20,6 @@ from supportable.change.bare_numbers import NUMBER, PAIRING, UPDATE, read_bare_n
 from supportable.change.named_releases import NamedRelease, list_levels, read_levels
 from supportable.evidence.names import name_of, understand
 from supportable.evidence.names.parsing import mentions_in
-from supportable.facts.fact import Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, RELEASE, SERVICE, SYSTEM
 from supportable.facts.fields import FIELDS, USES, family_of
 from supportable.facts.scopes import Known
@@ -84,7 +83,8 @@ def _find_named_products(text: str, node: Known) -> Iterator[NamedRelease]:
 def _list_implied_products(text: str, parsed: Parsed, node: Known) -> Iterator[NamedRelease]:
     """Yield the products that the system has or may have. They have no words, so they are placed at the end of the text."""
     os_facts: list[Known] = [{SYSTEM: family[-1]} for family in parsed.systems[0].candidates.get(SYSTEM, ())]
-    os_facts += [{SYSTEM: release} for name, release in _release_by_os_name().items() if name.lower() in text.lower()]
+    release_by_os_name = {name: release for release in FIELDS[SYSTEM].values for _, name in _name_products({SYSTEM: release})}
+    os_facts += [{SYSTEM: release} for name, release in release_by_os_name.items() if name.lower() in text.lower()]
     for facts in (node, *os_facts):
         for part, product in _name_products(facts):
             yield NamedRelease(len(text), len(text), part, product)
@@ -145,11 +145,6 @@ def _find_start_of_long_name(text: str, start: int, end: int) -> int:
         if SYSTEM in read_levels(text[word_start:end], SYSTEM):
             return word_start
     return start
-
-
-def _release_by_os_name() -> dict[str, Value]:
-    """Return a release of each operating system, by its name without a number."""
-    return {name: release for release in FIELDS[SYSTEM].values for _, name in _name_products({SYSTEM: release})}
 
 
 def _name_products(facts: Known) -> Iterator[tuple[str, str]]:

@@ -138,6 +138,8 @@ def compare_states(deployment: Deployment, texts: Sequence[str], checker: Checke
 
         reading = checker.reading._replace(deployment=changes_made.deployment)
         also_needed = further_changes(reading, changes_made.changes, checker.question, tuple(checker.issuers))
+    remaining = {row.product for row in after.answer.stack}
+    replaced_platforms = [row.product for row in before.answer.stack if row.layer is Layer.PLATFORM and row.product not in remaining]
     comparison = Comparison(
         changes=tuple(changes_made.changes),
         effect=effect_of(changes_made.changes, result, in_place, replacements),
@@ -147,7 +149,7 @@ def compare_states(deployment: Deployment, texts: Sequence[str], checker: Checke
         in_place=in_place,
         mixed=mixed,
         also_needed=also_needed,
-        replaced=_list_replaced_releases(changes_made.upgrades) or _replaced_platforms(before.answer, after.answer),
+        replaced=_list_replaced_releases(changes_made.upgrades) or tuple(replaced_platforms),
         prerequisites=tuple(prerequisites),
         replacements=replacements,
         in_place_by_target=tuple(by_target.items()),
@@ -171,11 +173,6 @@ def _compare_instances(ranked: Mapping[str, Reading], compare_one: Callable[[Rea
         if changes_application:
             break
     return min(results, key=lambda result: (result.effect is not Effect.WORSE, result.effect is not Effect.UNKNOWN))
-
-
-def _replaced_platforms(before: Answer, after: Answer) -> tuple[str, ...]:
-    remaining = {row.product for row in after.stack}
-    return tuple(row.product for row in before.stack if row.layer is Layer.PLATFORM and row.product not in remaining)
 
 
 def _list_replaced_releases(upgrades: Sequence[Upgrade]) -> tuple[str, ...]:

@@ -32,13 +32,10 @@ def left_behind(deployment: Deployment, change: Change) -> list[PlatformValue]:
         # One value can stand for the agents of several hypervisors.
         entries = [entry for entry in entries if _works_on(entry, old)] or entries
         if not any(_works_on(entry, new) for entry in entries):
-            unportable.append(entries[0]._replace(name=_find_typed_name(entries[0], deployment)))
+            # The name is in the user's own words, if there are any.
+            typed = (phrase.words for phrase in deployment.words if (field, entries[0].value) in phrase.fields and not phrase.implied)
+            unportable.append(entries[0]._replace(name=next(typed, "")))
     return unportable
-
-
-def _find_typed_name(entry: PlatformValue, deployment: Deployment) -> str:
-    """Return the user's own words for a value, which may stand for several agents; empty if there are none."""
-    return next((phrase.words for phrase in deployment.words if (entry.field, entry.value) in phrase.fields and not phrase.implied), "")
 
 
 def replacements_for(unportable: Sequence[PlatformValue], after: Checked, checker: Checker) -> tuple[Replacement, ...]:

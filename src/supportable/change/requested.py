@@ -36,7 +36,7 @@ from supportable.plan import make
 from supportable.plan.make import Request
 from supportable.plan.model.program_limits import name_product
 from supportable.plan.schedule.in_place import find_barrier
-from supportable.plan.schedule.limits import ANY_FIELD, IGNORE_UNREAD, WANT, Limits, TargetChoice, UnreadLimit
+from supportable.plan.schedule.limits import ANY_FIELD, IGNORE_UNREAD, WANT, TargetChoice, UnreadLimit
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.policy.question import PolicyQuery
@@ -146,7 +146,8 @@ class RequestedPlan(NamedTuple):
 
         for quoted, meaning in read_limits:
             if meaning is not None and not request.limits.cover(quoted):
-                request = _add_limit(request, meaning)
+                keep, allow = (*request.keep, *meaning.keep), {**meaning.allow, **request.allow}
+                request = request._replace(keep=keep, allow=allow, until=request.until or meaning.until)
                 continue
             # "upgrade to SQL Server 2025, nothing later than SQL Server 2022": of two statements
             # on one field, the second is unread, unless it agrees with the target.
@@ -183,10 +184,6 @@ def _add_unread(system: Deployment, clauses: Sequence[str]) -> Deployment:
     """Add unread clauses, in place of any parts of them that are quoted already."""
     others = [old for old in system.unchecked if not any(old in clause for clause in clauses)]
     return system.with_unchecked([*others, *clauses])
-
-
-def _add_limit(request: Request, limit: Limits) -> Request:
-    return request._replace(keep=(*request.keep, *limit.keep), allow={**limit.allow, **request.allow}, until=request.until or limit.until)
 
 
 def read_request(text: str, question: PolicyQuery) -> RequestedPlan:

@@ -103,7 +103,6 @@ def _remove_clause(text: str, words: str, separator: str) -> str:
 
 
 def _list_fields(words: str, today: str) -> set[str]:
-    """Return the fields that some words state."""
     entries = parse(words, today).deployment.words if words.strip() else ()
     return {field for entry in entries if not entry.implied for field, _ in entry.fields}
 

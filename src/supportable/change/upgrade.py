@@ -162,23 +162,20 @@ class Upgrade(NamedTuple):
         return way_between(nodes or self.nodes, target, node_count=node_count, any_source=True)
 
 
-def _list_other_parts() -> list[Part]:
-    """Return a part for each further version for which a pack has an upgrade path."""
-    listed = {field for part in PARTS for field in part.levels}
-    fields = dict.fromkeys(path.field for path in upgrade_paths() if FIELDS[path.field].kind == "version")
-    return [Part(product="", levels=(field,), previous={}) for field in fields if field not in listed]
-
-
 def upgrades_of(before: Deployment, after: Deployment, change: Change) -> list[Upgrade]:
     """Return the upgrades that a change consists of."""
     by_start: dict[tuple[object, ...], Upgrade] = {}
     new = node_views(after)[0]
+    # Each further version for which a pack has an upgrade path is a part too.
+    listed = {field for part in PARTS for field in part.levels}
+    versions = dict.fromkeys(path.field for path in upgrade_paths() if FIELDS[path.field].kind == "version")
+    other_parts = [Part(product="", levels=(version,), previous={}) for version in versions if version not in listed]
     for old in node_views(before):
         differing = differing_fields(change.facts, old)
         if CLOUD in differing and HYPERVISOR in change.facts:
             # Leaving a cloud replaces the hosts, even by the same product.
             differing.add(HYPERVISOR)
-        for part in (*PARTS, *_list_other_parts()):
+        for part in (*PARTS, *other_parts):
             fields = (part.product, *part.levels)
             field = next((field for field in fields if field in differing and field in new), None)
             if field is None:

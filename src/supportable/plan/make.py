@@ -5,22 +5,23 @@ Waivers in the evidence count as they do in `check`.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path
 
 from supportable.answer.answer import Answer
 from supportable.answer.evaluation.same_facts import identify_facts
+from supportable.answer.moved_deployment import moved
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.answer.recommendation import YEARS as YEARS
+from supportable.checking import check_reading
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.dates import years_after as years_after
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import RELEASE, SYSTEM
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.instances import rank_instances
-from supportable.plan.instances import find_unfit_systems
 from supportable.plan.model.loading import load_model as load_model
 from supportable.plan.model.option_values import field_named as field_named
 from supportable.plan.model.option_values import values_by_field as values_by_field
@@ -41,6 +42,7 @@ from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import find_start
 from supportable.plan.stages.targets import choose_targets
 from supportable.plan.stages.unread_words import drop_unread_words, list_unread_words
+from supportable.policy.engine.clauses import fields_read
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
 
@@ -94,7 +96,7 @@ def _plan_worst_instance(reading: Reading, request: Request, question: PolicyQue
     others = rank_instances(reading, question)
     name = next(iter(others))
     worst = others.pop(name)
-    unfit = find_unfit_systems(others.values(), question)
+    unfit = _find_unfit_systems(others.values(), question)
     limits = request.limits
     # Avoid the operating systems on which the other instances do not run. If the user has chosen one, the plan only warns.
     if unfit and SYSTEM not in (*request.keep, *request.want, *request.allow):
@@ -102,6 +104,33 @@ def _plan_worst_instance(reading: Reading, request: Request, question: PolicyQue
         request = request._replace(allow={**request.allow, SYSTEM: fitting})
     planned = _plan_reading(worst, request, question, on_progress)
     return planned._replace(instance=name, other_instances=tuple(others), unfit_systems=tuple(unfit), limits=limits)
+
+
+def _find_unfit_systems(others: Iterable[Reading], question: PolicyQuery) -> list[str]:
+    """Return the later releases of the operating system on which an instance would get a new problem."""
+    unfit: dict[str, None] = {}
+    for reading in others:
+        deployment = reading.deployment
+        installed = {node.values.get(SYSTEM) for node in deployment.nodes}
+        failed = _list_failed_rules(reading, question)
+        for family in FIELDS[SYSTEM].families:
+            newest = max((position for position, release in enumerate(family) if release in installed), default=len(family))
+            for release in long_term_only(SYSTEM, family[newest + 1 :]):
+                upgraded = moved(deployment, {SYSTEM: release})
+                if _list_failed_rules(reading._replace(deployment=upgraded), question) - failed:
+                    unfit[release] = None
+    return list(unfit)
+
+
+def _list_failed_rules(reading: Reading, question: PolicyQuery) -> set[str]:
+    """Return the failed requirements that read both the application's release and the operating system."""
+    failed = set()
+    for verdict in check_reading(reading, question).verdicts:
+        for finding in verdict.opened_findings:
+            is_failure = finding.clause.kind == "requirement" and finding.outcome == "false"
+            if is_failure and {RELEASE, SYSTEM} <= set(fields_read(finding.clause, finding.pack.matrices)):
+                failed.add(finding.clause.id)
+    return failed
 
 
 def _ignore_progress(_: str) -> None:

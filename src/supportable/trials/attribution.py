@@ -19,6 +19,7 @@ from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
+from supportable.pages.words import joined
 from supportable.trials.decision import REPRODUCED, UNDECIDED, Decision, decide
 from supportable.trials.goal import Goal
 
@@ -113,15 +114,8 @@ def attribute(
     try:
         return search.run()
     except _Undecided as undecided:
-        return SearchStep(
-            causes=None,
-            next=undecided.configuration,
-            more_at_least=search.tried[undecided.configuration].more_at_least,
-            why=undecided.why,
-            tried=tuple(search.tried.items()),
-            contradiction=None,
-            skipped=tuple(search.skipped.items()),
-        )
+        more_at_least = search.tried[undecided.configuration].more_at_least
+        return search.report(undecided.why)._replace(next=undecided.configuration, more_at_least=more_at_least)
 
 
 def _group_outcomes(names: tuple[str, ...], trials: Iterable[tuple[Configuration, str]]) -> dict[Configuration, list[str]]:
@@ -168,21 +162,16 @@ class _Search:
 
     def run(self) -> SearchStep:
         """Return the final result, or raise `_Undecided`."""
-        causes = None
-        contradiction = self.find_contradiction()
-        if contradiction is None:
-            minimal = self.find_minimal_set()
-            causes = tuple(name for name in self.names if name in minimal)
-        why = contradiction or f"the issue appears with {_join_names(causes or ())} as in the subject, and each listed component is needed"
-        return SearchStep(
-            causes=causes,
-            next=None,
-            more_at_least=0,
-            why=why,
-            tried=tuple(self.tried.items()),
-            contradiction=contradiction,
-            skipped=tuple(self.skipped.items()),
-        )
+        if contradiction := self.find_contradiction():
+            return self.report(contradiction)._replace(contradiction=contradiction)
+        minimal = self.find_minimal_set()
+        causes = tuple(name for name in self.names if name in minimal)
+        why = f"the issue appears with {_join_names(causes)} as in the subject, and each listed component is needed"
+        return self.report(why)._replace(causes=causes)
+
+    def report(self, why: str) -> SearchStep:
+        tried, skipped = tuple(self.tried.items()), tuple(self.skipped.items())
+        return SearchStep(causes=None, next=None, more_at_least=0, why=why, tried=tried, contradiction=None, skipped=skipped)
 
     def find_contradiction(self) -> str | None:
         """Return the reason why no cause can be identified, or `None` if the issue appears in the subject alone."""
@@ -289,7 +278,4 @@ class _Search:
 
 
 def _join_names(names: Collection[str]) -> str:
-    if not names:
-        return "nothing"
-    quoted = [f"`{name}`" for name in names]
-    return quoted[0] if len(quoted) == 1 else f"{', '.join(quoted[:-1])} and {quoted[-1]}"
+    return joined([f"`{name}`" for name in names]) or "nothing"

@@ -16,6 +16,7 @@ from typing import NamedTuple
 
 from supportable.errors import UsageError, nearest
 from supportable.facts.fact import equal_by_type
+from supportable.pages.words import counted
 from supportable.trials.goal import Goal, check_goal, check_possible
 from supportable.trials.rate_bounds import rate_bounds
 from supportable.trials.sample_sizes import expected_trials, smallest_fixed_test
@@ -150,18 +151,14 @@ def _follow_walk(trials: Iterable[str], walk: Walk) -> _WalkResult:
         elif trial == NO_OUTCOME:
             no_outcome += 1
         else:
-            raise _unknown_outcome_error(trial)
+            closest = nearest(str(trial), OUTCOMES)
+            valid = ", ".join(f"`{name}`" for name in OUTCOMES)
+            hint = f"did you mean `{closest}`? Valid values: {valid}" if closest else f"use {valid}"
+            raise UsageError(f"unknown outcome of a trial `{trial}`", hint=hint)
         if decided_after is None and (reached_top or reached_bottom):
             outcome = REPRODUCED if reached_top else NOT_REPRODUCED
             decided_after = appeared + not_appeared + no_outcome
     return _WalkResult(Count(appeared, not_appeared, no_outcome), outcome, decided_after, reached_top, reached_bottom)
-
-
-def _unknown_outcome_error(outcome: str) -> UsageError:
-    closest = nearest(str(outcome), OUTCOMES)
-    valid = ", ".join(f"`{name}`" for name in OUTCOMES)
-    hint = f"did you mean `{closest}`? Valid values: {valid}" if closest else f"use {valid}"
-    return UsageError(f"unknown outcome of a trial `{outcome}`", hint=hint)
 
 
 def _is_robust_to_missing(trials: tuple[str, ...], walk: Walk, result: _WalkResult) -> bool:
@@ -221,8 +218,8 @@ def compare(subject: Decision, reference: Decision) -> str:
     if both is not None:
         return both
     if subject.outcome == reference.outcome == UNDECIDED:
-        needs = f"at least {_more_trials(subject)} needed in the subject and {_more_trials(reference)} in the reference"
-        return f"undecided in both environments: {needs}"
+        in_subject, in_reference = (counted(decision.more_at_least, "more trial") for decision in (subject, reference))
+        return f"undecided in both environments: at least {in_subject} needed in the subject and {in_reference} in the reference"
     if reference.outcome == UNDECIDED:
         decided, decided_role = subject, "subject"
         undecided, undecided_role = reference, "reference"
@@ -230,8 +227,5 @@ def compare(subject: Decision, reference: Decision) -> str:
         decided, decided_role = reference, "reference"
         undecided, undecided_role = subject, "subject"
     result = f"{decided.outcome.replace('-', ' ')} in the {decided_role} environment"
-    return f"{result}, undecided in the {undecided_role} environment: at least {_more_trials(undecided)} needed there"
-
-
-def _more_trials(decision: Decision) -> str:
-    return f"{decision.more_at_least} more trial{'' if decision.more_at_least == 1 else 's'}"
+    more = counted(undecided.more_at_least, "more trial")
+    return f"{result}, undecided in the {undecided_role} environment: at least {more} needed there"

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import signal
 import threading
-from types import FrameType, TracebackType
 from typing import Any
 
 
@@ -25,10 +24,10 @@ class Interrupts:
                 # Signals that are already ignored, as under `nohup` or in a script's background job, stay ignored.
                 if handler is not signal.SIG_IGN:
                     self._previous_handlers.append((signum, handler))
-                    signal.signal(signum, self._on_signal)
+                    signal.signal(signum, lambda number, _frame: self.names.append(signal.Signals(number).name))
         return self
 
-    def __exit__(self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None) -> None:
+    def __exit__(self, *_: object) -> None:
         for signum, handler in self._previous_handlers:
             signal.signal(signum, handler)
 
@@ -40,6 +39,3 @@ class Interrupts:
     def insists(self, since: int) -> bool:
         """Whether the user wants even a tear-down to stop: there were at least two signals, and more than the earlier count `since`."""
         return len(self.names) >= max(2, since + 1)
-
-    def _on_signal(self, number: int, _frame: FrameType | None) -> None:
-        self.names.append(signal.Signals(number).name)

@@ -156,7 +156,10 @@ def _parse_journal(data: bytes, path: Path) -> JournalContents:
             if header is None:
                 header = _check_first_line(body)
                 continue
-            match _kind_of(body):
+            kind = body.get("kind") if isinstance(body, dict) else None
+            if kind not in _KINDS:
+                raise ValueError(f"unknown kind of entry `{kind}`")
+            match kind:
                 case "began":
                     open_trials[int(body["number"])] = str(body["environment"])
                 case "interrupted":
@@ -198,13 +201,6 @@ def _check_first_line(body: object) -> Mapping[str, object]:
         if not isinstance(body[key], int if key == "seed" else str):
             raise ValueError(f"`{key}` has the wrong type")
     return body
-
-
-def _kind_of(body: object) -> str:
-    kind = body.get("kind") if isinstance(body, dict) else None
-    if kind not in _KINDS:
-        raise ValueError(f"unknown kind of entry `{kind}`")
-    return str(kind)
 
 
 @contextmanager

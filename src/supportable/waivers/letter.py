@@ -40,6 +40,7 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
     requested = f'"{requested_tier.label}" ({requested_tier.level.word})'
     as_of, known = question.as_of, question.known
     name = code(printable(deployment.name))
+    problem_texts = dict.fromkeys(prose(printable(problem.text)) for problem in problems)
     lines = [
         f"# Request for a written exception to {code(clause.id)}",
         "",
@@ -57,7 +58,8 @@ def render(finding: Finding, problems: Sequence[Problem], deployment: Deployment
         "",
         "## Our configuration",
         "",
-        *_describe_problems(finding, problems),
+        " ".join(["Our configuration does not meet this rule.", *problem_texts]),
+        *(f"\n- {prose(row)}" for row in rows_beside(finding)),
         *_fact_lines(finding),
         "",
         "## Our request",
@@ -92,13 +94,6 @@ def _clause_lines(finding: Finding) -> Iterator[str]:
         yield f"- URL: {code(document.address)}"
     if quote:
         yield f"- our summary: {prose(printable(clause.says))}"
-
-
-def _describe_problems(finding: Finding, problems: Sequence[Problem]) -> Iterator[str]:
-    texts = dict.fromkeys(prose(printable(problem.text)) for problem in problems)
-    yield " ".join(["Our configuration does not meet this rule.", *texts])
-    for row in rows_beside(finding):
-        yield f"\n- {prose(row)}"
 
 
 def _fact_lines(finding: Finding) -> Iterator[str]:

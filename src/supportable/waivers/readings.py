@@ -34,7 +34,7 @@ Changing the requirement is the smallest concession for a vendor, followed by it
 class RuleChange(NamedTuple):
     """A modified clause with its modified tables and the edits that produce them.
 
-    `part` is one of `CLAUSE_PARTS`. `also_resolves` lists other blocking clauses, and `missing` the facts needed to confirm that the
+    `part` is one of `CLAUSE_PARTS`. `also` lists other blocking clauses, and `missing` the facts needed to confirm that the
     clause is then met. `clause.applies` is the clause's own condition, without precedence.
     """
 
@@ -108,11 +108,6 @@ def edited(packs: Iterable[Pack], changes: Iterable[RuleChange]) -> list[Pack]:
     return edited_packs
 
 
-def reaches(packs: Iterable[Pack], deployment: Deployment, level: Level) -> bool:
-    """Whether, by the reference evaluator, some requirement definitely applies and no unmet one blocks the level."""
-    return _is_level_reached([(pack, judge_by_reference(pack, deployment)[0]) for pack in packs], level)
-
-
 def _is_level_reached(results: Sequence[tuple[Pack, Outcomes]], level: Level) -> bool:
     if not any(outcomes.applies for _, outcomes in results):
         return False
@@ -171,7 +166,7 @@ class _VendorSearch:
         return (*list(distinct.values())[:FOUND_MAX], waiver)
 
     def _verify(self, change: RuleChange) -> RuleChange | None:
-        """Try a change with the other blocking clauses waived. Return it with `also_resolves` and `missing`, or `None` if it fails."""
+        """Try a change with the other blocking clauses waived. Return it with `also` and `missing`, or `None` if it fails."""
         others = [finding.clause.id for finding in self.failed if finding.clause.id != change.clause.id]
         results = self._judge([change], waived=others)
         if not _is_level_reached(results, self.level):

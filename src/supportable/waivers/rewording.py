@@ -37,9 +37,7 @@ class Rewording(NamedTuple):
     truth: Truth
 
 
-def rewordings(
-    condition: Condition, desired: bool, tables: Mapping[str, Matrix], deployment: Deployment, limit: int = FOUND_MAX
-) -> tuple[Rewording, ...]:
+def rewordings(condition: Condition, desired: bool, tables: Mapping[str, Matrix], deployment: Deployment) -> tuple[Rewording, ...]:
     """Return the rewordings with the fewest edits under which a condition no longer contradicts `desired`, cheapest first."""
     desired_truth, unwanted_truth = (TRUE, FALSE) if desired else (FALSE, TRUE)
     solutions: list[Rewording] = []
@@ -49,7 +47,7 @@ def rewordings(
     queue: list[tuple[Cost, bool, int, Rewording]] = [(Cost(), False, next(arrivals), unedited)]
     seen: set[frozenset[tuple[Edit, int]]] = set()
     for _ in range(_TRIED_MAX):
-        if not queue or len(solutions) == limit:
+        if not queue or len(solutions) == FOUND_MAX:
             break
         *_, current = heapq.heappop(queue)
         if solutions and len(current.edits) > len(solutions[0].edits):

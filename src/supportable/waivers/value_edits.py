@@ -85,7 +85,6 @@ def _distance(field: str, value: Value | Absence, values: Sequence[Value | Absen
 
 
 def _are_comparable(field: str, value: Value | Absence, other: Value | Absence) -> bool:
-    """Whether two values of a field are comparable."""
     if value is ABSENT or other is ABSENT:
         return False
     key, other_key = FIELDS[field].order_key(value), FIELDS[field].order_key(other)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from supportable.facts.conditions import All, Always, Any, Condition, Count, Is, Not, Order, Present, Same
-from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.pages.words import printable
+from supportable.facts.fact import ABSENT, Absence, Value, spell_value
+from supportable.pages.words import joined, printable
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.condition_words import comparison_words, condition_lines
 from supportable.waivers.edits import Edit, changed_value
@@ -37,8 +37,8 @@ def edit_words(edit: Edit, part: str, pack: Pack) -> str:
     if edit.kind in ("value", "exception"):
         field, value = changed_value(edit) or ("", ABSENT)
         if part == "requires":
-            return f"it also allowed {field} to be {value_words(value)} (it requires that {in_words(before)})"
-        return f"it did not apply where {field} is {value_words(value)} (it applies where {in_words(before)})"
+            return f"it also allowed {field} to be {_describe_value(value)} (it requires that {in_words(before)})"
+        return f"it did not apply where {field} is {_describe_value(value)} (it applies where {in_words(before)})"
     if edit.kind == "test":
         return f"it did not require that {in_words(before)}" if part == "requires" else f"it did not apply where {in_words(before)}"
     lead_in = "it required that" if part == "requires" else "it applied only where"
@@ -61,7 +61,7 @@ def _describe_table_edit(edit: Edit, pack: Pack) -> str:
     if isinstance(edit.after, Is) and isinstance(edit.before, Is):
         field, value = changed_value(edit) or ("", ABSENT)
         verb = "also accepted" if len(edit.after.values) > len(edit.before.values) else "did not accept"
-        return f"{row} {verb} {field} {value_words(value)} (it accepts {_describe_values(edit.before.values)})"
+        return f"{row} {verb} {field} {_describe_value(value)} (it accepts {_describe_values(edit.before.values)})"
     return f"{row} accepted {in_words(edit.after)} (instead of {_describe_bound(edit.before)})"
 
 
@@ -75,7 +75,7 @@ def in_words(condition: Condition) -> str:
         case Is(field, values):
             return f"{field} is {_describe_values(values)}"
         case Not(Is(field, (value,))):
-            return f"{field} is not {value_words(value)}"
+            return f"{field} is not {_describe_value(value)}"
         case Not(Is(field, values)):
             return f"{field} is neither {_describe_values(values, 'nor')}"
         case Not(Present(field)):
@@ -106,14 +106,11 @@ def _describe_bound(condition: Condition) -> str:
 
 
 def _describe_values(values: Iterable[Value | Absence], conjunction: str = "or") -> str:
-    words = [value_words(value) for value in values]
+    words = [_describe_value(value) for value in values]
     if len(words) > _VALUES_MAX:
         words = [*words[: _VALUES_MAX - 1], f"{len(words) - _VALUES_MAX + 1} others"]
-    return words[0] if len(words) == 1 else f"{', '.join(words[:-1])} {conjunction} {words[-1]}"
+    return joined(words, conjunction)
 
 
-def value_words(value: Value | Absence) -> str:
-    """Return a value as a deployment file writes it."""
-    if value is ABSENT:
-        return "none"
-    return str(value).lower() if isinstance(value, bool) else printable(str(value))
+def _describe_value(value: Value | Absence) -> str:
+    return printable(spell_value(value))

@@ -44,9 +44,6 @@ class Price(NamedTuple):
     def times(self, number: int) -> Price:
         return Price(*(points * number for points in self))
 
-    def per_item(self, number: int) -> Price:
-        return Price(*(round(points / number) for points in self))
-
 
 class Work(NamedTuple):
     """A kind of work: its description, its price, and the surcharge for each further release or value skipped.
@@ -107,7 +104,6 @@ class Model(NamedTuple):
         return value not in self.usual.get(field, (value,))
 
     def price_of_checking(self, field: str, value: Value | Absence) -> Price:
-        """Return the price of checking a field and relying on a value."""
         return self.check_price.plus(self.work[UNUSUAL].price) if self.is_unusual(field, value) else self.check_price
 
     def price(self, move: Move, old: Value | Absence | None, new: Value | Absence, known_distance: int | None = None) -> Price:
@@ -145,9 +141,7 @@ def steps(field: str, old: Value | Absence | None, new: Value | Absence) -> int:
     >>> steps("nodes.os.release", "rhel-7", "rhel-9"), steps("nodes.os.release", "rhel-7", "windows-server-2022")
     (2, 1)
     """
-    if old is None or old is ABSENT or new is ABSENT:
-        return 1
-    if field in LISTINGS:
+    if old is None or old is ABSENT or new is ABSENT or field in LISTINGS:
         return 1
     if FIELDS[field].kind == "integer":
         return min(STEPS_MAX, abs(int(new) - int(old)))

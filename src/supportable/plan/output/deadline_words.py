@@ -31,7 +31,8 @@ def describe_finishing(catch_up: CatchUp, start: Deployment) -> str:
 def title_phase(phase: Phase, advice: Advice) -> str:
     """Return the heading of a phase; none if all work is due now."""
     phases = advice.phases or advice.meanwhile
-    is_late = _misses_deadline(phase, advice)
+    last_day = phase.at_latest.day if phase.at_latest else phase.ends or phase.by
+    is_late = advice.short_time is not None and advice.short_time.deadline.day == last_day
     latest = f"at the latest by {describe_deadline(phase.at_latest)}" if phase.at_latest and not is_late else ""
     if phase.finishes is not None and phase is next(other for other in phases if other.finishes):
         # If the system has a problem today, the date is left out: it would read as permission to wait.
@@ -48,11 +49,6 @@ def title_phase(phase: Phase, advice: Advice) -> str:
     if advice.meanwhile:
         return "Now" if any(scheduled.step.is_wanted for scheduled in phase.steps) else "For the other problems, now"
     return "Now" if len(advice.phases) > 1 else ""
-
-
-def _misses_deadline(phase: Phase, advice: Advice) -> bool:
-    day = phase.at_latest.day if phase.at_latest else phase.ends or phase.by
-    return advice.short_time is not None and advice.short_time.deadline.day == day
 
 
 def _title_later_work(by: str, phase: Phase) -> str:

@@ -313,17 +313,10 @@ def _describe_current_values(step: Step) -> Iterable[str]:
         subject = step.field
         if len(grouped) > 1:
             subject += of([owner for owner, _ in facts if owner is not None])
-        where = _sources_in_brackets(fact for _, fact in facts)
+        places = list(dict.fromkeys(str(source) for _, fact in facts for source in fact.sources))
+        first_places = ", ".join(map(printable, places[:3]))
+        where = f" ({first_places}{and_more(places, 3, 'location')})" if places else ""
         yield f"currently {subject} is {value}{where}"
-
-
-def _sources_in_brackets(facts: Iterable[Fact]) -> str:
-    sources = [source for fact in facts for source in fact.sources]
-    places = list(dict.fromkeys(map(str, sources)))
-    if not places:
-        return ""
-    first = ", ".join(map(printable, places[:3]))
-    return f" ({first}{and_more(places, 3, 'location')})"
 
 
 def _describe_expectation(step: Step) -> str:

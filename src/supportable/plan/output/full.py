@@ -20,9 +20,11 @@ _REQUIREMENTS_MAX, _NAMED_MAX = 3, 16
 def render(planned: Planned, width: int = 80) -> str:
     """Return the default report followed by the details."""
     details, caution = details_of(planned), summary_of(planned).rollout_caution
+    before = [f"before: {text}" for text in details.now]
+    unread = [f"{file}: {reason}" for file, reason in details.unread]
     sections: list[Iterable[str]] = [
         screen(planned, width, whole=True).splitlines(),
-        _outcome(details, width),
+        ["Details", *wrap_each((*before, details.answer, details.unknown_facts_note), width)],
         [line for step in details.steps for line in _step(step, width)],
         _result(details, width) if details.has_plan else (),
         wrap_lines(caution, width),
@@ -30,16 +32,10 @@ def render(planned: Planned, width: int = 80) -> str:
         _duties(details, width),
         _other_alternatives(details, width),
         _conflict_lines(details, width),
-        _unread(details, width),
+        ["Not read", *wrap_each(unread, width, 2)] if unread else (),
         wrap_lines(details.model, width, 0, 2),
     ]
     return paragraphs(sections)
-
-
-def _outcome(details: PlanDetails, width: int) -> Iterator[str]:
-    yield "Details"
-    yield from wrap_each((f"before: {text}" for text in details.now), width)
-    yield from wrap_each((details.answer, details.unknown_facts_note), width)
 
 
 def _duties(details: PlanDetails, width: int) -> Iterator[str]:
@@ -55,13 +51,6 @@ def _conflict_lines(details: PlanDetails, width: int) -> Iterator[str]:
     for blocker in details.core:
         yield from _requirement(blocker.requirement, width)
         yield from wrap_list(blocker.facts, width, 4)
-
-
-def _unread(details: PlanDetails, width: int) -> Iterator[str]:
-    if details.unread:
-        yield "Not read"
-    for file, reason in details.unread:
-        yield from wrap_lines(f"{file}: {reason}", width, 2, 4)
 
 
 def _result(details: PlanDetails, width: int) -> Iterator[str]:

@@ -9,11 +9,9 @@ The number at the end of `SCHEMA` changes with every incompatible change.
 from __future__ import annotations
 
 import json
-from collections.abc import Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.output.json import plain_of
-from supportable.answer.parts import OpenQuestion
 from supportable.evidence.names.applications import OF_A_RELEASE
 from supportable.evidence.output.formatting import shown
 from supportable.facts.dates import next_date
@@ -21,7 +19,7 @@ from supportable.facts.fact import ABSENT, Absence, Fact, Value
 from supportable.pages.words import printable
 from supportable.plan.model.changing import Current
 from supportable.plan.output.blockers import describe_hazard
-from supportable.plan.output.path_words import Deadline, deadlines
+from supportable.plan.output.path_words import deadlines
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PhaseSummary, summary_of
 from supportable.plan.path.path import Block, EvaluatedState, Path, PathStep, Stage, StepChange
@@ -29,7 +27,7 @@ from supportable.plan.schedule.advice import Phase
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.schedule import ScheduledStep
-from supportable.plan.search.obstacles import Blocked, Obstacle
+from supportable.plan.search.obstacles import Obstacle
 from supportable.plan.search.search_space import Requirement
 from supportable.plan.search.steps import Alternative, Step
 from supportable.policy.engine.clauses import Level
@@ -60,11 +58,11 @@ def render(planned: Planned) -> str:
         "proven": plan.proven,
         "all_told": plan.all_listed,
         "at_least": plan.at_least if plan.ways or plan.met else None,
-        "now": _verdicts(plan.now),
+        "now": [_verdict(verdict) for verdict in plan.now if verdict.applies],
         "first": [_step(step) for step in plan.first],
         "ways": [_solution(solution) for solution in plan.ways],
         "minding": [_requirement(duty) for duty in plan.duties],
-        "core": [_blocked(blocker) for blocker in plan.core],
+        "core": [{**_requirement(blocked.requirement), "facts": list(map(_obstacle, blocked.obstacles))} for blocked in plan.core],
         "core_smallest": plan.core_smallest,
         "advice": _advice(planned),
         "path": _path(planned.path) if planned.path is not None else None,
@@ -92,7 +90,7 @@ def _advice(planned: Planned) -> Json:
             *(choice.sentence for choice in summary.choices),
         ],
         "offers": list(map(_offer, advice.offers)),
-        "questions": list(map(_question, summary.questions)),
+        "questions": [{"text": printable(asked.text), "fields": list(asked.fields), "how": asked.how} for asked in summary.questions],
         "not_covered": [printable(text) for text in last.not_covered],
         "assumed": [printable(assumption.text) for assumption in last.assumed],
     }
@@ -108,10 +106,6 @@ def _offer(offer: Offer) -> Json:
         "from": next_date(offer.ends) if offer.ends else None,
         "until": offer.until,
     }
-
-
-def _question(question: OpenQuestion) -> Json:
-    return {"text": printable(question.text), "fields": list(question.fields), "how": question.how}
 
 
 def _phase(phase: Phase, summary: PhaseSummary) -> Json:
@@ -143,12 +137,7 @@ def _scheduled_step(scheduled: ScheduledStep, step_summary: StepSummary) -> Json
         "heading": step_summary.heading,
         "reason": step_summary.reason,
         "how": step_summary.how,
-        "checklist": {
-            "warnings": list(checklist.warnings),
-            "before": list(checklist.before),
-            "do": list(checklist.do),
-            "after": list(checklist.after),
-        },
+        "checklist": {"warnings": checklist.warnings, "before": checklist.before, "do": checklist.do, "after": checklist.after},
         "source": step_summary.source,
         "documented": step_summary.documented,
         "guide": step_summary.guide,
@@ -169,17 +158,8 @@ def _status(answer: Answer) -> Json:
     }
 
 
-def _verdicts(verdicts: Sequence[Verdict]) -> list[Json]:
-    return [_verdict(verdict) for verdict in verdicts if verdict.applies]
-
-
 def _verdict(verdict: Verdict) -> Json:
-    return {
-        "issuer": verdict.issuer,
-        "answer": answer_for_programs(verdict),
-        "worst": verdict.worst.word if verdict.worst is not None else None,
-        "best": verdict.best.word if verdict.best is not None else None,
-    }
+    return {"issuer": verdict.issuer, "answer": answer_for_programs(verdict), "worst": _word(verdict.worst), "best": _word(verdict.best)}
 
 
 def _solution(solution: Alternative) -> Json:
@@ -187,7 +167,7 @@ def _solution(solution: Alternative) -> Json:
         "cost": solution.cost,
         "price": solution.price.by_key(),
         "steps": [_step(step) for step in solution.steps],
-        "after": _verdicts(solution.verdicts),
+        "after": [_verdict(verdict) for verdict in solution.verdicts if verdict.applies],
     }
 
 
@@ -209,10 +189,6 @@ def _step(step: Step) -> Json:
 
 def _current_fact(item: str | None, fact: Fact) -> Json:
     return {"item": item and printable(item), "value": shown(fact), "sources": [str(source) for source in fact.sources]}
-
-
-def _blocked(blocked: Blocked) -> Json:
-    return {**_requirement(blocked.requirement), "facts": [_obstacle(fact) for fact in blocked.obstacles]}
 
 
 def _obstacle(obstacle: Obstacle) -> Json:
@@ -239,7 +215,7 @@ def _path(path: Path) -> Json:
         "looks": [_expected_fact(fact_ref, expected) for fact_ref, expected in path.expected_facts],
         "start": _state(path.start),
         "stages": [_stage(stage) for stage in path.stages],
-        "deadlines": [_deadline(deadline) for deadline in deadlines(path)],
+        "deadlines": [{"day": due.day, "do": due.step, "because": list(map(_requirement, due.then))} for due in deadlines(path)],
         "until": until,
         "blocked": [_block(block) for block in path.blocked],
         "beside": _path(path.beside) if path.beside is not None else None,
@@ -249,10 +225,6 @@ def _path(path: Path) -> Json:
 def _expected_fact(fact_ref: FactRef, expected: Value | Absence) -> Json:
     field, item = fact_ref
     return {"field": field, "item": item and printable(item), "value": _value(expected)}
-
-
-def _deadline(deadline: Deadline) -> Json:
-    return {"day": deadline.day, "do": deadline.step, "because": [_requirement(cause) for cause in deadline.then]}
 
 
 def _block(block: Block) -> Json:

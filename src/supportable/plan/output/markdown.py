@@ -99,11 +99,8 @@ def _levels_by_issuer(details: PlanDetails) -> Iterator[str]:
     yield "| Vendor | Before | After |" if details.has_plan else "| Vendor | Now |"
     yield "| --- | --- | --- |" if details.has_plan else "| --- | --- |"
     for levels in details.levels_by_issuer:
-        yield f"| {_cell(levels.issuer)} | {_cell(levels.now)} |" + (f" {_cell(levels.after)} |" if details.has_plan else "")
-
-
-def _cell(text: str) -> str:
-    return prose(text).replace("|", "\\|")
+        cells = (levels.issuer, levels.now, levels.after) if details.has_plan else (levels.issuer, levels.now)
+        yield "| " + " | ".join(prose(cell).replace("|", "\\|") for cell in cells) + " |"
 
 
 def _steps(details: PlanDetails) -> Iterator[str]:

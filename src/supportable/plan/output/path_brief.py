@@ -16,7 +16,7 @@ from supportable.facts.field_names import HYPERVISOR, SERVICE, SYSTEM
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.output.path_words import NUMBERS, deadlines, work_words
 from supportable.plan.output.words import inside, named
-from supportable.plan.path.path import EvaluatedState, Path, Stage, StageKind
+from supportable.plan.path.path import Path, Stage, StageKind
 from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.upgrades.parts import State
@@ -99,7 +99,10 @@ def _describe_status(path: Path) -> str:
     """Say whether the rules are met during the rollout or, if they are not met today, from which stage on."""
     if path.start.met:
         if path.below:
-            return f"A rule is not met during the rollout: {_describe_problem(path.below[0].after)}."
+            vendors = list(dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in path.below[0].after.blocking))
+            verb = "requires" if len(vendors) == 1 else "require"
+            problem = printable(f"{joined(vendors)} {verb} a change that comes only with the last step")
+            return f"A rule is not met during the rollout: {problem}."
         return "All rules are met throughout the rollout."
     if len(path.stages) <= 1:
         return "All rules are met once this is complete."
@@ -113,8 +116,3 @@ def _stage_number(path: Path, step_number: int) -> int:
         if any(step.number == step_number for step in stage.steps):
             return number
     return len(path.stages)
-
-
-def _describe_problem(state: EvaluatedState) -> str:
-    vendors = dict.fromkeys(issuer_name(unmet.requirement.pack.issuer) for unmet in state.blocking)
-    return printable(f"{joined(list(vendors))} require{'s' if len(vendors) == 1 else ''} a change that comes only with the last step")

@@ -182,12 +182,9 @@ def _label_cell(values: _Values | None, legend: dict[_Values, LegendEntry]) -> t
     if values not in legend:
         number = len(legend)
         words = tuple(f"{field} {'not known' if value is None else value_words(value)}" for field, value in values)
-        legend[values] = LegendEntry(f"runs-{number % PATTERNS}", _letters(number), words or ("unchanged",))
+        letter = chr(ord("A") + number % 26) + str(number // 26 or "")  # After Z comes A1.
+        legend[values] = LegendEntry(f"runs-{number % PATTERNS}", letter, words or ("unchanged",))
     return legend[values].shows, legend[values].letter
-
-
-def _letters(number: int) -> str:
-    return chr(ord("A") + number) if number < 26 else f"{chr(ord('A') + number % 26)}{number // 26}"
 
 
 def _merge_into_segments(cells: Sequence[tuple[str, str]], edges: Sequence[int], kind: str) -> tuple[Piece, ...]:

@@ -16,7 +16,7 @@ from supportable.pages.words import counted, day_in_words, joined, printable, sh
 from supportable.plan.model.changing import Current
 from supportable.plan.output.details import RequirementLines, requirement_lines_of, worst_of
 from supportable.plan.output.words import done_words, value_words
-from supportable.plan.path.path import Block, EvaluatedState, IssuerLevels, Path, PathStep, PathStepKind, Stage, StageKind, StepChange
+from supportable.plan.path.path import EvaluatedState, IssuerLevels, Path, PathStep, PathStepKind, Stage, StageKind, StepChange
 from supportable.plan.path.tasks import RUN
 from supportable.plan.search.search_space import Requirement
 
@@ -113,6 +113,10 @@ def path_page(path: Path) -> PathPage:
     if path.end.last is not None:
         requirements += path.end.last.then
     clauses = {clause_name(requirement): requirement_lines_of(requirement) for requirement in requirements}
+    blocked = []
+    for block in path.blocked:
+        work = [f"{field} at {current_value_words(value)}" for field, value in block.by]
+        blocked.append((requirement_lines_of(block.rule), f"broken by {joined(work)}" if work else "broken from the start"))
     return PathPage(
         answer=_summarise(path),
         notes=tuple(_notes(path)),
@@ -122,7 +126,7 @@ def path_page(path: Path) -> PathPage:
         deadlines=due,
         until=_describe_end(path.end, path.level.word) if path.stages and path.end.met else "",
         clauses=tuple(clauses.values()),
-        blocked=tuple((requirement_lines_of(block.rule), _describe_block(block)) for block in path.blocked),
+        blocked=tuple(blocked),
     )
 
 
@@ -258,15 +262,10 @@ def _steps(stage: Stage, *, before: StateLines) -> Iterator[PathStepLines]:
             if step.nodes and first_nodes != _names(step.nodes):
                 title = f"{_rejoin_text(step)}, changed like {first_nodes}"
                 resets = ()
-        yield PathStepLines(step.number, title, resets, _describe_outage(step), after, same=after == before)
+        verb = "is" if len(step.out) == 1 else "are"
+        outage = f"while {_names(step.out)} {verb} out" if step.out else ""
+        yield PathStepLines(step.number, title, resets, outage, after, same=after == before)
         before = after
-
-
-def _describe_outage(step: PathStep) -> str:
-    if not step.out:
-        return ""
-    verb = "is" if len(step.out) == 1 else "are"
-    return f"while {_names(step.out)} {verb} out"
 
 
 def _title_stage(stage: Stage) -> str:
@@ -386,8 +385,3 @@ def _describe_end(end: EvaluatedState, level: str) -> str:
     if end.last.day is None:
         return f"after the last step, no end date is known for {target_words(level)}; the vendor may still announce one"
     return f"after the last step, the support level is {level} until {day_in_words(end.last.day)}{_in_brackets(end.last.then)}"
-
-
-def _describe_block(block: Block) -> str:
-    work = [f"{field} at {current_value_words(value)}" for field, value in block.by]
-    return f"broken by {joined(work)}" if work else "broken from the start"

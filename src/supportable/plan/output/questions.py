@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from supportable.answer.notes.hints import open_question
 from supportable.answer.parts import OpenQuestion
 from supportable.answer.problems.sentences import question_of
-from supportable.answer.stack_row import Layer, RowStatus, StackRow
+from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import OPEN
 from supportable.facts.field_names import ROLLING, SYSTEM, TOPOLOGY
 from supportable.facts.scopes import fits
@@ -67,7 +67,7 @@ def ask_about_components(advice: Advice) -> Iterator[str]:
     releases = joined([row.product for row in rows_to_name])
     components = [row for row in stack if row.layer is Layer.COMPONENT]
     if not new_products:
-        components = [row for row in components if _lacks_own_vendors_rule(row)]
+        components = [row for row in components if row.status is RowStatus.NOT_CHECKED or row.by]  # No rule of their own vendor.
     if not (components and releases):
         return
     products = list(dict.fromkeys(row.product for row in components))
@@ -78,7 +78,3 @@ def ask_about_components(advice: Advice) -> Iterator[str]:
         yield f"Is your version of {product} supported with {releases}?"
     else:
         yield f"Does {vendor} support your version of {product} with {releases}?"
-
-
-def _lacks_own_vendors_rule(component: StackRow) -> bool:
-    return component.status is RowStatus.NOT_CHECKED or bool(component.by)

@@ -30,15 +30,12 @@ def shorten_steps(steps: Iterable[StepSummary]) -> Iterator[StepSummary]:
                 after=refer_to_earlier(step, PartName.AFTER, full_checklist.after),
             )
         else:
-            shown = _keep_warnings(step)
+            shown = Checklist(warnings=full_checklist.warnings, before=step.to_settle)
+            if shown != full_checklist:
+                shown = shown._replace(do=(SEE_FULL,))
         yield step._replace(checklist=shown, way_back="", after=_shorten_result(step, last_conditions))
         if step.after:
             last_conditions = step.conditions
-
-
-def _keep_warnings(step: StepSummary) -> Checklist:
-    kept = Checklist(warnings=step.checklist.warnings, before=step.to_settle)
-    return kept._replace(do=(SEE_FULL,)) if kept != step.checklist else kept
 
 
 def _shorten_result(step: StepSummary, last_conditions: str) -> str:

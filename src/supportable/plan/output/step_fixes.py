@@ -4,7 +4,7 @@ A step only says which field gets which value. The rules that require it (`step.
 precaution (`effects.first`) and an impact. These become the step's checklist.
 
 A topic is a feature or setting with a field `uses.NAME`. If the cost model has no words for giving up a topic, the step takes its title
-from a rule's fix, which is then called its fix.
+from a rule's fix, which is then called its topic fix.
 """
 
 from __future__ import annotations

@@ -12,7 +12,7 @@ from supportable.facts.builds import VERSION
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, SERVICE, SYSTEM
 from supportable.pages.words import joined, printable
 from supportable.plan.model.cost_model import Model
-from supportable.plan.output.impact import Place, moves_services
+from supportable.plan.output.impact import moves_services
 from supportable.plan.output.words import done_words, named
 from supportable.plan.schedule.minimums import Minimum
 from supportable.plan.schedule.schedule import ScheduledStep
@@ -107,11 +107,6 @@ def list_other_ways(scheduled: ScheduledStep, migration: ScheduledStep, node_nam
     if scheduled.replaceable:
         cases.append(describe_replacing(named(scheduled.replaceable)))
     return Checklist(before=tuple(cases))
-
-
-def ask_about_move(place: Place) -> Checklist:
-    """Return what to find out if no pack says whether a step is done in place."""
-    return Checklist(before=(ASK_ABOUT_MOVE,) if place is Place.UNKNOWN else ())
 
 
 def ask_about_pair(scheduled: ScheduledStep, *, has_unknown_application: bool) -> Checklist:

@@ -73,13 +73,10 @@ def cite_step(scheduled: ScheduledStep, procedure: Procedure | None, minimums: S
         requiring = [source for rule in scheduled.step.needed for source in _find_document(rule.clause, rule.pack)][:1]
     describing = [part.source for part in (scheduled.path, procedure, *scheduled.prerequisites, *scheduled.settings) if part is not None]
     describing += [source for minimum in minimums for source in _find_document(minimum.clause, minimum.pack)]
-    texts = [*(f"required by {_cite(source)}" for source in requiring), *map(_cite, describing)]
-    return printable("; ".join(dict.fromkeys(texts))), tuple(dict.fromkeys((*requiring, *describing)))
+    cited = {source: f"{source.name} ({source.address})" if source.address else source.name for source in (*requiring, *describing)}
+    texts = [f"required by {cited[source]}" for source in requiring] + [cited[source] for source in describing]
+    return printable("; ".join(dict.fromkeys(texts))), tuple(cited)
 
 
 def _find_document(clause: Clause, pack: Pack) -> list[Source]:
     return [Source(document.title, document.address or "") for document in pack.documents if document.id == clause.citation.document]
-
-
-def _cite(source: Source) -> str:
-    return f"{source.name} ({source.address})" if source.address else source.name

@@ -14,7 +14,7 @@ from supportable.pages.status import label_of
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.model.estimates import takes
 from supportable.plan.output import step_instructions as instructions
-from supportable.plan.output.impact import find_place, list_interruptions, write_heading
+from supportable.plan.output.impact import Place, find_place, list_interruptions, write_heading
 from supportable.plan.output.start_words import name_unjudged_programs
 from supportable.plan.output.step_fixes import StepFixes
 from supportable.plan.output.step_sources import ask_for_confirmation, cite_step, find_guide
@@ -46,7 +46,6 @@ class StepWords:
         self._packs = [compiled for verdict in planned.plan.now for compiled in verdict.packs]
 
     def describe(self, scheduled: ScheduledStep, number: int, phase: Sequence[ScheduledStep], label: str = "") -> StepSummary:
-        """Describe one step of a phase."""
         is_single_machine = scheduled.program.is_alone if scheduled.program else self._machines.is_single
         left_behind = _list_left_behind(scheduled, phase)
         # A program's step is no part of the main application's procedure, and the other way round.
@@ -74,7 +73,7 @@ class StepWords:
             instructions.list_other_ways(scheduled, leading, self._names),
             instructions.ask_about_pair(scheduled, has_unknown_application=self._has_unknown_application),
             confirmation,
-            instructions.ask_about_move(place),
+            Checklist(before=(instructions.ASK_ABOUT_MOVE,) if place is Place.UNKNOWN else ()),
             instructions.list_backup(scheduled, is_single_machine=is_single_machine),
             _list_minimums(minimums, scheduled, from_packs),
             from_packs,
@@ -84,6 +83,7 @@ class StepWords:
         reason = _give_reason(scheduled)
         warnings = tuple(f"Warning: {warning}" for warning in checklist.warnings)
         points = tuple(filter(None, (reason, *warnings, *checklist.before, *checklist.do, *checklist.after)))
+        contradicted = [prerequisite for prerequisite in scheduled.prerequisites if prerequisite.state is State.CONTRADICTED]
         return StepSummary(
             number=number,
             label=label or str(number),
@@ -91,7 +91,7 @@ class StepWords:
             heading=write_heading(title, place, interruptions),
             reason=reason,
             checklist=checklist,
-            to_settle=(*confirmation.before, *_list_unmet(scheduled)),
+            to_settle=(*confirmation.before, *map(printable, make_checklist(None, contradicted).before)),
             how=" ".join(points),
             points=points,
             way_back=_describe_way_back(scheduled),
@@ -180,11 +180,6 @@ def _list_minimums(minimums: Sequence[Minimum], scheduled: ScheduledStep, from_p
     notes = " ".join((*from_packs.warnings, *from_packs.before))
     new = [minimum for minimum in minimums if str(minimum.version) not in notes]
     return Checklist(before=tuple(instructions.describe_minimum(minimum, scheduled) for minimum in new))
-
-
-def _list_unmet(scheduled: ScheduledStep) -> tuple[str, ...]:
-    contradicted = [prerequisite for prerequisite in scheduled.prerequisites if prerequisite.state is State.CONTRADICTED]
-    return _make_printable(make_checklist(None, contradicted)).before
 
 
 def _give_reason(scheduled: ScheduledStep) -> str:

@@ -90,7 +90,7 @@ class PlanSummary(NamedTuple):
     near_offers: tuple[str, ...] = ()
     """Those of the `offers` that were bought, or begin within a year."""
     on_components: tuple[str, ...] = ()
-    """Those of the `vendor_questions` that are about third-party components."""
+    """Those of the questions in `ask` that are about third-party components."""
 
     @property
     def work(self) -> tuple[PhaseSummary, ...]:

@@ -27,6 +27,8 @@ def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
     summary = summary_of(planned)
     steps_come_first = bool(summary.phases) and not whole
     outline = wrap_lines(OUTLINE, width, 0, 2) if summary.has_guides else []
+    # Without steps, the stack says what is known of each component.
+    for_vendors = [text for text in summary.ask if whole or summary.phases or text not in summary.on_components]
     sections: list[Iterable[str]] = [
         [
             *_heading(summary, width),
@@ -39,7 +41,7 @@ def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
         _phases(summary, width, whole=whole),
         _order(summary, width),
         wrap_each((*summary.notes, *(summary.offers if whole else summary.near_offers)), width),
-        _ask_vendor(summary, width, with_components=whole or bool(summary.phases)),
+        [ASK_VENDOR, *wrap_list(for_vendors, width)] if for_vendors else (),
         _questions(summary, width),
         [*outline, *(_sources_and_assumptions(summary, width) if whole else _closing(summary, width))],
     ]
@@ -121,13 +123,6 @@ def _duties(summary: PlanSummary, width: int) -> Iterator[str]:
     yield from wrap_each(summary.duties[:DUTIES_MAX], width)
     if len(summary.duties) > DUTIES_MAX:
         yield f"`--full` lists {len(summary.duties) - DUTIES_MAX} more."
-
-
-def _ask_vendor(summary: PlanSummary, width: int, *, with_components: bool) -> Iterator[str]:
-    """Yield the questions for vendors. Without steps, the stack above says what is known of each component."""
-    if questions := [text for text in summary.ask if with_components or text not in summary.on_components]:
-        yield ASK_VENDOR
-        yield from wrap_list(questions, width)
 
 
 def _questions(summary: PlanSummary, width: int) -> Iterator[str]:

@@ -123,7 +123,9 @@ class _ChangeDates:
     def __init__(self, pack: PackDays, as_of: str) -> None:
         self.pack, self._as_of = pack, as_of
         today = pack.on(as_of).pack
-        self._own_days = self._future_days(_list_own_dates(pack))
+        of_clauses = [dates for _, _, dates in pack.calendar.clauses]
+        of_documents = [Dates(document.effective_from, document.effective_until) for document in pack.whole.documents]
+        self._own_days = self._future_days(of_clauses + of_documents)
         self._tables: dict[str, Matrix] = {}
         for table in pack.whole.matrices:
             if self._future_days(row.dates for row in table.rows):
@@ -136,7 +138,6 @@ class _ChangeDates:
         self._cache: dict[tuple[object, ...], frozenset[str]] = {}
 
     def days(self, deployment: Deployment, today: Outcomes) -> set[str]:
-        """Return the dates for a deployment with the outcomes `today`."""
         days, codes = set(self._own_days), today.outcomes
         for name, table in self._tables.items():
             if name in self._tables_always_read or any(codes[position] != NOT_APPLICABLE for position in self._readers_by_table[name]):
@@ -169,14 +170,6 @@ def _may_match(row: Row, values: Sequence[Value | Absence | None]) -> bool:
         if cell is not None and value is not None and holds(cell, value) is Truth.FALSE:
             return False
     return True
-
-
-def _list_own_dates(pack: PackDays) -> Iterator[Dates]:
-    """Yield the dates of a pack's clauses and documents."""
-    for _, _, dates in pack.calendar.clauses:
-        yield dates
-    for document in pack.whole.documents:
-        yield Dates(document.effective_from, document.effective_until)
 
 
 def _index_readers(pack: Pack, tables: Iterable[str]) -> dict[str, list[int]]:

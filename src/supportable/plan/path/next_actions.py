@@ -53,11 +53,9 @@ class NextActions:
         self.simulation, self.tasks = simulation, simulation.tasks
         self.whole_goal = tuple(task.aim for task in self.tasks.whole)
         # The nodes of a group need the same work, so the first stands for all.
-        self.goals_by_group = [self._goal_of(names[0]) for names in self.tasks.groups]
+        first_nodes = [names[0] for names in self.tasks.groups]
+        self.goals_by_group = [tuple(task.aim if node in task.nodes else 0 for task in self.tasks.on_nodes) for node in first_nodes]
         self._next_states_cache: dict[NodeState, tuple[NodeState, ...]] = {}
-
-    def _goal_of(self, node: str) -> tuple[int, ...]:
-        return tuple(task.aim if node in task.nodes else 0 for task in self.tasks.on_nodes)
 
     def is_node_done(self, state: NodeState) -> bool:
         """Whether the nodes in a state need no more work."""

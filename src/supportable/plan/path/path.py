@@ -98,7 +98,7 @@ class StageKind(StrEnum):
 
 
 class PathStep(NamedTuple):
-    """One step, and the deployment after it. The `offline_nodes` are those at that moment."""
+    """One step, and the deployment after it. The nodes in `out` are offline at that moment."""
 
     number: int
     kind: PathStepKind
@@ -177,11 +177,9 @@ def path_to(space: SearchSpace, choice: Choice, out_at_once: int | None = None, 
         return path
     # A cutover to a second set of machines may have fewer steps below the level.
     cutover = chosen_route.search.best(RolloutOptions(beside=True), path.cost.below)
-    return (
-        path
-        if cutover.actions is None
-        else path._replace(beside=_build_rollout(chosen_route._replace(route=cutover), find_last_day, out_at_once))
-    )
+    if cutover.actions is None:
+        return path
+    return path._replace(beside=_build_rollout(chosen_route._replace(route=cutover), find_last_day, out_at_once))
 
 
 def _build_rollout(chosen_route: Routed, find_last_day: LastDayOf | None, out_at_once: int | None) -> Path:
@@ -211,7 +209,6 @@ def _build_blocker(tasks: Tasks, simulation: Simulation, rule_number: int, actio
 
 
 def _value_at(task: Task, station: int) -> Current:
-    """Return the value that a task sets at a station."""
     effects = next(iter(task.stations[station - 1].values()))
     return next(value for (field, _), value in effects.items() if field == task.field)
 
@@ -251,14 +248,12 @@ class _Replay:
         parts_by_stage: list[list[Action]] = []
         for action in actions:
             for part in action.parts if action.is_rolling else (action,):
-                if parts_by_stage and self._is_same_rolling_work(parts_by_stage[-1][0], part):
+                first = parts_by_stage[-1][0] if parts_by_stage else None
+                if first and first.is_rolling and part.is_rolling and self._work(first) == self._work(part):
                     parts_by_stage[-1].append(part)
                 else:
                     parts_by_stage.append([part])
         return [self._stage(parts) for parts in parts_by_stage]
-
-    def _is_same_rolling_work(self, first: Action, second: Action) -> bool:
-        return first.is_rolling and second.is_rolling and self._work(first) == self._work(second)
 
     def _stage(self, parts: Sequence[Action]) -> Stage:
         steps: list[PathStep] = []

@@ -112,19 +112,14 @@ class Search:
     def _complete_greedily(self, actions: tuple[Action, ...], point: Point, cost: Cost) -> Route:
         """Complete the actions that led to a point, once the search has reached its limit."""
         while not self._is_goal(point):
-            candidates = list(filter(_does_work, self._actions.list_at(point, RolloutOptions())))
+            possible = self._actions.list_at(point, RolloutOptions())
+            candidates = [(action, after, price) for action, after, price in possible if action.whole or action.many]  # No mere validation.
             if not candidates:
                 return self._route(None, Cost(), best=False)
             action, point, action_cost = min(candidates, key=_greedy_rank)
             actions += (action,)
             cost = cost.plus(action_cost)
         return self._route(actions, cost, best=False)
-
-
-def _does_work(candidate: Candidate) -> bool:
-    """Whether a candidate is more than a validation run."""
-    action, _, _ = candidate
-    return bool(action.whole or action.many)
 
 
 def _greedy_rank(candidate: Candidate) -> tuple[float, Cost]:

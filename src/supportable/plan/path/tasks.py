@@ -109,7 +109,9 @@ class Tasks:
             self.full_requirement_set = Requirements(requirement_set.packs, Level.FULL, requirement_set.named, space.model.rules)
         self.rules = requirement_set.rule_numbers
         self.recording = CHANGE in requirement_set.fields
-        self.run = _first_value_of(space.model.moves.get(RUN))
+        validation = space.model.moves.get(RUN)
+        run_kinds = validation.to or () if validation else ()
+        self.run = next((kind for kind in run_kinds if kind is not ABSENT), None)
         """The kind of validation run that a rollout can make, if any."""
         self._violations: dict[object, Violations] = {}
         self._whole_values_cache: dict[object, dict[str, Value | Absence]] = {}
@@ -366,12 +368,6 @@ class Tasks:
         """Return the initial deployment with other values, where `None` is unknown."""
         chosen = {fact_ref: value for fact_ref, value in new_values.items() if value is not None}
         return changed(self.base, chosen, [fact_ref for fact_ref in new_values if fact_ref not in chosen])
-
-
-def _first_value_of(move: Move | None) -> Value | None:
-    if move is None or move.to is None:
-        return None
-    return next((value for value in move.to if value is not ABSENT), None)
 
 
 def _apply_effects(values: Mapping[str, Value | Absence], effects: Iterable[Effects], owner: str | None) -> Mapping[str, Value | Absence]:

@@ -6,7 +6,7 @@ Nodes in another form that the reader accepts become a number or a list.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 from supportable.errors import DeploymentFileError, Place
 from supportable.evidence.readers.written.deployment_file import with_usual_keys
@@ -118,15 +118,13 @@ def _respell_node_pair(located: LocatedFile, key: Span, value: Span, nodes: Node
         return []
     pairs = {key.text: _spell_nodes(choose_list(lists, [])[0], json=located.json)}
     pairs |= {name.text: _spell(node, json=located.json) for name, node in shared}
-    lines = [*comments(located.text, key.start, value.end), *_list_lines(located, pairs)]
+    lines = comments(located.text, key.start, value.end)
+    if located.root.flow:
+        lines.append(in_flow(pairs, located.json)[1:-1])
+    else:
+        lines += [line for name, structure in pairs.items() for line in in_block(name, structure, quote=False)]
     next_line = newline(located.text, key.start) + margin(located.text, key.start)
     return [Edit(key.start, value.end, next_line.join(lines))]
-
-
-def _list_lines(located: LocatedFile, pairs: Mapping[str, Made]) -> list[str]:
-    if located.root.flow:
-        return [in_flow(pairs, located.json)[1:-1]]
-    return [line for name, structure in pairs.items() for line in in_block(name, structure, quote=False)]
 
 
 def _spell_nodes(nodes: Node, *, json: bool) -> Made:

@@ -68,7 +68,6 @@ class LocatedFile(NamedTuple):
         return Place(self.file, 1 + len(BREAK.findall(self.text, 0, span.start)), column)
 
     def refuse(self, message: str, span: Span | None, hint: str) -> NoReturn:
-        """Raise `DeploymentFileError` for a location in this file."""
         raise DeploymentFileError([ErrorDetail(message, self.place(span) if span is not None else Place(self.file), hint)])
 
     def with_edits(self, edits: list[Edit]) -> LocatedFile:

@@ -165,7 +165,6 @@ def _find_dash(text: str, items: Span, number: int) -> int:
 
 
 def _indent_step(located: LocatedFile) -> str:
-    """Return the file's indentation step."""
     blocks = [value for _, value in located.root.pairs if value.kind == "table" and not value.flow]
     top = len(margin(located.text, located.root.start))
     steps = (len(margin(located.text, block.start)) - top for block in blocks)

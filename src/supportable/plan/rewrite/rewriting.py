@@ -139,7 +139,6 @@ def _is_same_value(first: object, other: object) -> bool:
 
 
 def _set_field_edits(located: LocatedFile, change: Change, wanted: _TargetValues) -> list[Edit]:
-    """Return the edits that give a field its value."""
     listing, value = FIELDS[change.field].listing, change.value
     owner = located.root if listing is None else located.entry(listing, change.item or "").spot
     prefix = f"{listing}." if listing else ""

@@ -9,7 +9,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import Union
 
-from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.fact import ABSENT, Absence, Value, spell_value
 from supportable.facts.fields import FIELDS
 
 Made = Union[str, "Mapping[str, Made]", "Sequence[Made]"]
@@ -34,8 +34,7 @@ def literal(value: Value | Absence, style: str = "", plain: bool = False, json: 
     """
     if value is ABSENT:
         return '"none"' if json else "none"
-    # JSON and YAML 1.1 write booleans in lower case.
-    text = str(value).lower() if isinstance(value, bool) else str(value)
+    text = spell_value(value)
     if style == '"':
         return quoted(text)
     if json and isinstance(value, str):
@@ -68,7 +67,7 @@ def writable(field: str, value: Value | Absence) -> bool:
     if value is ABSENT:
         return definition.none_is is None and definition.kind != "boolean"
     try:
-        text = str(value).lower() if isinstance(value, bool) else str(value)
+        text = spell_value(value)
         # A lone surrogate cannot be written to a file.
         text.encode()
         parsed = definition.parse(text)

@@ -32,7 +32,7 @@ from supportable.plan.schedule.target_search import TargetResult
 from supportable.plan.schedule.timetable import IMMINENT_DAYS as IMMINENT_DAYS
 from supportable.plan.schedule.timetable import Phase as Phase
 from supportable.plan.schedule.timetable import schedule_at_once as schedule_at_once
-from supportable.plan.schedule.timetable import schedule_phases as schedule_phases
+from supportable.plan.schedule.timetable import schedule_phases
 from supportable.plan.search.search import Planner
 from supportable.plan.search.simplify import settled, simplified
 from supportable.plan.search.steps import Alternative, Step, StepKind, alternative_of
@@ -154,9 +154,7 @@ def _bring_deadlines_forward(phases: Sequence[Phase], before: Answer, *, ignorin
     for phase in phases:
         end_of_plan = phases[-1].expires
         limit = earliest([end_of_plan, end_of_previous])
-        if limit is None or limit.day in ignoring:
-            moved.append(phase)
-        elif phase.by is None or phase.by <= limit.day:
+        if limit is None or limit.day in ignoring or phase.by is None or phase.by <= limit.day:
             moved.append(phase)
         elif limit is end_of_plan:
             moved.append(phase._replace(by=limit.day, ends=phase.by))

@@ -87,7 +87,6 @@ class ResultEvaluator:
         self._assessments: dict[Hashable, Assessment] = {}
 
     def failures(self, deployment: Deployment) -> tuple[Failure, ...]:
-        """Return the rules that a deployment fails."""
         key, failures = self._key(deployment), self._cache.failures
         if key not in failures:
             failures[key] = self._assess(deployment, key).failures

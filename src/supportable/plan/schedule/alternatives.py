@@ -10,7 +10,6 @@ from collections.abc import Sequence
 
 from supportable.answer.life_cycle.general_fixes import dated_field
 from supportable.facts.dates import add_days
-from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import SERVICE, SYSTEM
 from supportable.facts.single_server import is_single_server
 from supportable.plan.schedule.carrying_out import carry_out, fork_after
@@ -31,16 +30,12 @@ def alternative_in_place(at_start: Schedule, due: DueWork, planned: Sequence[Sch
     """Return the upgrades in place that can replace the steps of a phase that need new machines, if `--in-place` can plan them."""
     upgrades = _find_upgrades_in_place(at_start, due, planned)
     today = at_start.planner.space.deployment
-    os_steps = [scheduled.step for scheduled in upgrades if scheduled.step.field == SYSTEM]
-    if any(_is_barred_today(step, today) for step in os_steps):
-        return ()
+    for step in (scheduled.step for scheduled in upgrades if scheduled.step.field == SYSTEM):
+        # Nodes count as they are today: with GFS2, say, even if an earlier step would remove it.
+        upgraded = today.with_nodes(node for node in today.nodes if node.name in step.items)
+        if find_barrier(upgraded.node_views(), SYSTEM, new_value(step)) is not None:
+            return ()
     return upgrades
-
-
-def _is_barred_today(step: Step, today: Deployment) -> bool:
-    """Whether `--in-place` rules a step out. Nodes count as they are today: with GFS2, say, even if an earlier step would remove it."""
-    upgraded = today.with_nodes(node for node in today.nodes if node.name in step.items)
-    return find_barrier(upgraded.node_views(), step.field, new_value(step)) is not None
 
 
 def _find_upgrades_in_place(at_start: Schedule, due: DueWork, planned: Sequence[ScheduledStep]) -> tuple[ScheduledStep, ...]:

@@ -106,7 +106,9 @@ def _arrange_move(schedule: Schedule, phase: Sequence[Step]) -> tuple[list[Step]
 def _prepare_old_cluster(schedule: Schedule, on_new_cluster: Sequence[Step], phase: Sequence[Step]) -> Iterator[ScheduledStep]:
     """Yield what the old cluster needs before the new one is built, as Exchange 2016 needs CU23 before a migration to Exchange SE."""
     for step in on_new_cluster:
-        if _is_fixed_at_first_stop(schedule, step):
+        # If the first stop leaves no problem, the new cluster can wait.
+        trial = schedule.fork()
+        if list(go_to_first_stop(trial, step)) and not trial.answer().findings:
             yield from go_to_first_stop(schedule, step)
         for hop in schedule.way_of(step, phase, beside=True).through:
             yield schedule.on_the_way(hop, step)
@@ -153,13 +155,6 @@ def _hops_to_first_stop(schedule: Schedule, step: Step) -> tuple[Hop, ...]:
     if any(hop.change == stop for hop in schedule.way_of(step).through):
         return ()  # The vendor's upgrade path stops there anyway.
     return schedule.way_to(stop, step.items).hops
-
-
-def _is_fixed_at_first_stop(schedule: Schedule, step: Step) -> bool:
-    """Return whether a step has a first stop that leaves no problem, so that a new cluster can wait."""
-    trial = schedule.fork()
-    hops = list(go_to_first_stop(trial, step))
-    return bool(hops) and not trial.answer().findings
 
 
 def _upgrade_os_for(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:

@@ -120,17 +120,12 @@ def keep_features(search: TargetSearch, result: TargetResult) -> TargetResult:
         # Excluding `CHECK_ONLY` for a fact takes away all its options, so the feature stays as it is.
         search.excluded = excluded_before | {(feature, CHECKED) for feature in features}
         with_features = search.cheapest(inconclusive=result.opened)
-        if with_features.exists and _adds_only_settings(with_features, result):
+        further_moves = map(with_features.planner.space.move, with_features.changed_fields - result.changed_fields)
+        if with_features.exists and all(move is not None and move.work in CORRECTIONS for move in further_moves):
             result = with_features
         else:
             search.excluded = excluded_before
     return result
-
-
-def _adds_only_settings(plan: TargetResult, compared_to: TargetResult) -> bool:
-    further_fields = plan.changed_fields - compared_to.changed_fields
-    further_moves = [plan.planner.space.move(field) for field in further_fields]
-    return all(move is not None and move.work in CORRECTIONS for move in further_moves)
 
 
 def _find_features_at_stake(fact_ref: FactRef, result: TargetResult) -> list[FactRef]:

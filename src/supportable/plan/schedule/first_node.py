@@ -46,7 +46,9 @@ def with_passing_problems(steps: Sequence[ScheduledStep], before: Deployment, ev
 
 def _find_problems(scheduled: ScheduledStep, mixed: Deployment, evaluator: ResultEvaluator) -> Iterator[Problem]:
     """Yield the problems of the state in which only the first node has had a step."""
-    fields = _list_differing(LEVELS_ON_NODE.get(scheduled.step.field, scheduled.step.field))
+    field = LEVELS_ON_NODE.get(scheduled.step.field, scheduled.step.field)
+    layer_fields = next((fields for fields in FIELDS_OF_LAYER.values() if field in fields), (field,))
+    fields = set(layer_fields[layer_fields.index(field) :])  # The nodes differ in these: a new release also has other updates.
     during_upgrade = derive(mixed.with_facts({ROLLING: fact_for(IN_PROGRESS)}))
     # Checking the whole state takes long, so the few rules on mixed nodes go first. They lack the rules on topics, which matter
     # if the procedure stops the cluster.
@@ -63,12 +65,6 @@ def _find_problems(scheduled: ScheduledStep, mixed: Deployment, evaluator: Resul
         for failure in _list_failures(fields, unstated, evaluator):
             if failure.judged.clause.id in undecided:
                 yield problem_of(failure, Evaluator(unstated))._replace(status=OPEN)
-
-
-def _list_differing(field: str) -> set[str]:
-    """Return the fields in which nodes differ during a change of one. A new release also has other updates."""
-    layer_fields = next((fields for fields in FIELDS_OF_LAYER.values() if field in fields), (field,))
-    return set(layer_fields[layer_fields.index(field) :])
 
 
 def _list_failures(fields: set[str], state: Deployment, evaluator: ResultEvaluator) -> list[Failure]:

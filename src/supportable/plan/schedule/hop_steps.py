@@ -55,7 +55,8 @@ def is_reached(owner: str | None, items: Sequence[str]) -> bool:
 
 def price_of(step: Step, procedure: Procedure | None, model: Model, *, beside: bool, is_cutover: bool) -> tuple[Price, bool]:
     """Return a step's price and whether it is per node. Of the steps on a new cluster (`beside`), the cutover moves the service there."""
-    price = step.price.per_item(max(1, len(step.items)))
+    item_count = max(1, len(step.items))
+    price = Price(*(round(points / item_count) for points in step.price))
     per_node = len(step.items) > 1
     if procedure is not None and procedure.work in model.work:
         price = model.work[procedure.work].price

@@ -16,7 +16,6 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import MINOR, RELEASE, SYSTEM
 from supportable.facts.scopes import Known
 from supportable.pages.words import joined, printable
-from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.carrying_out import fork_after
 from supportable.plan.schedule.due_dates import Deadline, end_of_replaced
 from supportable.plan.schedule.partial_work import new_value, new_values
@@ -79,8 +78,10 @@ def _possible_updates(schedule: Schedule) -> tuple[tuple[str, ...], list[int]]:
     space = schedule.planner.space
     minors_by_node = {}
     for node in space.deployment.nodes:
-        if minors := _minors_to_update_to(schedule.facts([node.name]), schedule.answers):
-            minors_by_node[node.name] = minors
+        facts = schedule.facts([node.name])
+        minors = minors_with_fixes(dict(facts), schedule.answers.packs, as_of=schedule.answers.as_of)
+        if minors and facts.get(MINOR) not in minors:
+            minors_by_node[node.name] = minors[::-1]
     is_restricted = space.move(MINOR) is None or MINOR in space.allow
     if not minors_by_node or is_restricted:
         return (), []
@@ -88,12 +89,6 @@ def _possible_updates(schedule: Schedule) -> tuple[tuple[str, ...], list[int]]:
     if any(other != first for other in others):
         return (), []
     return tuple(minors_by_node), first
-
-
-def _minors_to_update_to(node: Known, evaluator: ResultEvaluator) -> list[int]:
-    """Return the later minor releases that are available and get fixes, newest first; none if the node's own still gets them."""
-    minors = minors_with_fixes(dict(node), evaluator.packs, as_of=evaluator.as_of)
-    return [] if node.get(MINOR) in minors else minors[::-1]
 
 
 def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[ScheduledStep, ...]:

@@ -168,9 +168,8 @@ class _LongTermSearch:
         for day in later_horizons:
             longer_plan = self.search.cheapest(day, best.opened, best.ending)
             costs_little_more = longer_plan.exists and best.cost <= longer_plan.cost <= best.cost * COST_FACTOR_MAX
-            is_same_work = longer_plan.changed_fields == best.changed_fields and count_upgrades(longer_plan, self.search) <= count_upgrades(
-                best, self.search
-            )
+            has_same_fields = longer_plan.changed_fields == best.changed_fields
+            is_same_work = has_same_fields and count_upgrades(longer_plan, self.search) <= count_upgrades(best, self.search)
             if costs_little_more and is_same_work and self._is_as_certain(longer_plan, best):
                 return longer_plan
         return best

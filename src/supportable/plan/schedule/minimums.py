@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.facts.conditions import Matrix, Order, Row
 from supportable.facts.fact import Value
 from supportable.facts.fields import FIELDS
-from supportable.facts.scopes import Known, fits
+from supportable.facts.scopes import fits
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.compile import Compiled
@@ -40,7 +40,7 @@ def find_minimums(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], pack
             if field in settled_fields or changed_fields.isdisjoint(table.columns) or not fits(clause.applies, facts):
                 continue
             current_rows = [row for row in table.rows if not row.over]
-            rows = [row for row in current_rows if _fits_apart_from(field, row, facts)]
+            rows = [row for row in current_rows if all(cell is None or cell.field == field or fits(cell, facts) for cell in row.cells)]
             tested_fields = {cell.field for row in rows for cell in row.cells if cell is not None}
             if changed_fields.isdisjoint(tested_fields):
                 continue
@@ -60,11 +60,6 @@ def _list_version_columns(pack: Pack) -> list[tuple[Clause, Matrix, str]]:
             fields = [field for field in table.columns if field in FIELDS]
             columns += [(clause, table, field) for field in fields if FIELDS[field].kind == "version"]
     return columns
-
-
-def _fits_apart_from(field: str, row: Row, facts: Known) -> bool:
-    cells = [cell for cell in row.cells if cell is not None]
-    return all(fits(cell, facts) for cell in cells if cell.field != field)
 
 
 def _find_lowest(rows: Sequence[Row], column: int) -> Value | None:

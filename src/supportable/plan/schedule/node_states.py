@@ -44,7 +44,6 @@ class NodeStates(NamedTuple):
         return named_views or list(self.views.values())
 
     def count_having(self, field: str, value: Value | Absence) -> int:
-        """Count the nodes that have a value."""
         return sum(view.get(field) == value for view in self.views.values())
 
     def after(self, change: Known, items: Sequence[str]) -> NodeStates:

@@ -161,16 +161,11 @@ def _can_upgrade_separately(
     is_os_due_first = days.get(SYSTEM, "") < days.get(RELEASE, "")
     if is_os_due_first:
         first_steps = [step for step in work if step.field != RELEASE]
-    elif _was_tried_on_present_os(choice, route):
-        return True
+    elif any(main_fact(target) == (RELEASE, choice[RELEASE, None]) and SYSTEM not in dict(target.facts) for target in route.targets):
+        return True  # `check` names the chosen release as a target that needs no new operating system.
     else:
         first_steps = [step for step in work if _can_precede_new_os(step, work, planner)]
     return unmet_today(planner, part_of(planner, choice, first_steps)) <= unmet_today(planner, {})
-
-
-def _was_tried_on_present_os(choice: Choice, route: Route) -> bool:
-    """Whether `check` names the chosen release of the application as a target that needs no new operating system."""
-    return any(main_fact(target) == (RELEASE, choice[RELEASE, None]) and SYSTEM not in dict(target.facts) for target in route.targets)
 
 
 def _can_precede_new_os(step: Step, work: Sequence[Step], planner: Planner) -> bool:

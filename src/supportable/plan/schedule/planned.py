@@ -28,7 +28,7 @@ def is_below(problem: Problem, level: Level) -> bool:
 class Planned(NamedTuple):
     """A plan with the cost model, the dates and the evidence files that it was made from.
 
-    `rollout` is the node-by-node rollout of the first solution, if requested. `until` is the date until which the result should last.
+    `path` is the node-by-node rollout of the first solution, if requested. `until` is the date until which the result should last.
     """
 
     plan: Plan

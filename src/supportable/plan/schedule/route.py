@@ -132,8 +132,7 @@ def main_fact(target: Target) -> tuple[str, Value]:
 
 def main_field(target: Target) -> str:
     """Return the field of a target's own release."""
-    field, _ = main_fact(target)
-    return field
+    return main_fact(target)[0]
 
 
 def with_its_updates(field: str, values: Mapping[str, _Value]) -> dict[str, _Value]:

@@ -148,7 +148,10 @@ class Schedule:
         # The intermediate release may already need what was chosen for the last one, such as its edition.
         for chosen in self._chosen_with(step):
             early = dict.fromkeys(slots_of(chosen), new_value(chosen))
-            if chosen.field in kept_fields and self._resolves_a_rule(early):
+            if chosen.field not in kept_fields:
+                continue
+            so_far = self.choice()
+            if unmet_today(self.planner, {**so_far, **early}) < unmet_today(self.planner, so_far):
                 self._interim_values = {**self._interim_values, **early}
                 along.append(chosen)
         scheduled = self._apply(main_step, tuple(along), hop, (main_step, *along), beside=False)
@@ -171,9 +174,6 @@ class Schedule:
             # The release was reached on the way, and only its update remains.
             update, *with_update = steps_for_hop(hop, step, self.planner.space)
             yield self._apply(update, tuple(with_update), hop, phase, beside=beside)
-
-    def _resolves_a_rule(self, values: Choice) -> bool:
-        return unmet_today(self.planner, {**self.choice(), **values}) < unmet_today(self.planner, self.choice())
 
     def _fields_reset_by(self, step: Step) -> Sequence[str]:
         move = self.planner.space.model.moves.get(step.field)

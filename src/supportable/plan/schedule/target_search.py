@@ -1,4 +1,4 @@
-"""Runs single searches for one deployment, each for a date until which the level must hold. `today.py` and `long_term.py` combine them.
+"""Runs single searches for one deployment, each for a date until which the level must hold. `today.py` and `lasting.py` combine them.
 
 The level is the degree of support that the user asks for. A search gets today's clauses and those of the target date, and returns the
 cheapest values that meet both. An `inconclusive` clause may stay unknown, because its document does not mention the case. It stays a
@@ -90,7 +90,6 @@ class TargetResult(NamedTuple):
         return {field for field, _ in self.planner.direct_changes(self.choice)}
 
     def answer(self, evaluator: ResultEvaluator) -> Answer:
-        """Return the answer for the result of the plan."""
         return evaluator.answer_for(result_of(evaluator.read, self.planner, self.choice))
 
     def list_unmet_without(self, fact_refs: Collection[FactRef]) -> list[Requirement]:
@@ -273,13 +272,9 @@ def _changes_design_needlessly(result: TargetResult) -> bool:
     if TOPOLOGY not in result.changed_fields or TOPOLOGY in space.allow:
         return False
     rules = result.list_unmet_without([_TOPOLOGY_REF])
-    return bool(rules) and not any(_objects_to_design(rule) for rule in rules)
-
-
-def _objects_to_design(rule: Requirement) -> bool:
-    required = fields_required(rule.clause, rule.pack)
+    required = [fields_required(rule.clause, rule.pack) for rule in rules]
     # A rule that requires no field objects to the design itself.
-    return not required or TOPOLOGY in required
+    return bool(rules) and all(fields and TOPOLOGY not in fields for fields in required)
 
 
 def _numbers_of(clauses: frozenset[str], requirement_set: Requirements) -> set[int]:

@@ -54,7 +54,7 @@ class Phase(NamedTuple):
     because: str = ""
     """What ends on the deadline."""
     ends: str | None = None
-    """The original deadline, if the whole plan expires earlier. Then `due_by` is the plan's last day."""
+    """The original deadline, if the whole plan expires earlier. Then `by` is the plan's last day."""
     instead: tuple[ScheduledStep, ...] = ()
     """Upgrades in place that postpone this phase's migration."""
     at_latest: Deadline | None = None

@@ -80,7 +80,6 @@ def _changes_without_work(field: str, fact: Fact) -> bool:
 
 @per_catalogue
 def _defaults_ignoring(changing_fields: tuple[str, ...]) -> dict[str, list[Default]]:
-    """Return the defaults of each field, ignoring their conditions on the `changing_fields` fields."""
     by_field: dict[str, list[Default]] = {}
     for default in defaults():
         widened = default._replace(when=_without_tests_of(changing_fields, default.when))
@@ -109,17 +108,14 @@ def _derived_fields() -> frozenset[str]:
     fields = set()
     for rule in rules():
         tests = [test for field, test in rule.when if field in changing_fields]
+        # No plan goes back to an earlier release.
+        survives_upgrades = all(isinstance(test, Order) and test.operator in ("at_least", "above") for test in tests)
         # An estimate of how the cluster was set up stays true after an upgrade, so only real work can change it.
-        is_lasting_estimate = rule.usual and all(map(_survives_upgrades, tests))
+        is_lasting_estimate = rule.usual and survives_upgrades
         if tests and not is_lasting_estimate:
             fields.add(rule.field)
     # The product is derived from the release, but no upgrade changes it.
     return frozenset(fields - {PRODUCT})
-
-
-def _survives_upgrades(test: Condition) -> bool:
-    """Whether a test only asks for a release or a later one. No plan goes back to an earlier release."""
-    return isinstance(test, Order) and test.operator in ("at_least", "above")
 
 
 def find_usual_values(

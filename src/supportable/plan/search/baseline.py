@@ -1,6 +1,6 @@
 """Builds the starting point of a plan: the known facts, with assumptions in place of missing ones.
 
-`baseline_of` starts from the answer of `check`. An assumed fact may change to any other usual value at no cost (`assumed_facts.py`).
+`build_baseline` starts from the answer of `check`. An assumed fact may change to any other usual value at no cost (`assumed_facts.py`).
 If only one node of a cluster is known, an identical placeholder represents the others.
 `build_search_exceptions` then tells a search what these assumptions allow, and which requirements it need not meet
 (`excused_requirements.py`).

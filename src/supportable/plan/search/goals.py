@@ -192,12 +192,11 @@ class Goals:
         if accepted is None:
             if len(self.requirement_set.fitting) > KNOWN_MAX:
                 self.requirement_set.fitting.clear()
-            accepted = frozenset(state for state in states if target.fits(_truth_of(atom, state)))
+            accepted = frozenset(state for state in states if target.fits(UNKNOWN if state is None else holds(atom, state)))
             self.requirement_set.fitting[key] = accepted
         return self._leaf(fact_ref, accepted, len(accepted) == len(states))
 
     def _leaf(self, fact_ref: FactRef, accepted: frozenset[Current], any_value_fits: bool) -> Goal:
-        """Return the goal that a fact takes one of these values."""
         if any_value_fits:
             return YES
         if not accepted:
@@ -285,12 +284,7 @@ class Goals:
 
 
 def _comparison_key(field: str, value: Value | Absence) -> object:
-    """Return the key by which values of a field are compared."""
     return FIELDS[field].order_key(value) if FIELDS[field].kind == "version" and value is not ABSENT else value
-
-
-def _truth_of(atom: Is | Order | Present, value: Current) -> Truth:
-    return UNKNOWN if value is None else holds(atom, value)
 
 
 def _all_of(goals: Iterable[Goal]) -> Goal:

@@ -60,7 +60,6 @@ class Bounds:
             bits ^= lowest_bit
 
     def ask(self, goal: Goal, state: State) -> LowerBound:
-        """Return the lower bound for a goal in a state."""
         self.evaluations += 1
         if isinstance(goal, Leaf):
             fact_ref = goal.fact_ref

@@ -115,19 +115,16 @@ class _Formula:
         """Return a cheapest choice for the formula so far, or `None`."""
         if self._solver is None and self._formula.hard == [[YES]]:
             return {}
-        model = self._start_solver().compute()
+        if self._solver is None:
+            from pysat.examples.rc2 import RC2
+
+            # The solver gets the initial formula in one call, which is ten times faster than clause by clause.
+            self._solver = RC2(self._formula, exhaust=True)
+        model = self._solver.compute()
         if model is None:
             return None
         chosen = (self._choice_by_literal[literal] for literal in model if literal in self._choice_by_literal)
         return dict(chosen)
-
-    def _start_solver(self) -> Anything:
-        """Return the solver. It gets the initial formula in one call, which is ten times faster than clause by clause."""
-        if self._solver is None:
-            from pysat.examples.rc2 import RC2
-
-            self._solver = RC2(self._formula, exhaust=True)
-        return self._solver
 
     def add(self, numbers: Iterable[int]) -> None:
         """Encode the requirements with these numbers, which the last choice violates."""

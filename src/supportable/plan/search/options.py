@@ -74,7 +74,8 @@ class OptionFinder:
                 # The current number represents all that no document distinguishes from it.
                 values.insert(0, self.current)
         if self.field == RELEASE:
-            values = [value for value in values if not self._downgrades_a_node(value)]
+            # No node may go back to an earlier release.
+            values = [value for value in values if not any(is_later(RELEASE, value, release) for release in self.slots.node_releases)]
         left_out = self.slots.not_yet(self.field) | self.slots.avoided(self.slot)
         return [value for value in values if value not in left_out]
 
@@ -136,9 +137,6 @@ class OptionFinder:
     def _survives_reset(self) -> bool:
         """Whether the current value still means something after other work has reset the fact."""
         return self.current is not None and self.field not in RELEASE_SPECIFIC and FIELDS[self.field].kind != "version"
-
-    def _downgrades_a_node(self, release: Value | Absence) -> bool:
-        return any(is_later(self.field, release, node_release) for node_release in self.slots.node_releases)
 
     # What each value costs.
 

@@ -91,6 +91,7 @@ class _PackIndex:
         self.requirement_tests = _FieldTests()
         self.applicability_tests = _FieldTests()
         """What the other requirements test in `applies`. It only decides whether the vendor's policy applies."""
+        self.offers = [position for position, clause in enumerate(pack.clauses) if clause.offer is not None]
         self.fields: dict[str, None] = {}
         for position, clause in enumerate(pack.clauses):
             fields = tuple(fields_read(clause, pack.matrices))
@@ -123,7 +124,7 @@ class Requirements:
         self._index_issuers(pack_indexes)
         self.readers = _index_readers((*pack_indexes, rules_index))
         """For each field or listing, the positions in `packs_and_rules` of the packs that read it."""
-        self.offers = [_find_offers(compiled.pack) for compiled in self.packs]
+        self.offers = [index.offers for index in pack_indexes]
         """For each pack, the positions of its clauses that offer extended support."""
 
         self._equivalence_keys: dict[tuple[str, Value | Absence], object] = {}
@@ -144,7 +145,8 @@ class Requirements:
         """For each pack, the position in it and the number of each requirement. `by_rule` is the same for the model's rules."""
         # Collected before the model's rules are added, so that it has only the values that documents name.
         self._documented_values = self._collect_named_values(pack_indexes)
-        self.wanted = {condition.field: condition.values for condition in _list_wanted(self.requirements)}
+        wishes = [requirement.clause for requirement in self.requirements if requirement.pack.issuer == YOU]
+        self.wanted = {test.field: test.values for wish in wishes for test in conditions_read(wish, ()) if isinstance(test, Is)}
         self.by_rule = self._add_requirements(rules_index)
         self.rule_numbers = frozenset(number for _, number in self.by_rule)
 
@@ -197,7 +199,6 @@ class Requirements:
         return self._unmet[key]
 
     def reads(self, field: str) -> bool:
-        """Whether a requirement reads a field."""
         return field in self._atoms or field in self.compared
 
     def values(self, field: str) -> tuple[Value | Absence, ...]:
@@ -240,13 +241,6 @@ KNOWN_MAX = 100_000
 """The size at which a cache shared by many deployments is cleared."""
 
 
-def _list_wanted(requirements: Iterable[Requirement]) -> Iterator[Is]:
-    """Yield the conditions of `--want`."""
-    for requirement in requirements:
-        if requirement.pack.issuer == YOU:
-            yield from (condition for condition in conditions_read(requirement.clause, ()) if isinstance(condition, Is))
-
-
 def _index_readers(indexes: Iterable[_PackIndex]) -> dict[str, list[int]]:
     """Return the positions of the packs that read each field or listing."""
     readers: dict[str, list[int]] = {}
@@ -254,11 +248,6 @@ def _index_readers(indexes: Iterable[_PackIndex]) -> dict[str, list[int]]:
         for field in index.fields:
             readers.setdefault(field, []).append(position)
     return readers
-
-
-def _find_offers(pack: Pack) -> list[int]:
-    """Return the positions of the clauses with an offer."""
-    return [position for position, clause in enumerate(pack.clauses) if clause.offer is not None]
 
 
 def _values_named_by(atoms: Iterable[Atom]) -> frozenset[Value | Absence]:

@@ -161,7 +161,6 @@ class Planner:
         return SearchResult(choice=None, cost=NEVER, proven=True, at_least=below, looked_at=nodes_visited)
 
     def cost(self, choice: Choice) -> int:
-        """Return the cost of a choice of values."""
         direct_changes = self.direct_changes(choice)
         total = 0
         for fact_ref, value in choice.items():
@@ -180,7 +179,6 @@ class Planner:
         return tuple(filter(is_direct, choice))
 
     def unmet_after(self, choice: Choice) -> list[int]:
-        """Return the requirements that are unmet after a choice."""
         return self._list_unmet(choice, self.direct_changes(choice))
 
     def first(self) -> tuple[FactRef, ...]:

@@ -62,7 +62,7 @@ class SearchSpace(Slots):
         self._facts_that_reset: dict[FactRef, tuple[FactRef, ...]] = {}
 
     def without(self, excluded: Iterable[tuple[FactRef, Value | Absence]]) -> SearchSpace:
-        """Return the space without these values for these facts. `CHECKED` excludes checking or changing the fact."""
+        """Return the space without these values for these facts. `CHECK_ONLY` excludes checking or changing the fact."""
         values_by_fact_ref = dict(self.excluded)
         for fact_ref, value in excluded:
             values_by_fact_ref[fact_ref] = values_by_fact_ref.get(fact_ref, frozenset()) | {value}

@@ -78,15 +78,10 @@ def _list_values_after_reset(space: SearchSpace, field: str, fact_refs: Sequence
     for fact_ref in fact_refs[1:]:
         possible = {option.value for option in space.options(fact_ref, reset=True)}
         common = [value for value in common if value in possible]
-    if is_version and _is_read_by_open_requirement(space, field):
+    if is_version and any(field in rule.fields and not rule.is_for_some_versions for rule in space.requirements(space.exceptions.open)):
         # A requirement that stays unknown for lack of another fact cannot reject an old version, so the newest is the safest.
         common.sort(key=lambda value: version_order(FIELDS[field], value), reverse=True)
     return dict.fromkeys([*current_values, *common])
-
-
-def _is_read_by_open_requirement(space: SearchSpace, field: str) -> bool:
-    requirements = space.requirements(space.exceptions.open)
-    return any(not requirement.is_for_some_versions and field in requirement.fields for requirement in requirements)
 
 
 def _unify_changes(planner: Planner, choice: Choice) -> Choice:

@@ -198,12 +198,12 @@ def _find_duties_in_pack(compiled: Compiled, deployment: Deployment) -> Iterator
 
 
 def judge_for(deployment: Deployment, packs: Sequence[Compiled], issuers: Sequence[str]) -> tuple[Verdict, ...]:
-    """Return the verdicts of the `issuers` issuers, or of all."""
+    """Return the verdicts of the `issuers`, or of all."""
     return tuple(verdict for verdict in judge(deployment, packs) if not issuers or verdict.issuer in issuers)
 
 
 def alternative_of(planner: Planner, choice: Choice, packs: Sequence[Compiled], issuers: Sequence[str]) -> Alternative:
-    """Return a choice as steps, with the verdicts of the `issuers` issuers, or of all, after it."""
+    """Return a choice as steps, with the verdicts of the `issuers`, or of all, after it."""
     space = planner.space
     steps = tuple(_list_steps(planner, choice))
     price = Price()

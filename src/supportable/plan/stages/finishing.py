@@ -225,7 +225,9 @@ def _join_advice(first: Advice, rest: Advice, *, is_blocked: bool) -> Advice:
             offers.append(offer)
     by_name = {(offer.name, offer.product): offer for offer in (*offers, *rest.offers)}
     if any(scheduled.replaceable for scheduled in first.steps):
-        rest = rest._replace(phases=tuple(map(_without_replacing, rest.phases)))
+        # Only a plan's first step says that nodes may be replaced instead.
+        phases = [phase._replace(steps=tuple(step._replace(replaceable=()) for step in phase.steps)) for phase in rest.phases]
+        rest = rest._replace(phases=tuple(phases))
     if is_blocked:
         rest = rest._replace(phases=(), meanwhile=first.phases + rest.meanwhile)
     else:
@@ -238,8 +240,3 @@ def _join_advice(first: Advice, rest: Advice, *, is_blocked: bool) -> Advice:
         hazards=tuple(hazard._replace(number=len(first.steps) + hazard.number) for hazard in rest.hazards),
         short_time=first.short_time or rest.short_time,
     )
-
-
-def _without_replacing(phase: Phase) -> Phase:
-    """Return the phase without the remark that nodes may be replaced instead. Only a plan's first step makes it."""
-    return phase._replace(steps=tuple(scheduled._replace(replaceable=()) for scheduled in phase.steps))

@@ -4,15 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.plan.schedule.advice import (
-    Order,
-    Phase,
-    list_offers,
-    make_safe,
-    phases_for,
-    schedule_phases,
-)
+from supportable.plan.schedule.advice import Order, Phase, list_offers, make_safe, phases_for
 from supportable.plan.schedule.first_node import with_passing_problems
+from supportable.plan.schedule.timetable import schedule_phases
 from supportable.plan.stages.targets import Targets
 
 

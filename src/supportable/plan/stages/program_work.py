@@ -109,11 +109,9 @@ class ProgramPlanner:
             if need is None or successor is None:
                 continue
             release_of_nodes = last.node_views()[0].get(placed.field)
-            release = (
-                release_of_nodes
-                if release_of_nodes and is_later(placed.field, node[placed.field], release_of_nodes)
-                else successor.facts[0][1]
-            )
+            release: Value | Absence = successor.facts[0][1]
+            if release_of_nodes and is_later(placed.field, node[placed.field], release_of_nodes):
+                release = release_of_nodes
             field = next(name for name in last.values if FIELDS[name].runs_on == program.node)
             step = _make_step_without_procedure(program, name_of(placed.field, release), need, field=field, value=release)
             earlier_parts = [part for part in self._parts if (part.by or "") <= need.due.day]
@@ -201,20 +199,15 @@ class ProgramPlanner:
 
         allow = dict(limits.allow)
         # The target must also run on each operating system that follows.
-        later_positions = [
-            later_position for later_position in range(position + 1, len(self._states)) if _changes_os(self._parts[later_position - 1])
-        ]
+        later_parts = enumerate(self._parts[position:], position + 1)
+        later_positions = [later for later, part in later_parts if any(step.step.field.startswith(OF_THE_SYSTEM) for step in part.steps)]
         if later_positions:
             family = long_term_only(RELEASE, FIELDS[RELEASE].family(str(application[PRODUCT])))
             releases = limits.want.get(RELEASE) or allow.get(RELEASE) or family
             candidates = {release: Program(name_of(RELEASE, release), program.source) for release in releases}
-            for answer in (
-                self._answers.answer_for(self._state_with_programs(list(candidates.values()), later_position))
-                for later_position in later_positions
-            ):
-                candidates = {
-                    release: candidate for release, candidate in candidates.items() if not self._select_problems(candidate, answer)
-                }
+            for later in later_positions:
+                answer = self._answers.answer_for(self._state_with_programs(list(candidates.values()), later))
+                candidates = {release: target for release, target in candidates.items() if not self._select_problems(target, answer)}
             allow[RELEASE] = tuple(candidates)
         request = self._shared.request._replace(keep=(SYSTEM,), allow=allow, want=limits.want, issuers=(), path=False, reasons=False)
         return self._plan_main(request, alone).advice
@@ -225,11 +218,6 @@ class ProgramPlanner:
             return False
         part = self._parts[position - 1]
         return due.day <= (part.by or "") and any(step.builds and step.step.field == SYSTEM for step in part.steps)
-
-
-def _changes_os(part: Phase) -> bool:
-    """Return whether a part installs another operating system, or an update of it."""
-    return any(step.step.field.startswith(OF_THE_SYSTEM) for step in part.steps)
 
 
 def find_first_end(stack: Iterable[StackRow]) -> Deadline | None:
@@ -258,7 +246,6 @@ def _choose_target(judged_program: DatedProgram, limits: Limits) -> str:
 
 
 def _make_step_without_procedure(program: Program, name: str, need: _Need, *, field: str, value: Value | Absence) -> ScheduledStep:
-    """Return the step to the release of this name, without a procedure."""
     step = Step(StepKind.CHANGE, field, items=(), old=(), values=(value,))
     change = ProgramChange(program, program._replace(name=name, version=""), " ".join(need.reasons), is_alone=True)
     return ScheduledStep(

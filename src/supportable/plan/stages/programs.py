@@ -124,7 +124,8 @@ def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limi
         own_limits = _find_limits(limits, program, evaluator.read)
         for program_work in planner.list_work(judged_program.program, own_limits):
             program = follow_steps(program, program_work.steps)
-            steps = tuple(_with_names(step, judged_program.names) for step in program_work.steps)
+            names = judged_program.names
+            steps = tuple(step._replace(program=step.program and step.program._replace(other_names=names)) for step in program_work.steps)
             work.append(program_work._replace(steps=steps))
         if not is_as_wanted(program, own_limits):
             missed_targets.append(_explain_missed_target(judged_program.program, limits, planner))
@@ -169,10 +170,6 @@ def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> 
     )
 
 
-def _with_names(step: ScheduledStep, names: frozenset[str]) -> ScheduledStep:
-    return step._replace(program=step.program and step.program._replace(other_names=names))
-
-
 def _explain_missed_target(program: Program, limits: Limits, planner: ProgramPlanner) -> EndedTarget:
     product = name_product(program.full_name)
     wanted = Program(str(limits.want[product][-1]), program.source)
@@ -209,30 +206,20 @@ def _interleave(parts: Sequence[Phase], work: Sequence[ProgramWork], start: Depl
 
     for position, main in enumerate((start, *(part.result for part in parts))):
         work_at_position = [program_work for program_work in work if program_work.position == position]
-        for program_work in sorted(work_at_position, key=_rank_work):
+        # What moves to the new machines comes before any other work there, and the rest by its deadline.
+        work_at_position.sort(key=lambda due_work: (not any(step.beside for step in due_work.steps), due_work.due.day))
+        for program_work in work_at_position:
             steps = []
             for step in program_work.steps:
                 finished_steps.append(step)
                 steps.append(check(step._replace(result=main)))
             state = add_programs(main)
-            yield Phase(
-                program_work.due.day or None,
-                tuple(steps),
-                evaluator.answer_for(state),
-                {},
-                state,
-                expires=None,
-                because=program_work.due.because,
-            )
+            day, because = program_work.due
+            yield Phase(day or None, tuple(steps), evaluator.answer_for(state), choice={}, result=state, expires=None, because=because)
         for part in parts[position : position + 1]:
             main_steps, instead, rebuilding = (tuple(map(check, part_steps)) for part_steps in (part.steps, part.instead, part.rebuilding))
             state = add_programs(part.result)
             yield part._replace(steps=main_steps, instead=instead, rebuilding=rebuilding, result=state, after=evaluator.answer_for(state))
-
-
-def _rank_work(work: ProgramWork) -> tuple[bool, str]:
-    """Sort what moves to the new machines before any other work there, and the rest by its deadline."""
-    return not any(step.beside for step in work.steps), work.due.day
 
 
 def _join_by_day(parts: Sequence[Phase]) -> tuple[Phase, ...]:

@@ -93,7 +93,6 @@ class SharedWork:
         return tuple(pack.whole for pack in self.packs.dated())
 
     def waivers_on(self, day: str) -> tuple[WaiverStatus, ...]:
-        """Return the status of each waiver on a day."""
         if not self._waivers:
             return ()
         query_on_day = self.question if day == self.question.as_of else self.question._replace(as_of=day, now="")
