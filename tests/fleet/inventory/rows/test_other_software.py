@@ -31,6 +31,19 @@ def test_what_a_mapping_calls_other_is_named_and_keeps_its_group(check):
 
 
 @pytest.mark.system("judges fleets")
+@pytest.mark.parametrize("cell", ["Tomcat 8.5", "Acme 7; Tomcat 8.5", "Tomcat 8.5; Acme 7"])
+def test_a_dated_program_counts_as_checked_although_its_column_ignores_others(command, tmp_path, cell):
+    (tmp_path / "a.csv").write_text(f"Host,OS,App\na,Windows Server 2022,{cell}\nb,Windows Server 2022,Tomcat 7\n")
+    mapping = MAPPING.replace("names: products", "names: products, others: ignored")
+    (tmp_path / "m.yaml").write_text(mapping + "names:\n  products:\n    Tomcat 7: other\n")
+
+    text = " ".join(command("fleet", "check", "a.csv", "--mapping", "m.yaml", *DATES, cwd=tmp_path).stdout.split())
+
+    assert "Act now: 1." in text and "Tomcat 8.5 ended" in text
+    assert "Not checked, because the mapping says `other`: Tomcat 7." in text
+
+
+@pytest.mark.system("judges fleets")
 def test_a_row_quotes_the_application_that_is_not_known(check):
     text = check(MAPPING)
 

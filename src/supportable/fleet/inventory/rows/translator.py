@@ -37,7 +37,7 @@ from supportable.fleet.inventory.cells import (
     text_column,
 )
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.cell_values import NOTHING, CellValue, is_numbered_name, is_placeholder
+from supportable.fleet.inventory.mapping.cell_values import NOTHING, CellValue, is_numbered_name, is_placeholder, with_subject
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Column, ListedCell
@@ -137,6 +137,8 @@ class Translator:
 
         They are not stored as facts, because that would multiply the distinct configurations to judge.
         """
+        if with_subject(self.column.of, reading.main) in reading.further:
+            return  # Under `others: ignored`, `Tomcat 8.5` reads as `other` too, but is checked by its dates.
         name = " ".join(reading.main.split())
         if _reads_as_other(reading.cell) and is_numbered_name(name) and not is_system_role(name):
             self._tally.called_other(name, rows)
