@@ -19,7 +19,7 @@ from supportable.fleet.plan_budget import list_budget
 from supportable.fleet.plan_schedule import Job
 from supportable.fleet.plan_tasks import Task
 from supportable.fleet.reports.headline import describe_waiting
-from supportable.fleet.reports.plan_words import own_name, why
+from supportable.fleet.reports.plan_words import describe_reasons, own_name
 from supportable.pages.words import day_in_words, joined
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.step_summary import StepSummary
@@ -149,4 +149,4 @@ def _list_hosts_rows(jobs: Iterable[Job], today: str) -> Iterator[HostsRow]:
             *_describe_early_ends(job.short),
         ]
         checklist = [line for step in job.checklists for line in (step.introduction, *step.label_lines())]
-        yield HostsRow(job.hosts.release, job.hosts.guests, why(job), job.by or today, fixes, job.hosts.host_keys, checklist)
+        yield HostsRow(job.hosts.release, job.hosts.guests, describe_reasons(job), job.by or today, fixes, job.hosts.host_keys, checklist)

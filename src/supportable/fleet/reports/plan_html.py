@@ -8,16 +8,16 @@ from supportable.fleet.plan_results import FleetPlan
 from supportable.fleet.reports.plan_words import (
     CAUTION,
     EVERY_SYSTEM,
-    beside,
     by_day,
+    describe_effort,
     describe_missing_data,
-    head,
+    describe_omissions,
+    describe_reasons,
+    describe_scope,
+    describe_systems,
     lists,
     open_plan,
     relate_to_hosts,
-    takes,
-    which,
-    why,
 )
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
@@ -31,16 +31,23 @@ SHOWN = 30
 def render(plan_result: FleetPlan) -> str:
     """Return the page."""
     headline, *answers = open_plan(plan_result)
-    notes, notes_with_advice = split_advice(beside(plan_result))
+    notes, notes_with_advice = split_advice(describe_omissions(plan_result))
     # Unlike the text, the page names every system of a job.
     jobs = [job._replace(keys=job.all_keys or job.keys) for job in plan_result.work]
     steps = [step for plan in plan_result.plans for task in plan.tasks for step in task.steps]
     procedures = {source for step in steps for source in step.cited}
     return page(
         "fleet/reports/plan.html.jinja",
-        {**FILTERS, "why": why, "relate_to_hosts": relate_to_hosts, "takes": takes, "which": which, "how_long": how_long},
+        {
+            **FILTERS,
+            "describe_reasons": describe_reasons,
+            "relate_to_hosts": relate_to_hosts,
+            "describe_effort": describe_effort,
+            "describe_systems": describe_systems,
+            "how_long": how_long,
+        },
         found=plan_result,
-        subtitle=head(plan_result),
+        subtitle=describe_scope(plan_result),
         headline=headline,
         answers=answers,
         beside=[*life_cycle_warnings(plan_result.answers, plan_result.as_of), *map(printable, notes), *describe_missing_data(plan_result)],

@@ -9,15 +9,15 @@ from supportable.fleet.plan_results import FleetPlan
 from supportable.fleet.reports.plan_words import (
     CAUTION,
     EVERY_SYSTEM,
-    beside,
     by_day,
-    head,
+    describe_effort,
+    describe_omissions,
+    describe_reasons,
+    describe_scope,
+    describe_systems,
     lists,
     open_plan,
     relate_to_hosts,
-    takes,
-    which,
-    why,
 )
 from supportable.fleet.reports.text import closing_lines
 from supportable.pages.numbers import many, number
@@ -31,18 +31,18 @@ _COUNT_WIDTH = 14
 def render(result: FleetPlan, width: int = 80) -> str:
     """Return the report."""
     opening = (
-        head(result),
+        describe_scope(result),
         *open_plan(result),
         *life_cycle_warnings(result.answers, result.as_of),
-        *map(printable, beside(result)),
+        *map(printable, describe_omissions(result)),
     )
     lines = [line for text in opening for line in wrap_lines(text, width, 0, 2)]
     for title, jobs in by_day(result.work):
         lines += ["", title]
         for job in jobs[:SHOWN]:
             lines += _wrap_with_count(job.deployments, " ".join(f"{step}." for step in job.steps), width)
-            effort = takes(job) if result.has_own_prices else ""
-            for text in filter(None, (why(job), relate_to_hosts(job), effort, which(job))):
+            effort = describe_effort(job) if result.has_own_prices else ""
+            for text in filter(None, (describe_reasons(job), relate_to_hosts(job), effort, describe_systems(job))):
                 lines += wrap_lines(printable(text), width, _COUNT_WIDTH + 4, _COUNT_WIDTH + 6)
         lines += _mention_the_rest(len(jobs))
     for title, texts in lists(result):

@@ -103,7 +103,7 @@ def change_words(report: ChangeReport) -> str:
     return inside(done_words(report.does, change.field, change.value))
 
 
-def head(result: FleetPlan) -> str:
+def describe_scope(result: FleetPlan) -> str:
     """Describe the inventory, date and target of the plan."""
     by_vendors = f" by {joined([issuer_name(issuer) for issuer in result.named])}" if result.named else ""
     aim = f"{target_words(result.level)}{by_vendors} until {day_in_words(result.until)}"
@@ -191,7 +191,7 @@ def other_systems(work: Work) -> Iterator[str]:
         yield f"The selected policies do not cover {many(uncovered)}."
 
 
-def beside(result: FleetPlan) -> Iterator[str]:
+def describe_omissions(result: FleetPlan) -> Iterator[str]:
     """Yield sentences about what the headline leaves out."""
     yield from result.report.omissions
     if result.answers is None and result.report.deployments:
@@ -216,7 +216,7 @@ def by_day(jobs: Sequence[Job]) -> list[tuple[str, list[Job]]]:
     return sections
 
 
-def why(job: Job) -> str:
+def describe_reasons(job: Job) -> str:
     """Describe the reasons for a job, with counts for those that apply to only some of its clusters."""
     reasons = [text if count == job.deployments else f"{text.rstrip('.')} ({number(count)})." for text, count in job.why[:_WHY_MAX]]
     if len(job.why) > _WHY_MAX:
@@ -231,14 +231,14 @@ def relate_to_hosts(job: Job) -> str:
     return " ".join(say_to_wait(job.waiting, job.deployments))
 
 
-def takes(job: Job) -> str:
+def describe_effort(job: Job) -> str:
     """Describe the effort of a job."""
     if job.hosts is not None and not job.hosts.hosts:
         return ""  # The inventory does not say how many hosts there are.
     return f"{sentence(how_long(job.hours))} of work{' in total' if job.deployments > 1 else ''}."
 
 
-def which(job: Job) -> str:
+def describe_systems(job: Job) -> str:
     """List example clusters of a job, and their owners."""
     if job.hosts is not None and job.hosts.guests:
         return name_hosts_and_guests(job.hosts, job.groups)

@@ -206,7 +206,7 @@ def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[Line, list
     days = []
     for title, jobs in plan_words.by_day(all_jobs):
         due = jobs[0].by or ""
-        work = [describe_line(_line_of(job), steps=job.steps, why=plan_words.why(job), **_describe_work(job)) for job in jobs]
+        work = [describe_line(_line_of(job), steps=job.steps, why=plan_words.describe_reasons(job), **_describe_work(job)) for job in jobs]
         days.append(describe_line(("due", due), by=due, title=title, jobs=work))
     lists: dict[str, list[dict[str, Any]]] = {title: [] for title in _LISTS.values()}
     largest_first = sorted(members_by_line, key=lambda line: -len(members_by_line[line]))
