@@ -13,6 +13,7 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from supportable.fleet.changes import COMBINATIONS, shares
+from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.results import KINDS, LevelChange, Reason, Shares
 from supportable.pages.levels import LEVELS
 
@@ -41,12 +42,11 @@ def find_level_changes(
     responsible: changes.ResponsibleClauses, before: changes.SideRows, after: changes.SideRows, counts: Any, keys: Any
 ) -> LevelChanges:
     """Compare two sides. Each pattern represents `counts` rows, and `keys` holds the key of its first row."""
-    import numpy as np
 
     from supportable.fleet.engines.changes import KIND_OF, UNCHANGED, select_rows, state_word
 
     kinds = KIND_OF[before.states, after.states]
-    rows = np.flatnonzero(kinds != UNCHANGED)
+    rows = numpy.flatnonzero(kinds != UNCHANGED)
     rows_by_change: dict[tuple[str, str, str], list[int]] = {}
     for row in rows.tolist():
         change_key = (KINDS[kinds[row]], state_word(int(before.states[row])), state_word(int(after.states[row])))
@@ -63,10 +63,10 @@ def find_level_changes(
     for kind in sorted(set(kinds[rows].tolist())):
         is_of_kind = kinds[rows] == kind
         rows_of_kind, causes_of_kind = rows[is_of_kind], causes[is_of_kind]
-        deployments = counts[rows_of_kind] @ causes_of_kind.astype(np.int64)
+        deployments = counts[rows_of_kind] @ causes_of_kind.astype(numpy.int64)
         first_rows = rows_of_kind[causes_of_kind.argmax(axis=0)].tolist()
         reasons = []
-        for clause in np.flatnonzero(deployments).tolist():
+        for clause in numpy.flatnonzero(deployments).tolist():
             example = str(keys[first_rows[clause]])
             reasons.append(Reason(responsible.names[clause], int(deployments[clause]), example))
         reasons_by_kind[KINDS[kind]] = rank_reasons(reasons)

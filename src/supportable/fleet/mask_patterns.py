@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
+from supportable.fleet.inventory.lazy_libraries import numpy, parquet, pc, pyarrow
 from supportable.fleet.judging import Progress
 from supportable.fleet.rows import KEY, columns_read
 
@@ -73,20 +74,18 @@ def save_masks(
     observers: BatchObserver,
 ) -> dict[str, str]:
     """Write the keys and masks of an inventory to one Parquet file per issuer, and return the paths."""
-    import pyarrow as pa
-    import pyarrow.parquet as pq
 
     from supportable.fleet.engines.snapshots import mask_columns
 
     schemas = {}
     for issuer, tables in issuer_tables.items():
-        mask_types = [(name, pa.uint64()) for name in _mask_column_names(tables)]
-        schemas[issuer] = pa.schema([(KEY, pa.string()), *mask_types])
+        mask_types = [(name, pyarrow.uint64()) for name in _mask_column_names(tables)]
+        schemas[issuer] = pyarrow.schema([(KEY, pyarrow.string()), *mask_types])
     paths = {issuer: str(folder / f"side{side_number}.{at}.parquet") for at, issuer in enumerate(issuer_tables)}
-    writers = {issuer: pq.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in issuer_tables}
+    writers = {issuer: parquet.ParquetWriter(paths[issuer], schemas[issuer]) for issuer in issuer_tables}
     for batch, issuer, masks in _evaluate_batches(issuer_tables, batches, on_progress, [observers]):
-        columns = {KEY: batch.column(KEY).cast(pa.string()), **mask_columns(masks, _STORED_MASKS)}
-        writers[issuer].write_table(pa.table(columns, schema=schemas[issuer]))
+        columns = {KEY: batch.column(KEY).cast(pyarrow.string()), **mask_columns(masks, _STORED_MASKS)}
+        writers[issuer].write_table(pyarrow.table(columns, schema=schemas[issuer]))
     for writer in writers.values():
         writer.close()
     return paths
@@ -106,23 +105,20 @@ def pair_patterns(connection: Any, moment_tables: MomentTables, paths: Sequence[
 
 def masks_of_side(table: Any, side: str, moment_tables: MomentTables) -> tuple[Any, Any]:
     """Return the masks of each pattern in one inventory, and whether that inventory lists its rows."""
-    import numpy as np
 
     from supportable.fleet.engines.snapshots import masks_from
 
     words = moment_tables.tables.words
     if f"here_{side}" not in table.column_names:
         # Both sides have the same inventory.
-        return masks_from(table, words), np.ones(table.num_rows, bool)
+        return masks_from(table, words), numpy.ones(table.num_rows, bool)
     names = _mask_column_names(moment_tables)
     columns = table.select([f"{side}.{name}" for name in names]).rename_columns(names)
-    is_listed = np.asarray(table.column(f"here_{side}").to_numpy())
+    is_listed = numpy.asarray(table.column(f"here_{side}").to_numpy())
     return masks_from(_fill_null_masks(columns), words), is_listed
 
 
 def _fill_null_masks(table: Any) -> Any:
     """Replace the NULL masks of missing rows with empty masks."""
-    import pyarrow as pa
-    import pyarrow.compute as pc
 
-    return pa.table({name: pc.fill_null(table.column(name), pa.scalar(0, pa.uint64())) for name in table.column_names})
+    return pyarrow.table({name: pc.fill_null(table.column(name), pyarrow.scalar(0, pyarrow.uint64())) for name in table.column_names})

@@ -22,6 +22,7 @@ from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.opening import is_within_reach
+from supportable.fleet.inventory.lazy_libraries import parquet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet, report_of_normal
 from supportable.fleet.results import FleetCheck
 from supportable.fleet.support_levels import clause_texts, list_grouping_columns, summary_of, with_levels
@@ -201,6 +202,4 @@ def _open_frame(session: SparkSession, question: judging.FleetQuestion, cluster:
         if cluster.here:
             yield read_frame(session, normalised_file.as_uri()), report, normalised_file
         else:
-            import pyarrow.parquet as pq
-
-            yield frame_of(session, pq.read_table(normalised_file)), report, normalised_file
+            yield frame_of(session, parquet.read_table(normalised_file)), report, normalised_file

@@ -29,6 +29,7 @@ from supportable.fleet.engines.end_of_support import EndOfSupportCounter
 from supportable.fleet.forecast_findings import with_findings
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.opening import open_mapped
+from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.proposing import mapping_for
 from supportable.fleet.judging import FleetQuestion, Progress, answering_for
@@ -280,7 +281,6 @@ def _pair_patterns_of_two(
 
 def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> IssuerDiff:
     """Return how one issuer's levels changed, and why. `table` has the patterns, whose columns begin with `b` (before) or `a` (after)."""
-    import numpy as np
 
     from supportable.fleet.engines.changes import ResponsibleClauses, side_of
 
@@ -296,7 +296,7 @@ def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> Iss
     first, last = sides[0, 0, 0], sides[1, 1, 1]
     level_changes = find_level_changes(ResponsibleClauses(moment_tables), first, last, counts, keys)
     # A line for each pattern, and a column for each combination.
-    states = np.stack([sides[combination].states for combination in COMBINATIONS], axis=1)
+    states = numpy.stack([sides[combination].states for combination in COMBINATIONS], axis=1)
     changes = [AttributedChange(move, add_shares(states[rows], counts[rows])) for move, rows in level_changes.moves]
     return IssuerDiff(
         issuer=issuer,

@@ -31,6 +31,7 @@ from supportable.fleet.configurations import FactCodes
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.inventory.doubts import rows_in_effect
 from supportable.fleet.inventory.formats.workspace import require_libraries
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.judging import FleetQuestion, Progress, answering_for, list_topics, opened_fleet, refuse_to_overwrite_inventory
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, is_workbook, open_output
@@ -235,16 +236,14 @@ def _make_plans(
 
 def _with_answer_indices(rows: Any, row_answer_indices: Any) -> Any:
     """Append the index of each row's answer."""
-    import pyarrow as pa
 
     return rows.append_column(
-        _ANSWER_INDEX, pa.nulls(rows.num_rows, pa.int64()) if row_answer_indices is None else pa.array(row_answer_indices)
+        _ANSWER_INDEX, pyarrow.nulls(rows.num_rows, pyarrow.int64()) if row_answer_indices is None else pyarrow.array(row_answer_indices)
     )
 
 
 def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:
     """Add answers and plans to the rows. Without `answers`, the status is the one from which the plan started."""
-    import pyarrow as pa
 
     from supportable.fleet.engines.levels import ROWS
 
@@ -272,7 +271,7 @@ def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: S
         if plan.way is not None or plan.tasks:
             row["due"] = (plan.tasks[0].by or today) if plan.tasks else None
             row["steps"] = list(_describe_steps(plan, item_names.get(NODES, ())))
-    return pa.Table.from_pylist(records, ROWS)
+    return pyarrow.Table.from_pylist(records, ROWS)
 
 
 def _describe_steps(plan: ConfigurationPlan, nodes: Sequence[str]) -> Iterator[str]:

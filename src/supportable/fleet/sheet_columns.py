@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 from supportable.facts.field_names import NODES
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.rows import KEY, LABEL_SUFFIX
@@ -82,8 +83,6 @@ def _list_texts(column: Any) -> list[str]:
 
 def list_machines(batch: Any) -> list[list[str]]:
     """Return the names of the nodes of each system in a batch."""
-    import pyarrow
-    import pyarrow.compute as pc
 
     machines: list[list[str]] = [[] for _ in range(batch.num_rows)]
     nodes = batch.column(NODES) if NODES in batch.schema.names else None

@@ -24,6 +24,7 @@ from supportable.fleet.answers_counted import DeploymentGroup, Usage, count_answ
 from supportable.fleet.engines.answer_processes import on_all_cores
 from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.row_digests import RowDigester
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.row_answers import Distribute, RowAnswerer, Rows
 from supportable.fleet.rows import KEY, LABEL_SUFFIX, doubted_deployment
 from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_ends
@@ -47,7 +48,6 @@ ANSWER_ROWS = (
 
 def answer_schema() -> Any:
     """Return the columns of the table of answers."""
-    import pyarrow
 
     return pyarrow.schema([(name, pyarrow.list_(pyarrow.string()) if is_list else pyarrow.string()) for name, is_list in ANSWER_ROWS])
 
@@ -105,8 +105,6 @@ class AnswerCollector:
 
         Return `None` once there are too many distinct configurations. `retired` has the keys of systems marked as retired.
         """
-        import numpy
-        import pyarrow
 
         from supportable.fleet.engines.derived import possible_topics
 
@@ -199,7 +197,6 @@ class AnswerCollector:
 
     def rows(self) -> Iterator[Any]:
         """Yield tables with the columns of `ANSWER_ROWS` and one row per deployment, sorted by key."""
-        import pyarrow
 
         if not self._listed_rows:
             return
@@ -304,7 +301,6 @@ def _earliest(days: Iterable[str]) -> str:
 
 def _count_machines(batch: Any) -> list[int]:
     """Return the number of machines of each deployment. One that lists no nodes counts as one."""
-    import pyarrow.compute as pc
 
     if NODES not in batch.schema.names:
         return [1] * batch.num_rows
@@ -327,7 +323,6 @@ def _intern(part: Any, interned: dict[Any, Any]) -> Any:
 
 def _without_names(batch: Any) -> Any:
     """Drop empty columns and node names, so that the same problem has the same text in different clusters."""
-    import pyarrow
 
     columns = {name: column for name, column in zip(batch.schema.names, batch.columns, strict=True) if column.null_count < len(column)}
     nodes = columns.get(NODES)

@@ -28,6 +28,7 @@ from supportable.fleet.answered import STATUSES, EndOfSupport, ProblemCount, ran
 from supportable.fleet.answers_counted import DeploymentGroup, merge_groups
 from supportable.fleet.engines.program_ends import End, ProgramEnds
 from supportable.fleet.engines.row_codes import distinct_rows
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.rows import (
     DOUBTS,
     KEY,
@@ -70,8 +71,6 @@ class EndOfSupportCounter:
         2. the application: node by node if a node of the row states its own version of it, and otherwise once for the row;
         3. the column `|doubts`, which holds releases that do not fit in one cell.
         """
-        import numpy
-        import pyarrow.compute as pc
 
         rows_by_ending: dict[End, list[Any]] = {}
         is_judged_by_node = numpy.zeros(batch.num_rows, bool)
@@ -100,7 +99,6 @@ class EndOfSupportCounter:
 
     def take(self, batch: Any) -> None:
         """Count the rows of a batch."""
-        import pyarrow.compute as pc
 
         label = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), None)
         for end_date, rows in self.rows_having(batch).items():
@@ -155,7 +153,6 @@ class EndOfSupportCounter:
 
     def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[End, Any]]:
         """Yield each past or upcoming end of support with its row indices. `table` is a batch or an array of node structs."""
-        import numpy
 
         is_batch = hasattr(table, "schema")
         schema = table.schema if is_batch else table.type
@@ -180,7 +177,6 @@ class EndOfSupportCounter:
         `items` has all nodes of the batch, `parents` the row of each, and `members` the indices of those to judge. Each gets a row of its
         own, with its deployment's facts and its own version of the application (the fields in `OF_CLUSTER`).
         """
-        import pyarrow
 
         if not len(members):
             return
@@ -206,7 +202,6 @@ class EndOfSupportCounter:
 
     def _ends_of_release_sets(self, batch: Any) -> Iterator[tuple[End, Any]]:
         """Yield the ends of the cells that can mean several operating systems, with their row indices. Their marks are in `|doubts`."""
-        import numpy
 
         if DOUBTS not in batch.schema.names or batch.column(DOUBTS).null_count == batch.num_rows:
             return
@@ -234,7 +229,6 @@ def _row_with_only_node(facts: dict[str, Any]) -> dict[str, Any]:
 
 def _has_own_version(nodes: Any) -> Any:
     """Return a mask of the nodes that state a version or purchase of the application."""
-    import numpy
 
     has_version = numpy.zeros(len(nodes), bool)
     for part in nodes.type:

@@ -18,6 +18,7 @@ from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PAC
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.engines.row_codes import distinct_rows
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.rows import DOUBTS, INVENTORY, KEY, deployment_of_row, list_programs, list_unread_systems
 from supportable.program_dates.records import Origin
 from supportable.program_dates.support import Standing
@@ -80,9 +81,6 @@ def _group_machines(batch: Any, fields: tuple[str, ...]) -> Iterator[tuple[dict[
 
     A row without nodes stands for one machine of which nothing is known.
     """
-    import numpy
-    import pyarrow
-    import pyarrow.compute as pc
 
     present_fields = [name for name in fields if name in batch.schema.names and batch.column(name).null_count < batch.num_rows]
     if not present_fields:

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 
+from supportable.fleet.inventory.lazy_libraries import numpy
+
 _CODES_MAX = 1 << 62
 """The most codes that are safe in a signed 64-bit integer."""
 
@@ -24,7 +26,6 @@ def distinct_rows(columns: Sequence[Any], rows: int) -> RowCodes:
     >>> codes.tolist(), firsts.tolist()
     ([0, 1, 0], [0, 1])
     """
-    import numpy
 
     # Each column adds one digit to a row's code, in a base that has room for its distinct values and NULL.
     codes, size = numpy.zeros(rows, numpy.int64), 1
@@ -43,7 +44,6 @@ def distinct_rows(columns: Sequence[Any], rows: int) -> RowCodes:
 
 def _renumber(codes: Any) -> tuple[int, Any]:
     """Return how many codes are in use, and the codes renumbered without gaps."""
-    import numpy
 
     different, dense = numpy.unique(codes, return_inverse=True)
     return len(different), dense

@@ -20,6 +20,7 @@ from supportable.facts.derived import rules
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.scopes import atoms_of
 from supportable.facts.single_server import implies_cluster
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.rows import DOUBTS, absent_column, complete_column, fields_bought
 from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.topics import with_topics
@@ -56,8 +57,6 @@ class RowDigester:
         self.columns |= {DOUBTS, *map(complete_column, LISTINGS)}
 
     def marks(self, batch: Any) -> Any:
-        import numpy
-        import pyarrow
 
         sums = numpy.zeros(batch.num_rows, numpy.uint64)
         for name, column in zip(batch.schema.names, batch.columns, strict=True):
@@ -72,7 +71,6 @@ class RowDigester:
 
     def _digest_items(self, listing: str, column: Any) -> Any:
         """Return the sum of the digests of each row's items in a listing, such as its nodes."""
-        import numpy
 
         items = column.flatten()
         sums = numpy.zeros(len(column), numpy.uint64)
@@ -142,7 +140,6 @@ def _list_special_texts() -> dict[str, list[int]]:
 
 def _has_shared_value(digests: Any, row_of_item: Any, rows: int) -> Any:
     """Return which items have a value from which no other of their row is known to differ."""
-    import numpy
 
     highest, differ = numpy.zeros(rows, numpy.uint64), numpy.zeros(rows, bool)
     numpy.maximum.at(highest, row_of_item, digests)
@@ -152,8 +149,6 @@ def _has_shared_value(digests: Any, row_of_item: Any, rows: int) -> Any:
 
 def _digest_name_lengths(batch: Any) -> Any:
     """Return the digest of the lengths that are derived from each row's names; 0 for a row without any."""
-    import numpy
-    import pyarrow.compute
 
     from supportable.fleet.engines.derived import with_derived
 
@@ -161,7 +156,7 @@ def _digest_name_lengths(batch: Any) -> Any:
     for rule in rules():
         if rule.length is None or rule.length.field not in batch.schema.names:
             continue
-        lengths = pyarrow.compute.utf8_length(batch.column(rule.length.field).cast("string"))
+        lengths = pc.utf8_length(batch.column(rule.length.field).cast("string"))
         long_rows = numpy.flatnonzero(lengths.fill_null(0).to_numpy() > rule.length.above)
         if not len(long_rows):
             continue
@@ -174,7 +169,6 @@ def _digest_name_lengths(batch: Any) -> Any:
 
 def _digest_cells(name: str, column: Any) -> Any:
     """Return a number for each cell, 0 for NULL."""
-    import numpy
 
     if column.null_count == len(column):
         return numpy.zeros(len(column), numpy.uint64)

@@ -19,9 +19,10 @@ class _LazyModule:
 if TYPE_CHECKING:
     import duckdb
     import numpy
+    import pyarrow
 else:
     duckdb = _LazyModule("duckdb")
     numpy = _LazyModule("numpy")
-pyarrow = _LazyModule("pyarrow")
+    pyarrow = _LazyModule("pyarrow")
 pc = _LazyModule("pyarrow.compute")
 parquet = _LazyModule("pyarrow.parquet")

@@ -9,6 +9,7 @@ import csv
 import io
 from typing import Any
 
+from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.pages.spreadsheet import FORMULA_START, RUNNABLE_FORMULA
 
 SEPARATOR = ";"
@@ -33,14 +34,12 @@ def csv_lines(rows: Any, *, harmless: bool = False) -> bytes:
     >>> csv_lines(pyarrow.table({"key": ["a,b", "=1+1"], "failed": [["r1", "r2"], None]})).decode().splitlines()
     ['"a,b",r1;r2', "'=1+1,"]
     """
-    import pyarrow.compute as pc
-    from pyarrow import types
 
     pattern = FORMULA_START if harmless else RUNNABLE_FORMULA
     cells = []
     for column in _columns(rows):
         texts = _as_texts(joined(column))
-        if types.is_string(column.type) or types.is_list(column.type):
+        if pyarrow.types.is_string(column.type) or pyarrow.types.is_list(column.type):
             texts = _escape_formulas(texts, pattern)
         cells.append(_csv_cells(texts))
     if len(cells) == 1:
@@ -50,7 +49,6 @@ def csv_lines(rows: Any, *, harmless: bool = False) -> bytes:
 
 def _escape_formulas(texts: Any, pattern: str) -> Any:
     """Prefix an apostrophe to the texts that match."""
-    import pyarrow.compute as pc
 
     # A quick scan: a runnable formula has one of these characters.
     if pattern == RUNNABLE_FORMULA and not _contains_any(texts, b"=(|"):
@@ -60,7 +58,6 @@ def _escape_formulas(texts: Any, pattern: str) -> Any:
 
 
 def _csv_cells(texts: Any) -> Any:
-    import pyarrow.compute as pc
 
     needs_quotes = pc.equal(pc.binary_length(texts), 0)
     if _contains_any(texts, b'",\r\n'):
@@ -72,14 +69,12 @@ def _csv_cells(texts: Any) -> Any:
 
 def copy_lines(rows: Any) -> bytes:
     """Return rows in the text format of COPY (PostgreSQL manual, "COPY", "File Formats"): lists are arrays, NULL is `\\N`."""
-    from pyarrow import types
 
-    cells = (_as_postgresql_arrays(column) if types.is_list(column.type) else _as_texts(column) for column in _columns(rows))
+    cells = (_as_postgresql_arrays(column) if pyarrow.types.is_list(column.type) else _as_texts(column) for column in _columns(rows))
     return _join_lines([_copy_cells(cell) for cell in cells], "\t", r"\N")
 
 
 def _copy_cells(texts: Any) -> Any:
-    import pyarrow.compute as pc
 
     for character, escaped in (("\\", r"\\"), ("\t", r"\t"), ("\n", r"\n"), ("\r", r"\r")):
         if _contains_any(texts, character.encode()):
@@ -89,7 +84,6 @@ def _copy_cells(texts: Any) -> Any:
 
 def _as_postgresql_arrays(lists: Any) -> Any:
     """Return lists as PostgreSQL writes arrays; an item is quoted where it could be read as something else (manual, section 8.15.6)."""
-    import pyarrow.compute as pc
 
     items = lists.flatten()
     if not _needs_no_quotes(items):
@@ -104,7 +98,6 @@ def _as_postgresql_arrays(lists: Any) -> Any:
 
 def _needs_no_quotes(items: Any) -> bool:
     """Whether no array item needs quotes. It may return false unnecessarily."""
-    import pyarrow.compute as pc
 
     all_bytes = bytes(bytes_of(items))
     if all_bytes.translate(None, _SAFE) or b"null" in all_bytes.lower():
@@ -114,17 +107,14 @@ def _needs_no_quotes(items: Any) -> bool:
 
 
 def _quote_items(items: Any) -> Any:
-    import pyarrow.compute as pc
 
     return pc.binary_join_element_wise('"', pc.replace_substring_regex(items, r'(["\\])', r"\\\1"), '"', "")
 
 
 def joined(column: Any) -> Any:
     """Return lists as texts joined by `;`, an item that is NULL as an empty text; other columns as they are."""
-    import pyarrow.compute as pc
-    from pyarrow import types
 
-    if not types.is_list(column.type):
+    if not pyarrow.types.is_list(column.type):
         return column
     items = column.flatten()
     lists = _with_items(column, pc.fill_null(items, "")) if items.null_count else column
@@ -145,13 +135,11 @@ def bytes_of(texts: Any) -> Any:
 
 def _columns(rows: Any) -> list[Any]:
     """Return each column of a table or a batch as one array."""
-    import pyarrow
 
     return [column.combine_chunks() if isinstance(column, pyarrow.ChunkedArray) else column for column in rows.columns]
 
 
 def _as_texts(column: Any) -> Any:
-    import pyarrow
 
     return column if pyarrow.types.is_string(column.type) else column.cast(pyarrow.string())
 
@@ -164,7 +152,6 @@ def _contains_any(texts: Any, characters: bytes) -> bool:
 
 def _rewrite_where(texts: Any, mask: Any, rewrite: Any) -> Any:
     """Apply `rewrite` to the texts selected by `mask`."""
-    import pyarrow.compute as pc
 
     mask = pc.fill_null(mask, False)
     if not pc.any(mask).as_py():
@@ -174,8 +161,6 @@ def _rewrite_where(texts: Any, mask: Any, rewrite: Any) -> Any:
 
 def _with_items(lists: Any, items: Any) -> Any:
     """Return lists of the same lengths with other items."""
-    import pyarrow
-    import pyarrow.compute as pc
 
     ends = pc.cumulative_sum(pc.fill_null(pc.list_value_length(lists), 0))
     offsets = pyarrow.concat_arrays([pyarrow.array([0], pyarrow.int32()), ends.cast(pyarrow.int32())])
@@ -184,7 +169,6 @@ def _with_items(lists: Any, items: Any) -> Any:
 
 def _join_lines(cells: list[Any], separator: str, null: str) -> bytes:
     """Join columns of encoded cells into lines. `null` is what is written for NULL."""
-    import pyarrow.compute as pc
 
     null_options = {"null_handling": "replace", "null_replacement": null}
     last = pc.binary_join_element_wise(cells[-1], "\n", "", **null_options)

@@ -12,18 +12,16 @@ import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import Any, Protocol
 from urllib.parse import quote
 
 from supportable.errors import OutputError, Place, UsageError
 from supportable.files.save import free_name, temporary_file, write_atomically
 from supportable.fleet.inventory.formats.databases import connected, table_named
 from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal, quoted, registered_batches
+from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.fleet.output.cells import copy_lines, joined
 from supportable.fleet.output.files import NOTHING_WRITTEN, ParquetRows, Writer, explain_errors, real_target
-
-if TYPE_CHECKING:
-    import pyarrow
 
 BUSY_S = 10.0
 """How many seconds to wait for another program's lock."""
@@ -76,11 +74,10 @@ class _RowBuffer:
 
     def batches(self) -> Iterator[Any]:
         """Yield all rows again."""
-        import pyarrow.parquet
 
         with self._explain_errors():
             self._rows.close()
-            yield from pyarrow.parquet.ParquetFile(self._file).iter_batches(_BATCH_ROWS)
+            yield from parquet.ParquetFile(self._file).iter_batches(_BATCH_ROWS)
 
     def close(self) -> None:
         with suppress(Exception):  # the data is being discarded
@@ -106,15 +103,14 @@ class _Duckdb:
             self.path = real_target(path)
 
     def type_of(self, column_type: Any) -> str:
-        from pyarrow import types
 
-        if types.is_list(column_type):
+        if pyarrow.types.is_list(column_type):
             return "VARCHAR[]"
-        if types.is_integer(column_type):
+        if pyarrow.types.is_integer(column_type):
             return _DUCKDB_INTEGERS[_INTEGER_SIZES[str(column_type)]]
-        if types.is_boolean(column_type):
+        if pyarrow.types.is_boolean(column_type):
             return "BOOLEAN"
-        return "DATE" if types.is_date(column_type) else "VARCHAR"
+        return "DATE" if pyarrow.types.is_date(column_type) else "VARCHAR"
 
     def check(self) -> None:
         """Test whether the file can be created, without leaving anything behind."""
@@ -144,13 +140,13 @@ class _Duckdb:
 
     def _make_exists_error(self) -> OutputError:
         """Return the error for an existing file, with two ways to get the rows into it."""
-        parquet, new_file = str(free_name(self.given_path.with_suffix(".parquet"))), str(free_name(self.given_path))
+        parquet_file, new_file = str(free_name(self.given_path.with_suffix(".parquet"))), str(free_name(self.given_path))
         table = self.parts[-1]
         create = f"CREATE TABLE {'.'.join(map(quoted, self.parts))} AS FROM"
         hint = [
             f"nothing was written. Write a new file, and import that in `{self.given_path}`:",
-            f"  write to {shlex.quote(parquet)}, then run:",
-            f"    {create} read_parquet({literal(parquet)});",
+            f"  write to {shlex.quote(parquet_file)}, then run:",
+            f"    {create} read_parquet({literal(parquet_file)});",
             f"  or write to {shlex.quote(f'duckdb:{new_file}#{table}')}, then run:",
             f"    ATTACH {literal(new_file)} AS new_rows (READ_ONLY); {create} new_rows.{quoted(table)};",
         ]
@@ -172,9 +168,8 @@ class _Sqlite:
         self.name = ".".join(map(quoted, parts))
 
     def type_of(self, column_type: Any) -> str:
-        from pyarrow import types
 
-        return "INTEGER" if types.is_integer(column_type) or types.is_boolean(column_type) else "TEXT"
+        return "INTEGER" if pyarrow.types.is_integer(column_type) or pyarrow.types.is_boolean(column_type) else "TEXT"
 
     def check(self) -> None:
         """Test whether the table can be created, without leaving anything behind."""
@@ -240,12 +235,12 @@ class _Sqlite:
         _check_empty(connection.execute(_any_row_sql(self.name)).fetchone(), self.place)
 
     def insert(self, connection: Any, batches: Iterator[Any]) -> None:
-        from pyarrow import string, types
 
         insert_sql = f"INSERT INTO {self.name} VALUES ({', '.join('?' * len(self.columns))})"  # noqa: S608 - quoted
         for batch in batches:
             columns = (
-                column.cast(string()) if types.is_date(column.type) else joined(column) for column in map(batch.column, self.columns)
+                column.cast(pyarrow.string()) if pyarrow.types.is_date(column.type) else joined(column)
+                for column in map(batch.column, self.columns)
             )
             connection.executemany(insert_sql, zip(*(column.to_pylist() for column in columns), strict=True))
 
@@ -271,15 +266,14 @@ class _Postgresql:
         self.name = ".".join(map(quoted, parts))
 
     def type_of(self, column_type: Any) -> str:
-        from pyarrow import types
 
-        if types.is_list(column_type):
+        if pyarrow.types.is_list(column_type):
             return "text[]"
-        if types.is_integer(column_type):
+        if pyarrow.types.is_integer(column_type):
             return _POSTGRESQL_INTEGERS[_INTEGER_SIZES[str(column_type)]]
-        if types.is_boolean(column_type):
+        if pyarrow.types.is_boolean(column_type):
             return "boolean"
-        return "date" if types.is_date(column_type) else "text"
+        return "date" if pyarrow.types.is_date(column_type) else "text"
 
     def check(self) -> None:
         """Test whether the table can be created, without leaving anything behind."""

@@ -12,15 +12,13 @@ import os
 from collections.abc import Iterator
 from contextlib import ExitStack, closing, contextmanager, suppress
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, BinaryIO, Protocol
+from typing import IO, Any, BinaryIO, Protocol
 
 from supportable.errors import OutputError, Place, SupportableError
 from supportable.files.save import write_atomically
 from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal, quoted
+from supportable.fleet.inventory.lazy_libraries import duckdb, parquet, pyarrow
 from supportable.fleet.output.cells import bytes_of, csv_header, csv_lines
-
-if TYPE_CHECKING:
-    import pyarrow
 
 NOTHING_WRITTEN = "nothing was written; existing data is unchanged"
 GZIP_LEVEL = 3
@@ -97,9 +95,8 @@ class ParquetRows:
     """Writes rows to a Parquet file, given as a path or an open file."""
 
     def __init__(self, file: Path | IO[bytes], schema: pyarrow.Schema) -> None:
-        import pyarrow.parquet
 
-        self._writer = pyarrow.parquet.ParquetWriter(str(file) if isinstance(file, Path) else file, schema, compression="zstd")
+        self._writer = parquet.ParquetWriter(str(file) if isinstance(file, Path) else file, schema, compression="zstd")
 
     def write(self, rows: pyarrow.Table) -> None:
         """Write one row group."""
@@ -187,8 +184,6 @@ def real_target(path: Path) -> Path:
 @contextmanager
 def explain_errors(place: Place, what: str = "cannot be written") -> Iterator[None]:
     """Convert system and library errors into a one-sentence `OutputError` with a location."""
-    import duckdb
-    import pyarrow
 
     try:
         yield

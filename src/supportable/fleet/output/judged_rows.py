@@ -10,6 +10,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
+from supportable.fleet.inventory.lazy_libraries import pyarrow
+
 
 class JudgedRows:
     """Stores tables of rows by issuer index and returns them in the same order. The caller provides and deletes the folder."""
@@ -22,11 +24,10 @@ class JudgedRows:
 
     def write(self, issuer_index: int, rows: Any) -> None:
         """Add rows for one issuer."""
-        import pyarrow as pa
 
         if issuer_index not in self.files:
-            self.files[issuer_index] = pa.ipc.new_file(
-                f"{self.path}.{issuer_index}", rows.schema, options=pa.ipc.IpcWriteOptions(compression="lz4")
+            self.files[issuer_index] = pyarrow.ipc.new_file(
+                f"{self.path}.{issuer_index}", rows.schema, options=pyarrow.ipc.IpcWriteOptions(compression="lz4")
             )
         for batch in rows.combine_chunks().to_batches():
             self.files[issuer_index].write_batch(batch)
@@ -34,12 +35,11 @@ class JudgedRows:
 
     def read(self) -> Iterator[tuple[int, Any]]:
         """Yield all rows in the order written."""
-        import pyarrow as pa
 
         for file in self.files.values():
             file.close()
-        readers = {issuer_index: pa.ipc.open_file(f"{self.path}.{issuer_index}") for issuer_index in self.files}
+        readers = {issuer_index: pyarrow.ipc.open_file(f"{self.path}.{issuer_index}") for issuer_index in self.files}
         next_batch = dict.fromkeys(self.files, 0)
         for issuer_index in self.order:
-            yield issuer_index, pa.Table.from_batches([readers[issuer_index].get_batch(next_batch[issuer_index])])
+            yield issuer_index, pyarrow.Table.from_batches([readers[issuer_index].get_batch(next_batch[issuer_index])])
             next_batch[issuer_index] += 1

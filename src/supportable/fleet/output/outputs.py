@@ -14,10 +14,9 @@ from typing import TYPE_CHECKING, Any
 
 from supportable.errors import UsageError
 from supportable.fleet.inventory.formats.workspace import require_libraries
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 
 if TYPE_CHECKING:
-    import pyarrow
-
     from supportable.fleet.output.files import Writer
 
 DATABASES = ("duckdb:", "sqlite:", "postgresql://", "postgres://")
@@ -54,7 +53,6 @@ class Output:
             self._writer.write(self._take_waiting().combine_chunks())
 
     def _take_waiting(self) -> Any:
-        import pyarrow
 
         rows, self._pending_tables = pyarrow.concat_tables(self._pending_tables), []
         return rows
@@ -103,15 +101,14 @@ def open_output(where: str, schema: pyarrow.Schema, *, optional: str = "") -> It
 
 def _check_types(schema: Any) -> None:
     """Raise `TypeError` for column types that the destinations would store inconsistently; this is a programming error."""
-    from pyarrow import types
 
     for column in schema:
         kind = column.type
-        if types.is_list(kind):
-            is_supported = types.is_string(kind.value_type)
-        elif types.is_integer(kind):
+        if pyarrow.types.is_list(kind):
+            is_supported = pyarrow.types.is_string(kind.value_type)
+        elif pyarrow.types.is_integer(kind):
             is_supported = kind != "uint64"
         else:
-            is_supported = types.is_string(kind) or types.is_boolean(kind) or types.is_date32(kind)
+            is_supported = pyarrow.types.is_string(kind) or pyarrow.types.is_boolean(kind) or pyarrow.types.is_date32(kind)
         if not is_supported:
             raise TypeError(f"column {column.name}: {column.type} is not a supported output type")
