@@ -247,7 +247,7 @@ def _keep_agreeing(field: str, lowest: Any, highest: Any, texts: Any, tally: Tal
     do_differ = (highest != UNKNOWN) & (lowest != highest)
     tally.disagreements[field] += int(do_differ.sum())
     if keys is not None and field in FIELDS and FIELDS[field].kind != "text":
-        tally.dispute(field, keys.filter(do_differ).to_pylist())
+        tally.add_marks([field], keys.filter(do_differ).to_pylist())
     codes = numpy.where(do_differ, UNKNOWN, highest)
     return Cells(codes) if texts is None else Cells(None, texts.take(_list_positions(codes)), codes == IS_ABSENT)
 

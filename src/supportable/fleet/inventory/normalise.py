@@ -15,15 +15,16 @@ from typing import Any
 
 from supportable.answer.programs.main_program import is_appliance
 from supportable.evidence.names.release_names import read_release_name
-from supportable.facts.field_names import NODE_RELEASE, SYSTEM
+from supportable.facts.field_names import NODE_RELEASE, NODES, SYSTEM
 from supportable.facts.programs import Presence, Program
+from supportable.facts.system_roles import is_foreign_role
+from supportable.fleet.inventory.cells import is_among
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.proposal.profiles import likely_release_column
 from supportable.fleet.inventory.report import Tally, list_hidden_cells
-from supportable.fleet.inventory.rows.foreign_roles import doubt_foreign_roles
 from supportable.fleet.inventory.rows.grouping import batches_of_deployments, batches_of_nodes
 from supportable.fleet.inventory.rows.lost_rows import locate_cells, name_lost_rows
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
@@ -34,7 +35,16 @@ from supportable.fleet.inventory.rows.unread_parts import (
     list_unread_sheets,
 )
 from supportable.fleet.left_out import list_missing_pages
-from supportable.fleet.rows import INVENTORY, KEY, absent_column, complete_column, disputed_mark, list_programs, list_unread_systems
+from supportable.fleet.rows import (
+    INVENTORY,
+    KEY,
+    absent_column,
+    complete_column,
+    disputed_mark,
+    list_programs,
+    list_unread_systems,
+    program_mark,
+)
 from supportable.pages.words import joined, shortened
 
 _LINES_SHOWN = 5
@@ -49,7 +59,7 @@ class Fleet(MappedRows):
             if batch.num_rows:
                 self.tally.deployments += batch.num_rows
                 self.tally.without_release += _count_without_release(batch, self.tally)
-                doubt_foreign_roles(batch, self.tally)
+                _doubt_foreign_roles(batch, self.tally)
                 yield batch
         self._record_left_out()
         self.tally.places = locate_cells(self.inventory.sources, self.mapping, list_hidden_cells(self.tally))
@@ -122,3 +132,24 @@ def _has_release_in_doubts(marks: Collection[str], tally: Tally) -> bool:
     programs = [program for program in list_programs(" ".join(marks)) if program.presence is not Presence.MENTIONED]
     programs += [Program(name, INVENTORY) for name in list_unread_systems(" ".join(marks)) if is_appliance(name)]
     return has_several_systems or any(has_dates(program) or read_release_name(program.name) for program in programs)
+
+
+def _doubt_foreign_roles(batch: Any, tally: Tally) -> None:
+    """Mark as not checked the server roles on an operating system that does not have them, such as `IIS 10` on RHEL.
+
+    A role is part of its operating system, and normally needs no check of its own. But the role and the system may stand in different
+    rows, so the tally collects each role with the keys of its clusters, and they are compared only after the rows are merged.
+    """
+    if not tally.roles or NODES not in batch.schema.names:
+        return
+    nodes = batch.column(NODES)
+    items = nodes.flatten()
+    if items.type.get_field_index(SYSTEM) < 0:
+        return
+    systems = items.field(SYSTEM)
+    keys = batch.column(KEY).take(pc.list_parent_indices(nodes))
+    os_releases = systems.drop_null().unique().to_pylist()
+    for role, keys_with_role in tally.roles.items():
+        without_role = [system for system in os_releases if is_foreign_role(role, [system])]
+        on_such_system = keys.filter(is_among(systems, without_role))
+        tally.add_marks([program_mark(role)], keys_with_role.intersection(on_such_system.to_pylist()))

@@ -5,19 +5,23 @@ Of a workbook with a cover page and a list of servers, it opens the list, becaus
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from pathlib import Path
 
 from supportable.errors import InventoryError, Place
+from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.formats.opening import Inventory, open_inventory
 from supportable.fleet.inventory.formats.workbooks import KINDS, list_hidden_sheets, sheets_to_choose_from
+from supportable.fleet.inventory.mapping.cell_values import is_placeholder
 from supportable.fleet.inventory.mapping.load import list_choices, load_mapping, read_mapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.fleet.inventory.proposal.profiles import machines_with_releases, propose_mapping
-from supportable.fleet.inventory.proposal.untitled_columns import refuse_untitled_columns
+from supportable.fleet.inventory.proposal.profiles import ROWS_SAMPLED, machines_with_releases, propose_mapping, rows_of
 from supportable.fleet.inventory.rows.normal_form import is_normalised
+from supportable.pages.words import joined, shortened
 
 NO_MAPPING = Path()
 """Stands for a mapping file that was not given."""
+_SHOWN = 6
 
 
 def mapping_for(where: str, file: Path) -> InventoryMapping:
@@ -57,3 +61,35 @@ def _rate_sheet(workbook: str, sheet: str, *, is_visible: bool) -> tuple[bool, b
         # A sheet that is no table, such as a cover page.
         return False, False, -1, 0
     return machines > 0, is_visible, machines, -repeats
+
+
+def refuse_untitled_columns(inventory: Inventory, mapping: InventoryMapping) -> None:
+    """Raise `InventoryError` if a guessed mapping would leave out filled columns of an inventory without a header.
+
+    Without a title, nothing shows that a column is unimportant: one with `yes` and `no` might say that fencing is off. The error quotes
+    no cell, because that may be a secret.
+    """
+    for source in inventory.sources:
+        if source.place not in inventory.missing_headers:
+            continue
+        names = list(source.columns())
+        rows = rows_of(inventory, names, ROWS_SAMPLED)
+        unread = [name for name in names if not _is_read(name, rows, mapping)]
+        if unread:
+            message = f"{inventory.missing_headers[source.place]}, and it is not clear what is in {joined(shortened(unread, _SHOWN))}"
+            hint = "add a first line with a title for each column, such as `Server`, `Cluster` or `Notes`, and save the file as UTF-8"
+            raise InventoryError(message, source.place, hint)
+
+
+def _is_read(name: str, rows: Sequence[Row], mapping: InventoryMapping) -> bool:
+    """Whether none of a column's texts would be dropped without a word to the user."""
+    texts = set(filter(None, (row[name] for row in rows)))
+    if name not in mapping.columns_read():
+        return not texts
+    # These columns pass over what they do not understand. Any other reports it.
+    columns = [column for column in mapping.columns if column.name == name]
+    lenient = [column._replace(ignore_others=False) for column in columns if column.ignore_others or column.is_extra]
+    if not lenient:
+        return True
+    stated = [text for text in texts if not is_placeholder(text)]
+    return all(any(column.read(text).whole for column in lenient) for text in stated)

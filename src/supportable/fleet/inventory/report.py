@@ -19,6 +19,7 @@ from typing import NamedTuple
 from supportable.errors import Place
 from supportable.files.yaml_text import key_text
 from supportable.fleet.advised import Advised
+from supportable.fleet.answered import ranked
 from supportable.fleet.left_out import LeftOut
 from supportable.fleet.rows import CONFIGURED_MARK, INFERRED_MARK, INSTANCE_FIELDS, assumption_in, has_instances
 from supportable.pages.numbers import many, number
@@ -222,11 +223,8 @@ class Tally:
         if len(self.duplicate_keys) < EXAMPLES_AT_MOST:
             self.duplicate_keys.append(DuplicateKey(key, rows, item))
 
-    def dispute(self, field: str, keys: Iterable[str]) -> None:
-        """Record the deployments that have conflicting or unrecognised values for a field."""
-        self.add_marks([field], keys)
-
     def add_marks(self, marks: Iterable[str], keys: Iterable[str]) -> None:
+        """Add entries to the `|doubts` of these deployments, such as a field that has conflicting or unrecognised values."""
         new_marks = frozenset(marks)
         for key in keys if new_marks else ():
             merged = new_marks.union(self.disputed.get(key, ()))
@@ -243,13 +241,13 @@ def make_report(tally: Tally) -> InventoryReport:
         deployments=tally.deployments,
         rows_set_aside=sum(tally.skipped_by_reason.values()),
         set_aside=tuple(tally.skipped_rows),
-        reasons=_most_frequent_first(tally.skipped_by_reason),
+        reasons=ranked(tally.skipped_by_reason),
         unknown_names=tuple(_list_unknown_names(tally)),
         unknown_cells=sum(tally.unknown_texts.values()) + tally.names_not_listed,
         names_not_listed=tally.names_not_listed,
         duplicates=tally.duplicates,
         duplicate_keys=tuple(duplicate_keys),
-        disagreements=_most_frequent_first(tally.disagreements - _count_instance_fields(tally)),
+        disagreements=ranked(tally.disagreements - _count_instance_fields(tally)),
         lists_in_doubt=tally.lists_in_doubt,
         columns_not_mapped=tally.not_mapped,
         files_ignored=tally.files_ignored,
@@ -315,7 +313,7 @@ def _describe_omissions(tally: Tally) -> Iterator[str]:
         if undated := len(installed) - dated:
             yield f"Installed, in `{column}`: {many(dated, 'program')} dated, {number(undated)} not checked and changing no group."
     if tally.other_names:
-        names = [tally.show(text, text) for text, _ in _most_frequent_first(tally.other_names)[:_OTHERS_SHOWN]]
+        names = [tally.show(text, text) for text, _ in ranked(tally.other_names)[:_OTHERS_SHOWN]]
         more = f" and {number(len(tally.other_names) - len(names))} more" if len(tally.other_names) > len(names) else ""
         yield f"Not checked, because the mapping says `other`: {', '.join(names)}{more}."
     for (sheet, column, text), _ in tally.unmatched.most_common(1):
@@ -345,12 +343,8 @@ def _describe_assumptions(marks: Counter[str]) -> Iterator[str]:
     if inferred := marks[INFERRED_MARK]:
         yield f"For {many(inferred, 'cluster')}, the cluster software was inferred from the operating system and the application."
     assumptions = []
-    for mark, systems in _most_frequent_first(marks):
+    for mark, systems in ranked(marks):
         if assumption := assumption_in(mark):
             assumptions.append(f"{assumption} ({many(systems)})")
     if assumptions:
         yield f"Assumed: {'; '.join(shortened(assumptions, _ASSUMPTIONS_SHOWN))}."
-
-
-def _most_frequent_first(counts: Counter[str]) -> tuple[tuple[str, int], ...]:
-    return tuple(sorted(counts.items(), key=lambda entry: (-entry[1], entry[0])))

@@ -18,10 +18,11 @@ from urllib.parse import quote
 from supportable.errors import OutputError, Place, UsageError
 from supportable.files.save import free_name, temporary_file, write_atomically
 from supportable.fleet.inventory.formats.databases import connected, table_named
-from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal, quoted, registered_batches
+from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal, registered_batches
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.fleet.output.cells import copy_lines, joined
 from supportable.fleet.output.files import NOTHING_WRITTEN, ParquetRows, Writer, explain_errors, real_target
+from supportable.fleet.sql_syntax import identifier
 
 BUSY_S = 10.0
 """How many seconds to wait for another program's lock."""
@@ -130,7 +131,7 @@ class _Duckdb:
                 raise self._make_exists_error() from None
 
     def _write(self, path: Path, batches: Iterator[Any]) -> None:
-        name = quoted(self.parts[-1])
+        name = identifier(self.parts[-1])
         columns = {column.name: self.type_of(column.type) for column in self.schema}
         with Workspace() as workspace, workspace.connect(str(path)) as connection:
             connection.execute(_create_table_sql(name, columns))
@@ -142,13 +143,13 @@ class _Duckdb:
         """Return the error for an existing file, with two ways to get the rows into it."""
         parquet_file, new_file = str(free_name(self.given_path.with_suffix(".parquet"))), str(free_name(self.given_path))
         table = self.parts[-1]
-        create = f"CREATE TABLE {'.'.join(map(quoted, self.parts))} AS FROM"
+        create = f"CREATE TABLE {'.'.join(map(identifier, self.parts))} AS FROM"
         hint = [
             f"nothing was written. Write a new file, and import that in `{self.given_path}`:",
             f"  write to {shlex.quote(parquet_file)}, then run:",
             f"    {create} read_parquet({literal(parquet_file)});",
             f"  or write to {shlex.quote(f'duckdb:{new_file}#{table}')}, then run:",
-            f"    ATTACH {literal(new_file)} AS new_rows (READ_ONLY); {create} new_rows.{quoted(table)};",
+            f"    ATTACH {literal(new_file)} AS new_rows (READ_ONLY); {create} new_rows.{identifier(table)};",
         ]
         return OutputError(
             "the DuckDB file already exists, and a crash while writing could destroy its tables", self.place, "\n".join(hint)
@@ -165,7 +166,7 @@ class _Sqlite:
         with explain_errors(self.place):
             self.path = real_target(path)
         _check_schema(parts, self.place)
-        self.name = ".".join(map(quoted, parts))
+        self.name = ".".join(map(identifier, parts))
 
     def type_of(self, column_type: Any) -> str:
 
@@ -263,7 +264,7 @@ class _Postgresql:
         if any(len(part.encode()) > 63 for part in parts):
             raise UsageError("PostgreSQL names are limited to 63 bytes", hint="use a shorter name")
         self.columns = {column.name: self.type_of(column.type) for column in schema}
-        self.name = ".".join(map(quoted, parts))
+        self.name = ".".join(map(identifier, parts))
 
     def type_of(self, column_type: Any) -> str:
 
@@ -352,7 +353,7 @@ def _check_schema(parts: Sequence[str], place: Place) -> None:
 
 
 def _create_table_sql(name: str, columns: Mapping[str, str]) -> str:
-    return f"CREATE TABLE {name} ({', '.join(f'{quoted(column)} {kind}' for column, kind in columns.items())})"
+    return f"CREATE TABLE {name} ({', '.join(f'{identifier(column)} {kind}' for column, kind in columns.items())})"
 
 
 def _any_row_sql(name: str) -> str:

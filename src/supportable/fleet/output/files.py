@@ -16,9 +16,10 @@ from typing import IO, Any, BinaryIO, Protocol
 
 from supportable.errors import OutputError, Place, SupportableError
 from supportable.files.save import write_atomically
-from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal, quoted
+from supportable.fleet.inventory.formats.workspace import Workspace, first_line, literal
 from supportable.fleet.inventory.lazy_libraries import duckdb, parquet, pyarrow
 from supportable.fleet.output.cells import bytes_of, csv_header, csv_lines
+from supportable.fleet.sql_syntax import identifier
 
 NOTHING_WRITTEN = "nothing was written; existing data is unchanged"
 GZIP_LEVEL = 3
@@ -143,7 +144,7 @@ class JsonRows(_TextRows):
 
     def __init__(self, path: Path, is_gzip: bool, schema: pyarrow.Schema) -> None:
         self._workspace = Workspace()
-        pairs = ", ".join(f"{literal(name)}, {quoted(name)}" for name in schema.names)
+        pairs = ", ".join(f"{literal(name)}, {identifier(name)}" for name in schema.names)
         self._query = f"SELECT json_object({pairs}) || chr(10) FROM rows_to_write"  # noqa: S608 - quoted
         try:
             super().__init__(path, is_gzip)

@@ -30,8 +30,7 @@ from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.normalise import Fleet
 from supportable.fleet.inventory.proposal.preview import cluster_previews
 from supportable.fleet.inventory.proposal.profiles import profile_columns, propose_mapping
-from supportable.fleet.inventory.proposal.untitled_columns import refuse_untitled_columns
-from supportable.fleet.inventory.proposing import open_unmapped
+from supportable.fleet.inventory.proposing import open_unmapped, refuse_untitled_columns
 from supportable.fleet.inventory.rows.filled_cells import values_by_column
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.secret_removal import remove_secrets

@@ -40,7 +40,10 @@ def roles_of(columns: Sequence[str]) -> dict[str, list[str]]:
     listed = {name for role, names in candidates.items() if role != "program" for name in names}
     unlisted = {name: forms[0] for name, forms in spellings_by_column.items() if name not in listed}
     for role in known_exports()["patterns"]:
-        candidates[role] += [name for name, full_spelling in unlisted.items() if _matches_pattern(role, full_spelling)]
+        for name, full_spelling in unlisted.items():
+            is_excluded = role == "cluster" and re.search(expression("parts", "no failover cluster"), full_spelling)
+            if not is_excluded and re.fullmatch(expression("patterns", role), full_spelling):
+                candidates[role].append(name)
     return {role: names for role, names in candidates.items() if names}
 
 
@@ -134,11 +137,6 @@ def name_subject(name: str) -> str:
 def header_ends_with(name: str, ending: str) -> bool:
     """Whether a header ends with these words, ignoring case, spaces and punctuation."""
     return spellings(name)[0].endswith(_fold_header(ending))
-
-
-def _matches_pattern(role: str, header: str) -> bool:
-    excluded = role == "cluster" and re.search(expression("parts", "no failover cluster"), header)
-    return not excluded and re.fullmatch(expression("patterns", role), header) is not None
 
 
 def lists_guests(columns: Sequence[str]) -> bool:

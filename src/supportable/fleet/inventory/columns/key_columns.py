@@ -47,9 +47,9 @@ def proposed_key(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> Key
 
     `roles` has the candidate columns for "cluster", "machine", "customer" and "system" (operating system), most likely first.
     """
-    clusters = [name for name in roles.get("cluster", ()) if _has_cluster_names(name, rows)]
+    clusters = [name for name in roles.get("cluster", ()) if any(names_cluster(row[name]) for row in rows)]
     other_columns = [name for name in roles.get("machine", ()) if name not in clusters]
-    machines = [name for name in other_columns if _is_filled(name, rows)]
+    machines = [name for name in other_columns if any(row[name] for row in rows)]
     if not clusters and not machines:
         return None
     machine = _choose_machine_column(machines, rows)
@@ -62,14 +62,6 @@ def proposed_key(roles: Mapping[str, Sequence[str]], rows: Sequence[Row]) -> Key
     if customer and _customers_share_machine_names(customer, machine, rows):
         return KeyProposal("node", (customer, machine or ""), machine, why, without="alone")
     return KeyProposal("node", (machine or "",), machine, why)
-
-
-def _has_cluster_names(column: str, rows: Sequence[Row]) -> bool:
-    return any(names_cluster(row[column]) for row in rows)
-
-
-def _is_filled(column: str, rows: Sequence[Row]) -> bool:
-    return any(row[column] for row in rows)
 
 
 def _choose_machine_column(columns: Sequence[str], rows: Sequence[Row]) -> str | None:

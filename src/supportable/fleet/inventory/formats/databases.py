@@ -15,8 +15,9 @@ from supportable.errors import InventoryError, Place, SupportableError, UsageErr
 from supportable.files.installation import install_command
 from supportable.files.yaml_checks import near
 from supportable.fleet.inventory.formats.source import Source, make_text_batch
-from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, quoted
+from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line
 from supportable.fleet.inventory.report import Tally
+from supportable.fleet.sql_syntax import identifier
 
 
 def table_source(where: str, workspace: Workspace) -> Source:
@@ -52,7 +53,7 @@ class _Table(Source):
     def __init__(self, table: str, place: Place) -> None:
         self.place = place
         self._table = table
-        self._name = ".".join(quoted(part) for part in table.split("."))
+        self._name = ".".join(identifier(part) for part in table.split("."))
 
     def close(self) -> None:
         self._connection.close()
@@ -85,7 +86,7 @@ class DuckdbTable(_Table):
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
         with explain_errors(self.place, "the table cannot be read"):
-            text = f"SELECT {', '.join(map(quoted, names))} FROM {self._name}"  # noqa: S608 - quoted
+            text = f"SELECT {', '.join(map(identifier, names))} FROM {self._name}"  # noqa: S608 - quoted
             for batch in self._connection.sql(text).to_arrow_reader(BATCH_ROWS):
                 tally.rows += batch.num_rows
                 yield batch
@@ -111,7 +112,7 @@ class SqliteTable(_Table):
         return {name: kind.lower() or "any" for name, kind in rows}
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
-        select_list = ", ".join(f"CAST({quoted(name)} AS TEXT)" for name in names)
+        select_list = ", ".join(f"CAST({identifier(name)} AS TEXT)" for name in names)
         try:
             cursor = self._connection.execute(f"SELECT {select_list} FROM {self._name}")  # noqa: S608 - quoted
             yield from _fetch_batches(cursor, names, tally)
@@ -151,7 +152,7 @@ class PostgresqlTable(_Table):
         return dict(self._connection.execute(query, (name, schema or None, name)).fetchall())
 
     def batches(self, names: Sequence[str], lists: dict[str, tuple[str, ...]], tally: Tally) -> Iterator[Any]:  # noqa: ARG002
-        select_list = ", ".join(f"{quoted(name)}::text" for name in names)
+        select_list = ", ".join(f"{identifier(name)}::text" for name in names)
         try:
             with self._connection.cursor(name="inventory") as cursor:
                 cursor.execute(f"SELECT {select_list} FROM {self._name}".encode())  # noqa: S608 - quoted

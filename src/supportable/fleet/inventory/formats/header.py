@@ -10,13 +10,15 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Sequence
+from itertools import takewhile
 from typing import NamedTuple
 
 from supportable.files.text_lines import DELIMITERS, LINE_BREAK, Record, cells_of
 from supportable.fleet.inventory.columns.header_roles import roles_of
+from supportable.fleet.inventory.columns.name_columns import has_release
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.formats.missing_header import FirstRow, is_caption
-from supportable.fleet.inventory.formats.notes_above_header import count_notes_above_header
+from supportable.fleet.inventory.formats.secret_labels import is_certain_label, looks_like_secret, may_be_label
 from supportable.fleet.inventory.formats.subheaders import join_header_rows
 from supportable.fleet.inventory.mapping.column_names import column_at, column_called
 
@@ -148,7 +150,7 @@ def _find_header(records: Sequence[Record], delimiter: str) -> Header | None:
     records, rows = records[start:], rows[start:]
     fullest = max((sum(map(bool, row)) for row in rows), default=0)
     full_indices = [at for at, row in enumerate(rows) if 2 * sum(map(bool, row)) > fullest]
-    notes = count_notes_above_header([rows[at] for at in full_indices])
+    notes = _count_secret_notes([rows[at] for at in full_indices])
     if notes == len(full_indices):
         return None
     at = full_indices[notes]
@@ -204,3 +206,45 @@ def unique_names(names: Sequence[str]) -> list[str]:
         else:
             unique.append(name)
     return unique
+
+
+def _count_secret_notes(rows: Sequence[Sequence[str]]) -> int:
+    """Return how many of a sheet's first rows note a secret, such as `Root password,hunter2`. As a header, it would name a column.
+
+    >>> _count_secret_notes([["Root PW", "abc"], ["Server", "OS"]]), _count_secret_notes([["Root PW", "Rack"], ["abc1", "7"]])
+    (1, 0)
+    """
+    labelled = list(takewhile(_has_label, rows))
+    if labelled and len(labelled) < len(rows):
+        titles_below = _count_known_titles(rows[len(labelled)])
+        if titles_below > max(1, *map(_count_known_titles, labelled)):
+            return len(labelled)
+    # No certain header follows, as on a sheet of notes. So only the shape of the cells can tell.
+    return len(list(takewhile(_is_shaped_like_note, labelled)))
+
+
+def _has_label(row: Sequence[str]) -> bool:
+    cells = list(filter(None, row))
+    return any(map(may_be_label, cells[:-1]))
+
+
+def _is_shaped_like_note(row: Sequence[str]) -> bool:
+    """Whether a row with a label is neither a header nor a machine.
+
+    >>> [_is_shaped_like_note(row) for row in (["Root PW", "hunter2"], ["Root PW:", "abc"], ["Root PW", "Rack"], ["token", "CentOS7"])]
+    [True, True, False, False]
+    """
+    label, value, *remarks = filter(None, row)
+    if not may_be_label(label) or len(remarks) > 1 or _count_known_titles(row):
+        return False
+    if label.endswith(":"):
+        return not value.endswith(":")
+    if not is_certain_label(label) and has_release(" ".join([value, *remarks])):
+        return False
+    return looks_like_secret(value)
+
+
+def _count_known_titles(row: Sequence[str]) -> int:
+    """Count the titles such as `Server` and `OS`. A cell with a digit, such as `server01`, is data."""
+    words = [cell for cell in row if not any(map(str.isdigit, cell))]
+    return len({title for titles in roles_of(words).values() for title in titles})

@@ -14,12 +14,15 @@ from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.columns.name_columns import RELEASES, has_release
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
-from supportable.fleet.inventory.formats.numbered_titles import find_series, is_default_title
 from supportable.fleet.inventory.mapping.cell_values import is_numbered_name
 
 _NUMBER = re.compile(r"\d+")
 _PERIOD = re.compile(r"(?:FY ?)?20\d\d|FY ?\d\d|Q[1-4]|H[12]")
 """A year, quarter or half year, such as `2026`, `FY26` or `Q3`."""
+_NUMBERED = re.compile(r"(?P<stem>.*?)(?P<number>\d{1,4})")
+_WORD_FOR_COLUMN = re.compile(
+    r"(?i)(?:col|column|field|unnamed|spalte|feld|colonne|champ|columna|colonna|coluna|campo|kolom|kolumna|столбец|列|열)[ _:]*\d+"
+)
 
 
 class _Column(NamedTuple):
@@ -46,8 +49,8 @@ class FirstRow:
     """The first full row of a table, with the rows below it."""
 
     def __init__(self, cells: Sequence[str], rows: Sequence[Sequence[str]]) -> None:
-        # Exports that were joined together repeat their header.
-        other_rows = [row for row in rows if not _repeats(row, cells)]
+        # Exports that were joined together repeat their header, perhaps with quotes and a byte order mark.
+        other_rows = [row for row in rows if [cell.strip('"\ufeff') for cell in row[: len(cells)]] != list(cells)]
         self._columns = []
         for index, cell in enumerate(cells):
             below = [row[index] for row in other_rows if index < len(row)]
@@ -93,9 +96,9 @@ class FirstRow:
         """Return the places of titles such as `Column2`, which above releases would pass for a release that we do not know."""
         indices = set()
         for index, column in enumerate(self._columns):
-            if is_default_title(column.top, index) and column.has_releases(whole=True):
+            if _is_default_title(column.top, index) and column.has_releases(whole=True):
                 indices.add(index)
-        for series in find_series([column.top for column in self._columns]):
+        for series in _find_series([column.top for column in self._columns]):
             if self._is_series_of_titles(series):
                 indices.update(series)
         return indices
@@ -111,11 +114,6 @@ class FirstRow:
             return True  # It counts 1, 2, 3 or 0, 1, 2 and so on.
         # `Zorbix 4,Zorbix 5` may be two releases, but no word names both a machine and its release.
         return any(column.below and not column.has_top_shaped_like_values() for column in others)
-
-
-def _repeats(row: Sequence[str], first_row: Sequence[str]) -> bool:
-    """Whether a row begins with the cells of the first row, apart from quotes and a byte order mark."""
-    return [cell.strip('"\ufeff') for cell in row[: len(first_row)]] == list(first_row)
 
 
 def _resembles_values(column: _Column) -> bool:
@@ -136,3 +134,25 @@ def is_caption(cells: Sequence[str]) -> bool:
     first = next(filter(None, cells), "")
     is_name = re.fullmatch(r"[^\s:]+", first) is not None and not is_secret_column(first)
     return not is_name and not any(has_release(cell, whole=True) for cell in cells)
+
+
+def _is_default_title(cell: str, place: int) -> bool:
+    """Whether a cell is a title that a program gave to a column without one: `Column1` of Excel, `F1` of Access. `place` counts from 0.
+
+    >>> _is_default_title("Spalte1", 4), _is_default_title("F5", 4), _is_default_title("F38", 4)
+    (True, True, False)
+    """
+    return _WORD_FOR_COLUMN.fullmatch(cell) is not None or cell == f"F{place + 1}"
+
+
+def _find_series(cells: Sequence[str]) -> list[dict[int, int]]:
+    """Return the groups of cells that differ only in the number at their end, each as those numbers by place.
+
+    >>> _find_series(["V1", "Notes", "V3", "srv01"])
+    [{0: 1, 2: 3}]
+    """
+    by_stem: dict[str, dict[int, int]] = {}
+    for place, cell in enumerate(cells):
+        if numbered := _NUMBERED.fullmatch(cell):
+            by_stem.setdefault(numbered["stem"], {})[place] = int(numbered["number"])
+    return [series for series in by_stem.values() if len(set(series.values())) == len(series) > 1]

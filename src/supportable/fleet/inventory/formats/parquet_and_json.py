@@ -19,10 +19,11 @@ from supportable.files.decoding import UTF_8
 from supportable.files.text_lines import REPLACEMENT, describe_reading, encoding_of, opened_text
 from supportable.fleet.inventory.formats.json_documents import as_lines, is_oversized
 from supportable.fleet.inventory.formats.source import Source
-from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, literal, quoted
+from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, first_line, literal
 from supportable.fleet.inventory.lazy_libraries import numpy, parquet, pyarrow
 from supportable.fleet.inventory.mapping.column_names import column_called
 from supportable.fleet.inventory.report import Tally
+from supportable.fleet.sql_syntax import identifier
 
 AS_TEXT = "|text:"
 """Before a key of JSON, it asks for the text of a value that is also read as a list."""
@@ -215,7 +216,7 @@ def json_query(names: Sequence[str], lists: dict[str, tuple[str, ...]]) -> tuple
     selected, checks = [], []
     for number, (name, path) in enumerate(zip(names, paths, strict=True), 1):
         if name in lists:
-            selected.append(f"{json_list(f'json_extract(line, {path})', lists[name])} AS {quoted(name)}")
+            selected.append(f"{json_list(f'json_extract(line, {path})', lists[name])} AS {identifier(name)}")
             checks.append(json_is_list(f"json_extract(line, {path})"))
         else:
             selected.append(f"cells[{number}]")

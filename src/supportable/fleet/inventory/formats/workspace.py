@@ -122,16 +122,6 @@ def first_line(error: BaseException) -> str:
     return (rest if colon and len(head) < 40 else line).rstrip(".")
 
 
-def quoted(name: str) -> str:
-    """Quote an SQL identifier.
-
-    >>> quoted('a"b')
-    '"a""b"'
-    """
-    escaped = name.replace('"', '""')
-    return f'"{escaped}"'
-
-
 def literal(text: str) -> str:
     """Quote an SQL string literal.
 

@@ -44,20 +44,16 @@ def rejected_cluster_columns(
     reasons = {}
     for column in candidates:
         sizes = [len(group) for group in groups_by_column[column]]
+        are_mostly_small = 2 * sum(size <= USUAL_NODES for size in sizes) > len(sizes)
+        has_usual_sizes = are_mostly_small and max(sizes) >= 2
         if _list_members(groups_by_column[column]) in unrelated_groupings:
             reasons[column] = "it groups unrelated machines, like a cluster of hypervisor hosts"
-        elif not is_listed(column, "cluster") and not _are_usual_sizes(sizes):
+        elif not is_listed(column, "cluster") and not has_usual_sizes:
             # The header is not a known one for clusters, so the groups have to show it.
             reasons[column] = f"it does not form groups of 2 to {USUAL_NODES} machines"
         elif max(sizes, default=0) == 1 and re.fullmatch(expression("parts", "machine or cluster"), spellings(column)[-1]):
             reasons[column] = "each value belongs to one machine"
     return reasons
-
-
-def _are_usual_sizes(sizes: Sequence[int]) -> bool:
-    """Whether most groups are small enough for a failover cluster, and at least one has several machines."""
-    small_groups = sum(size <= USUAL_NODES for size in sizes)
-    return 2 * small_groups > len(sizes) and max(sizes) >= 2
 
 
 def possible_host_clusters(headers: Sequence[str]) -> list[str]:

@@ -144,14 +144,11 @@ def lines_of_presence(profiles: Sequence[ColumnProfile]) -> dict[str, Line]:
         if rows > most_rows:
             texts = {fold(text): text for text, _ in profile.values}.values()
             present = ", ".join(f"{quoted(text)}: {product}" for text in texts if _shows_presence(text))
-            unknown = ", ".join(quoted(text) for text in texts if _is_no_or_blank(text))
+            no_or_blank = [text for text in texts if truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED]
+            unknown = ", ".join(map(quoted, no_or_blank))
             best = {profile.name: Line(f"{{field: {PRODUCT}, values: {{{present}}}, unknown: [{unknown}]}}")}
             most_rows = rows
     return best
-
-
-def _is_no_or_blank(text: str) -> bool:
-    return truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED
 
 
 def _shows_presence(text: str) -> bool:

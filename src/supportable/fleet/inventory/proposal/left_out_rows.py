@@ -62,6 +62,5 @@ def _describe_row_count(values_by_column: _ExcludedValues) -> str:
 
 def spell_leave_out(values_by_column: _ExcludedValues) -> str:
     """Return the value of `leave_out` as YAML."""
-    return (
-        "{" + ", ".join(f"{key_text(name)}: [{', '.join(map(quoted, texts))}]" for name, texts in values_by_column.items() if texts) + "}"
-    )
+    entries = [f"{key_text(name)}: [{', '.join(map(quoted, texts))}]" for name, texts in values_by_column.items() if texts]
+    return "{" + ", ".join(entries) + "}"

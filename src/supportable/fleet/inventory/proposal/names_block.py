@@ -12,22 +12,25 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Sequence
 
-from supportable.facts.fields import fold
+from supportable.evidence.names import name_of
+from supportable.evidence.readers.naming.windows_releases import server_builds
+from supportable.facts.field_names import SYSTEM
+from supportable.facts.fields import family_of, fold
 from supportable.facts.programs import Program
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.header_roles import lists_guests
 from supportable.fleet.inventory.columns.key_columns import Row
 from supportable.fleet.inventory.columns.shown_cells import Show
-from supportable.fleet.inventory.columns.value_roles import TABLES
+from supportable.fleet.inventory.columns.value_roles import TABLES, facts_in
 from supportable.fleet.inventory.mapping.cell_values import is_placeholder, read_host
 from supportable.fleet.inventory.mapping.installed_software import has_dates
-from supportable.fleet.inventory.mapping.known_exports import uncovered_system
+from supportable.fleet.inventory.mapping.known_exports import desktop_named, uncovered_system
 from supportable.fleet.inventory.proposal.column_lines import EMPTY, Line
 from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
-from supportable.fleet.inventory.proposal.windows_builds import server_releases
 from supportable.fleet.inventory.report import is_shown
 from supportable.fleet.rows import INVENTORY
 from supportable.pages.numbers import many
+from supportable.policy.tables.exports import exports
 
 _EXAMPLES = {
     "operating-systems": "Windows Server 2019",
@@ -93,7 +96,7 @@ def _suggest_systems(draft: MappingDraft, rows: Sequence[Row]) -> dict[str, tupl
     if "system" not in draft.readings:
         return {}
     texts = draft.readings["system"].count_texts(rows)
-    servers = server_releases(text for text, _ in texts.most_common(NAMES_LISTED))
+    servers = _guess_server_releases(text for text, _ in texts.most_common(NAMES_LISTED))
     suggestions = {text: (release, "no row names a desktop, so is this a server?") for text, release in servers.items()}
     if lists_guests(draft.headers):
         return suggestions
@@ -102,3 +105,39 @@ def _suggest_systems(draft: MappingDraft, rows: Sequence[Row]) -> dict[str, tupl
             pairs = ", ".join(f"{field}: {json.dumps(value)}" for field, value in host.items())
             suggestions[text] = (f"{{{pairs}}}", "a host")
     return suggestions
+
+
+def _guess_server_releases(texts: Iterable[str]) -> dict[str, str]:
+    """Return the release for each text that is only a version, such as `Windows 6.3.9600`.
+
+    Most versions belong to a desktop release too, so other texts must name Windows Server, and none a desktop.
+    """
+    release_by_text, names_a_server = {}, False
+    server_families = {family_of(release) for _, release in server_builds().values()}
+    names_by_version = {version: name for export in exports() for version, name in export.shared_versions.items()}
+    for text in texts:
+        if desktop_named(text):
+            return {}
+        if version_and_build := _version_in(text):
+            version, build = version_and_build
+            builds = {number: release for number, (full, release) in server_builds().items() if full.startswith(f"{version}.")}
+            if len(builds) > 1 and build not in builds:
+                # Several releases share the version, and no server has this build.
+                return {}
+            # If one release has the version, the build shows only its service pack.
+            release = builds.get(build) or next(iter(builds.values()), None)
+            release_by_text[text] = name_of(SYSTEM, release) if release else names_by_version.get(f"{version}.{build}")
+        else:
+            names_a_server |= family_of(facts_in("system", text).get(SYSTEM)) in server_families
+    if not names_a_server:
+        return {}
+    return {text: name for text, name in release_by_text.items() if name}
+
+
+def _version_in(text: str) -> tuple[str, int] | None:
+    """Return the version and the build number if a text has nothing else: `("6.3", 9600)` for `Windows 6.3.9600`."""
+    for export in exports():
+        match = export.version_cells.fullmatch(text) if export.version_cells else None
+        if match and (match[2] or "").isdecimal():
+            return match[1], int(match[2])
+    return None

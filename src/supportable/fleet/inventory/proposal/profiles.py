@@ -16,6 +16,7 @@ from pathlib import Path
 
 from supportable.errors import InventoryError, MappingError, Place
 from supportable.files.yaml_text import key_text
+from supportable.fleet.answered import ranked
 from supportable.fleet.inventory.cells import count_texts, text_column
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import tool_of
@@ -77,9 +78,8 @@ def profile_columns(inventory: Inventory, rows_at_most: int = ROWS_SAMPLED) -> t
         rows += source_rows
     profiles = []
     for name, kind in types.items():
-        by_frequency = sorted(value_counts[name].items(), key=lambda entry: (-entry[1], entry[0]))
-        frequent = tuple(by_frequency[:_FREQUENT])
-        profiles.append(ColumnProfile(name=name, type=kind, values=frequent, different=len(by_frequency), filled=filled[name], rows=rows))
+        frequent = ranked(value_counts[name])[:_FREQUENT]
+        profiles.append(ColumnProfile(name, kind, frequent, different=len(value_counts[name]), filled=filled[name], rows=rows))
     return tuple(profiles)
 
 

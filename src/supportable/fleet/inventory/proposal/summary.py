@@ -71,7 +71,7 @@ def _describe_subject(column: Column, columns: Sequence[Column]) -> str:
     if column.of is not None:
         return f"release of {column.of}"
     if column.main_field in _MAIN_FIELDS:
-        # The only releases that a proposal fills in are those of `windows_builds.py`.
+        # The only releases that a proposal fills in are bare versions of Windows (`names_block.py`).
         has_versions = any("nodes.os.release" in meaning for meaning in column.translations.values())
         return _MAIN_FIELDS[column.main_field] + (" (Windows versions as servers)" if has_versions else "")
     return "machine" if is_name_of_item(column.main_field) else label(column.main_field)

@@ -7,19 +7,22 @@ A field that can be known to be absent has a second column, such as `cluster.ser
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from functools import lru_cache, reduce
 from typing import Any
 
+from supportable.evidence.readers.written.deployment_inference import infer_software
+from supportable.facts.deployment import derive
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import ON_NODE, SERVICE
+from supportable.facts.field_names import NODES, ON_NODE, SERVICE, SYSTEM
+from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import Cells, FieldCoder, unknown_cells
-from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import may_be_absent
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, Column, InventoryMapping, is_name_of_item
 from supportable.fleet.inventory.report import Tally
 from supportable.fleet.inventory.rows.everywhere import Everywhere, find_silent_rows
-from supportable.fleet.inventory.rows.inferred_software import SoftwareInference
-from supportable.fleet.rows import KEY, absent_column, complete_column
+from supportable.fleet.rows import DOUBTS, INFERRED_MARK, KEY, absent_column, complete_column, doubted_deployment
 
 
 class BatchBuilder:
@@ -93,3 +96,49 @@ def _absent_fields(column: Column) -> Iterator[str]:
         understands_none = own_field.kind not in ("text", "boolean")
         if column.absent or understands_none:
             yield own_field.name
+
+
+class SoftwareInference:
+    """Fills in unstated cluster software by the rules for deployment files, and marks it as inferred: Windows Server nodes get WSFC.
+
+    It infers once for each kind of cluster. A value in one of the fields `signs` shows that a system is a cluster. A mapping must name
+    these in `infer_cluster_software`, because its "cluster" column may only group the guests of some hypervisors.
+    """
+
+    def __init__(self, signs: Sequence[str], tally: Tally) -> None:
+        self._signs, self._tally = signs, tally
+        self._infer = lru_cache(maxsize=4096)(_infer)
+
+    def fill(self, columns: dict[str, Any], is_unstated: Any) -> None:
+        """Put the software into the columns of a batch. `is_unstated` marks the rows in which the inventory says nothing about it."""
+        signs = [columns[field].is_valid() for field in self._signs if field in columns]
+        if not signs or NODES not in columns or columns[NODES].type.value_type.get_field_index(SYSTEM) < 0:
+            return
+        needs_software = pc.and_(reduce(pc.or_, signs), is_unstated)
+        if not needs_software.true_count:
+            return
+        software = pyarrow.array(self._infer_each(columns, needs_software), pyarrow.string())
+        columns[SERVICE] = pc.replace_with_mask(columns[SERVICE], needs_software, software)
+        self._tally.add_marks([INFERRED_MARK], columns[KEY].filter(needs_software).filter(software.is_valid()).to_pylist())
+
+    def _infer_each(self, columns: Mapping[str, Any], row_mask: Any) -> Iterator[str | None]:
+        names = [name for name in columns if _holds_choices(name)]
+        nodes = columns[NODES].filter(row_mask)
+        releases = pyarrow.ListArray.from_arrays(nodes.offsets, nodes.values.field(SYSTEM)).to_pylist()
+        own_cells = [columns[name].filter(row_mask).to_pylist() for name in (KEY, *names)]
+        for of_nodes, key, *cells in zip(releases, *own_cells, strict=True):
+            yield self._infer(tuple(zip(names, cells, strict=True)), frozenset(of_nodes), self._tally.disputed.get(key, frozenset()))
+
+
+def _holds_choices(column: str) -> bool:
+    """Whether a column has one of a few values. Others, such as the cluster's name, would make every cluster a kind of its own."""
+    field = FIELDS.get(column.removesuffix("|absent"))
+    return field is not None and field.kind in ("name", "boolean")
+
+
+def _infer(cells: tuple[tuple[str, object], ...], releases: frozenset[str | None], doubts: frozenset[str]) -> str | None:
+    """Return the software of a cluster, from its own cells, its nodes' operating systems, and its marks for unclear values."""
+    nodes = [{SYSTEM: release} for release in releases]
+    row = {**dict(cells), KEY: "", NODES: nodes, DOUBTS: " ".join(sorted(doubts))}
+    software = infer_software(derive(doubted_deployment(row)))
+    return software if isinstance(software, str) else None

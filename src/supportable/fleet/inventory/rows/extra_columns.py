@@ -47,6 +47,6 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
         is_used[rows[~repeats & ~is_only_recorded]] = True
         if is_only_recorded.any():
             shown = tally.show(with_subject(column.of, text), text)
-            tally.dispute(unread_mark(SYSTEM, shown), keys.take(rows[is_only_recorded]).to_pylist())
+            tally.add_marks([unread_mark(SYSTEM, shown)], keys.take(rows[is_only_recorded]).to_pylist())
             tally.unchecked[column.name, shown] += int(is_only_recorded.sum())
     return pc.if_else(is_used, texts, None)

@@ -195,7 +195,7 @@ class MappedRows:
                 target.setdefault(field, []).append(cells)
             self._record_translation(column, translated, table, keys)
             if (configured := configured_only(column, table, translated.cells)) is not None:
-                self.tally.dispute(CONFIGURED_MARK, keys.filter(configured).to_pylist())
+                self.tally.add_marks([CONFIGURED_MARK], keys.filter(configured).to_pylist())
         if IS_HOST in by_field and HYPERVISOR in by_field:
             # "Physical" says that a host runs on no hypervisor, and does not deny its own.
             hosts = by_field[IS_HOST][0].codes == self.codes[IS_HOST].code(True)
@@ -229,7 +229,7 @@ class MappedRows:
             version = versions[rows[0]].as_py() if versions is not None else None
             self.programs.add_rows([split_version(name, version, column) for name in names], table, keys, rows)
         for mark, rows in translated.doubts:
-            self.tally.dispute(mark, keys.take(rows).to_pylist())
+            self.tally.add_marks([mark], keys.take(rows).to_pylist())
         for role, rows in translated.roles:
             self.tally.roles.setdefault(role, set()).update(keys.take(rows).to_pylist())
 

@@ -86,7 +86,7 @@ class NodeVersions:
         return differing_runs(field, self._cells[field], self._starts)
 
     def _find_gaps(self, field: str, other_field: str) -> Any:
-        """Return the runs in which one row states a field, and another states only the field `other_field` it."""
+        """Return the runs in which one row states a field, and another states only `other_field`."""
         has_field = stated_rows(self._cells[field])
         has_only_beside = ~has_field & stated_rows(self._cells[other_field])
         return numpy.logical_or.reduceat(has_field, self._starts) & numpy.logical_or.reduceat(has_only_beside, self._starts)
@@ -116,7 +116,7 @@ def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, Cells], machin
         rows = numpy.flatnonzero(_find_conflicts(field, cells[field], machines))
         for key, value in zip(keys.take(rows).to_pylist(), _list_values(fleet, field, cells[field], rows), strict=True):
             if value is not None:
-                fleet.tally.dispute(disputed_mark(field, value), [key])
+                fleet.tally.add_marks([disputed_mark(field, value)], [key])
 
 
 def _list_values(fleet: MappedRows, field: str, cells: Cells, rows: Any) -> list[Any]:

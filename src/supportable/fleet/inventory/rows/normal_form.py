@@ -78,13 +78,9 @@ def is_normalised(where: str) -> bool:
     except (pyarrow.ArrowException, OSError):
         return files[0].endswith(".parquet")
     others = names - {KEY}
-    return KEY in names and (not others or any(map(_is_normal_column, others)))
-
-
-def _is_normal_column(name: str) -> bool:
-    if "|" in name:
-        return True  # Such as `nodes|complete`.
-    return name in FIELDS or name in LISTINGS or name in TOPICS
+    # `|` is in names such as `nodes|complete`.
+    has_normal_column = any("|" in name or name in FIELDS or name in LISTINGS or name in TOPICS for name in others)
+    return KEY in names and (not others or has_normal_column)
 
 
 def report_of_normal(rows: int, where: str) -> InventoryReport:

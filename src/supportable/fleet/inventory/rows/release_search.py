@@ -260,5 +260,5 @@ class ReleaseSearch:
         for version, key, row_facts in zip(versions.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
             names_software = any(row_field == field and isinstance(value, str) for row_field, value in row_facts)
             if not names_software:
-                self._tally.dispute(program_mark(version, Presence.MENTIONED, column=name), [key])
+                self._tally.add_marks([program_mark(version, Presence.MENTIONED, column=name)], [key])
                 self._tally.nameless_versions.setdefault(name, "products" if field == PRODUCT else "hypervisors")

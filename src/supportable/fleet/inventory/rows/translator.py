@@ -124,7 +124,7 @@ class Translator:
             translated.programs.append((programs, rows))
 
     def _list_roles(self, names: list[str]) -> list[str]:
-        """Return the roles of an operating system, such as `IIS 10`, so that `foreign_roles.py` can doubt them on Linux.
+        """Return the roles of an operating system, such as `IIS 10`, so that `normalise.py` can doubt them on Linux.
 
         A name that the mapping itself translates is accepted on any system.
         """
