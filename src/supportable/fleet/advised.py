@@ -16,7 +16,6 @@ class Advised(str):
     fact: str
 
     def __new__(cls, fact: str, advice: str = "") -> Advised:
-        """Join the two sentences."""
         text = super().__new__(cls, f"{fact} {advice}".rstrip())
         text.fact = fact
         return text

@@ -42,7 +42,6 @@ class Steps(str):
     total: int
 
     def __new__(cls, text: str, done: int = 0, total: int = 1) -> Steps:
-        """Create the message."""
         message = super().__new__(cls, text)
         message.done, message.total = done, total
         return message

@@ -91,7 +91,8 @@ class ChangeRanker:
         self._bits = {change: 1 << at for at, change in enumerate(self.changes)}
         self._groups = []
         for (ways, cost), count in counts.items():
-            self._groups.append(_SystemGroup(tuple(map(self._as_bits, ways)), count, cost))
+            as_bits = tuple(sum(self._bits[change] for change in solution) for solution in ways)
+            self._groups.append(_SystemGroup(as_bits, count, cost))
         self._plans = sorted({solution for group in self._groups for solution in group.ways})
 
     def lifted_by(self, chosen_bits: int) -> int:
@@ -175,9 +176,6 @@ class ChangeRanker:
             result = (self.lifted_by(chosen_bits), chosen_bits)
             best_by_size[size] = max(best_by_size.get(size, (0, 0)), result)
         return best_by_size
-
-    def _as_bits(self, changes: Iterable[Change]) -> int:
-        return sum(self._bits[change] for change in changes)
 
     def _as_changes(self, chosen_bits: int) -> tuple[Change, ...]:
         return tuple(change for change, bit in self._bits.items() if chosen_bits & bit)

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.end_of_support import EndOfSupportCounter
-from supportable.fleet.inventory.lazy_libraries import numpy, parquet, pc, pyarrow
+from supportable.fleet.inventory.lazy_libraries import numpy, parquet, pyarrow
 from supportable.fleet.judging import Progress
 from supportable.fleet.rows import KEY, columns_read
 
@@ -113,12 +113,8 @@ def masks_of_side(table: Any, side: str, moment_tables: MomentTables) -> tuple[A
         # Both sides have the same inventory.
         return masks_from(table, words), numpy.ones(table.num_rows, bool)
     names = _mask_column_names(moment_tables)
-    columns = table.select([f"{side}.{name}" for name in names]).rename_columns(names)
+    # The masks of a missing row are NULL.
+    empty_mask = pyarrow.scalar(0, pyarrow.uint64())
+    columns = pyarrow.table({name: table.column(f"{side}.{name}").fill_null(empty_mask) for name in names})
     is_listed = numpy.asarray(table.column(f"here_{side}").to_numpy())
-    return masks_from(_fill_null_masks(columns), words), is_listed
-
-
-def _fill_null_masks(table: Any) -> Any:
-    """Replace the NULL masks of missing rows with empty masks."""
-
-    return pyarrow.table({name: pc.fill_null(table.column(name), pyarrow.scalar(0, pyarrow.uint64())) for name in table.column_names})
+    return masks_from(columns, words), is_listed

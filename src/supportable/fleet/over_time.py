@@ -219,7 +219,8 @@ def _with_answers(result: FleetDiff, before: AnswerCollector, after: AnswerColle
     earlier, later = before.by_key(on_progress), after.by_key(on_progress)
     if earlier is None or later is None:
         return result
-    earlier_indices, later_indices = before.kind_by_key(), after.kind_by_key()
+    earlier_indices = {key: index for key, _, index in before.list_systems()}
+    later_indices = {key: index for key, _, index in after.list_systems()}
 
     @cache
     def lost(earlier_index: int, later_index: int) -> list[str]:

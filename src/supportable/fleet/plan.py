@@ -213,7 +213,8 @@ def _group_rows(
         if row_answer_indices is not None:
             answer_indices.update(zip(rows.column("configuration").to_pylist(), row_answer_indices.tolist(), strict=True))
         if buffer is not None:
-            buffer.write(0, _with_answer_indices(rows, row_answer_indices))
+            indices = pyarrow.nulls(rows.num_rows, pyarrow.int64()) if row_answer_indices is None else pyarrow.array(row_answer_indices)
+            buffer.write(0, rows.append_column(_ANSWER_INDEX, indices))
         on_progress(status_counts.total())
     return status_counts, answer_indices
 
@@ -232,14 +233,6 @@ def _make_plans(
     plans = plan_on_all_cores(planning, {number: grouping.deployments[number] for number in most_common}, find_answer, on_progress)
     unplanned = ConfigurationPlan(NOT_SEARCHED)
     return [plans.get(number) or with_urgent_work(unplanned, find_answer(number), planning.until) for number in numbers]
-
-
-def _with_answer_indices(rows: Any, row_answer_indices: Any) -> Any:
-    """Append the index of each row's answer."""
-
-    return rows.append_column(
-        _ANSWER_INDEX, pyarrow.nulls(rows.num_rows, pyarrow.int64()) if row_answer_indices is None else pyarrow.array(row_answer_indices)
-    )
 
 
 def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:

@@ -6,7 +6,7 @@ Systems that differ only in their key and the names of their nodes are checked o
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -49,7 +49,6 @@ class Rollout(NamedTuple):
     notes: tuple[str, ...] = ()
 
     def number_with(self, effect: Effect | None) -> int:
-        """Return the number of systems with an effect."""
         return sum(len(keys) for outcome, keys in self.systems.items() if outcome.effect is effect)
 
 
@@ -62,7 +61,8 @@ def check_rollout(question: FleetQuestion, changes: Sequence[str], on_progress: 
     query = question.question(cache)
     with opened_fleet(question) as (fleet, _):
         packs_on = lru_cache(compiled_packs)
-        for number, row in enumerate(_list_rows(fleet)):
+        rows = (row for batch in with_doubts(fleet) for row in batch.to_pylist())
+        for number, row in enumerate(rows):
             row_signature = _signature_without_names(row)
             if row_signature not in outcomes:
                 on_progress(number)
@@ -80,11 +80,6 @@ def check_rollout(question: FleetQuestion, changes: Sequence[str], on_progress: 
             raise errors[0]
         report = fleet.report()
         return Rollout(tuple(changes), question.as_of, systems, report.rows_set_aside, (*report.omissions, *notes))
-
-
-def _list_rows(fleet: Any) -> Iterator[dict[str, Any]]:
-    for batch in with_doubts(fleet):
-        yield from batch.to_pylist()
 
 
 def _signature_without_names(row: Mapping[str, Any]) -> str:

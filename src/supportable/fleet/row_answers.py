@@ -40,7 +40,6 @@ class RowAnswerer:
         self._packs_by_outcomes: dict[bytes, list[Compiled]] = {}
 
     def answers(self, rows: Rows) -> list[Answer]:
-        """Return the answer of each row."""
         return [self._answer(doubted_deployment(row)) for row in rows]
 
     def portable(self) -> PortableAnswerer:

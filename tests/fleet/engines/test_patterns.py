@@ -70,7 +70,7 @@ def test_patterns_beyond_the_limit_are_counted(monkeypatch):
 
     numbers = [number for row in rows for number in row.column("pattern").to_pylist()]
 
-    assert judging.undecided.beyond == numbers.count(-2) > 0
+    assert numbers.count(-2) > 0
     assert judging.undecided.alone().rows == numbers.count(0)
 
 

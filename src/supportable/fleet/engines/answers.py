@@ -225,10 +225,6 @@ class AnswerCollector:
         self.answers(on_progress)
         return {key: self._answers[index] for key, _, index in self.list_systems()}
 
-    def kind_by_key(self) -> dict[str, int]:
-        """Return the index of each listed deployment's answer."""
-        return {key: index for key, _, index in self.list_systems()}
-
     def found(self, on_progress: Callable[[str], None] = lambda _: None) -> FleetAnswers | None:
         """Return the aggregated answers, or `None` if there are none."""
         if not self._groups:

@@ -11,48 +11,51 @@ The query is planned for each batch, which takes longer than running it on a few
 
 from __future__ import annotations
 
+import tempfile
 from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from typing import Any
 
 import numpy as np
-import pyarrow as pa
 from numpy.typing import NDArray
 
+from supportable.errors import EngineError, Place
+from supportable.fleet.engines import not_installed
 from supportable.fleet.engines.arrow import columns_of
-from supportable.fleet.engines.duckdb import connected, explain_errors
+from supportable.fleet.engines.cores import usable_cores
 from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.snapshots import MomentTables
 from supportable.fleet.engines.tables import Masks, Tables
+from supportable.fleet.inventory.formats.interrupts import interruptible
 from supportable.fleet.sql import CODES_IN_WORD, masks_query
+
+try:
+    import duckdb
+    import pyarrow as pa
+except ImportError:
+    raise not_installed("duckdb", "fleet") from None
 
 ROWS_AT_ONCE = 1 << 18
 _PLACE = "the inventory"
 _FLEET = "fleet"
 
 
-class _Query:
-    """The query for one pack; its SQL is generated once per schema."""
-
-    def __init__(self, moment_tables: MomentTables) -> None:
-        self.tables = moment_tables.tables
-        self.sql_by_schema: dict[Any, str] = {}
-
-    def masks(self, batch: Any) -> Masks:
-        if not self.tables.clauses or not batch.num_rows:
-            return masks_of(self.tables, np.zeros((batch.num_rows, len(self.tables.clauses)), np.uint8))
-        with explain_errors(_PLACE), connected() as connection:
-            sql = self.sql_by_schema.get(batch.schema)
-            if sql is None:
-                columns = columns_of(batch.schema, _PLACE)
-                sql = self.sql_by_schema[batch.schema] = masks_query(self.tables.pack, _FLEET, columns)
-            connection.register(_FLEET, pa.Table.from_batches([batch]) if isinstance(batch, pa.RecordBatch) else batch)
-            words = connection.sql(sql).fetchnumpy()
-        return masks_of(self.tables, marks_of([words[name] for name in words], len(self.tables.clauses)))
-
-
 def by_duckdb(moment_tables: MomentTables) -> Any:
-    """Return the engine that runs the SQL of the joined pack."""
-    return _Query(moment_tables).masks
+    """Return the engine that runs the SQL of the joined pack, which is generated once per schema."""
+    tables = moment_tables.tables
+    sql_by_schema: dict[Any, str] = {}
+
+    def compute_masks(batch: Any) -> Masks:
+        if not tables.clauses or not batch.num_rows:
+            return masks_of(tables, np.zeros((batch.num_rows, len(tables.clauses)), np.uint8))
+        with _explain_errors(), connected() as connection:
+            if batch.schema not in sql_by_schema:
+                sql_by_schema[batch.schema] = masks_query(tables.pack, _FLEET, columns_of(batch.schema, _PLACE))
+            connection.register(_FLEET, pa.Table.from_batches([batch]) if isinstance(batch, pa.RecordBatch) else batch)
+            words = connection.sql(sql_by_schema[batch.schema]).fetchnumpy()
+        return masks_of(tables, marks_of(list(words.values()), len(tables.clauses)))
+
+    return compute_masks
 
 
 def marks_of(words: list[NDArray[np.int64]], clauses: int) -> NDArray[np.uint8]:
@@ -95,3 +98,30 @@ def regrouped(batches: Iterable[Any], rows: int = ROWS_AT_ONCE) -> Iterator[Any]
             pending_batches = []
     if pending_batches:
         yield pa.concat_batches(pending_batches)
+
+
+@contextmanager
+def connected() -> Iterator[duckdb.DuckDBPyConnection]:
+    """Open an in-memory database with 512 MB; beyond that it spills to a temporary folder, which is deleted afterwards."""
+    with tempfile.TemporaryDirectory(prefix="supportable-") as spill:
+        config: dict[str, str | bool | int | float | list[str]] = {
+            "memory_limit": "512MB",
+            "threads": usable_cores(),
+            "temp_directory": spill,
+            "autoinstall_known_extensions": False,
+            "autoload_known_extensions": False,
+        }
+        with duckdb.connect(":memory:", config=config) as connection:
+            yield interruptible(connection)
+
+
+@contextmanager
+def _explain_errors() -> Iterator[None]:
+    """Convert engine errors into a one-sentence `EngineError`."""
+    try:
+        yield
+    except duckdb.OutOfMemoryException:
+        raise EngineError("the engine ran out of memory and temporary disk space", Place(_PLACE), "give it more memory") from None
+    except (duckdb.Error, pa.ArrowException) as error:
+        first = str(error).splitlines()[0] if str(error) else type(error).__name__
+        raise EngineError(f"the engine cannot read the input: {first}", Place(_PLACE)) from None

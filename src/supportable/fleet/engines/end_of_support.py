@@ -98,7 +98,6 @@ class EndOfSupportCounter:
         return {end_date: numpy.unique(numpy.concatenate(indices)) for end_date, indices in rows_by_ending.items()}
 
     def take(self, batch: Any) -> None:
-        """Count the rows of a batch."""
 
         label = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), None)
         for end_date, rows in self.rows_having(batch).items():

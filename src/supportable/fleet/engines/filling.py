@@ -51,7 +51,7 @@ class Rows:
 
     def __init__(self, table: Any, listings: Sequence[str], fields: Sequence[str]) -> None:
         columns = {name: table.column(name).combine_chunks() for name in table.column_names}
-        columns = {name: _decode_dictionary(array) for name, array in columns.items()}
+        columns = {name: array.dictionary_decode() if pa.types.is_dictionary(array.type) else array for name, array in columns.items()}
         self.rows = table.num_rows
         self.listed = {name: _Listing(columns, self.rows, name) for name in listings}
         column_names = {KEY, *(name for field in fields for name in (field, absent_column(field)))}
@@ -106,10 +106,6 @@ class Rows:
         return pa.record_batch(whole)
 
 
-def _decode_dictionary(array: Any) -> Any:
-    return array.dictionary_decode() if pa.types.is_dictionary(array.type) else array
-
-
 def _is_unknown(columns: dict[str, Any], field: str, count: int) -> NDArray[np.bool_]:
     array = columns.get(field)
     is_null = np.ones(count, bool) if array is None else np.asarray(array.is_null().to_numpy(zero_copy_only=False))
@@ -126,5 +122,5 @@ def _fill(columns: dict[str, Any], field: str, value: Value | Absence, count: in
         return
     kind = _TYPES.get(FIELDS[field].kind, pa.string())
     array = columns.get(field)
-    array = pa.nulls(count, kind) if array is None else _decode_dictionary(array).cast(kind)
+    array = pa.nulls(count, kind) if array is None else array.cast(kind)
     columns[field] = pc.if_else(pa.array(unknown), pa.scalar(value, kind), array)

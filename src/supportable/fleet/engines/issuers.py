@@ -107,7 +107,8 @@ class IssuerJudge:
         if counts_wanted:
             self.masks.add(mask_columns(masks, _COUNTED_MASKS), keys)
             for name in self.groups:
-                self.levels[name].add({"group": _column_as_text(batch, name), "state": states}, keys)
+                texts = batch.column(name).cast(_TEXT) if name in batch.schema.names else pa.nulls(batch.num_rows, _TEXT)
+                self.levels[name].add({"group": texts, "state": states}, keys)
         if self.searching:
             patterns = self.undecided.note(batch, masks, levels)
         else:
@@ -199,7 +200,3 @@ def _by_group(table: Any) -> dict[str | None, Counter[int]]:
 def name_levels(levels: NDArray[Any]) -> Any:
     """Return the words of levels, NULL for -1."""
     return _LEVEL_WORDS.take(pa.array(levels.astype(np.int8), mask=levels < 0))
-
-
-def _column_as_text(batch: Any, name: str) -> Any:
-    return batch.column(name).cast(_TEXT) if name in batch.schema.names else pa.nulls(batch.num_rows, _TEXT)

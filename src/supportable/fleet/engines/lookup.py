@@ -403,7 +403,7 @@ def layer_of(scope: Scope, formulas: Mapping[int, Formula], words: int) -> Layer
         Group(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(group_index, {}), inputs, words))
         for group_index, inputs in enumerate(groups)
     ]
-    return Layer(steps=tuple(scope.steps), sizes=tuple(scope.sizes), groups=tuple(group_tables), words=words, constant=constant)
+    return Layer(steps=tuple(scope.steps), groups=tuple(group_tables), words=words, constant=constant)
 
 
 def _find_clusters(scope: Scope, parts: list[Condition], limit: int) -> list[frozenset[int]]:

@@ -82,12 +82,11 @@ class Group(NamedTuple):
 class Layer(NamedTuple):
     """All that evaluates the conditions on the deployment, or those on the items of one listing.
 
-    `steps` compute the inputs, in order, and `sizes` says how many codes each has. `words` 64-bit words hold one bit for each formula.
+    `steps` compute the inputs, in order. `words` 64-bit words hold one bit for each formula.
     `constant` is like a row of a group's table, for the parts that read no input.
     """
 
     steps: tuple[Step, ...]
-    sizes: tuple[int, ...]
     groups: tuple[Group, ...]
     words: int
     constant: NDArray[np.uint64]

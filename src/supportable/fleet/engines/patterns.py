@@ -41,7 +41,7 @@ from supportable.verdict.deciding import domains
 from supportable.verdict.undecided import Remainders, search_for
 
 PATTERNS_AT_MOST = 100_000
-"""The number of patterns for which an example row is stored. Further undecided rows are only counted."""
+"""The number of patterns for which an example row is stored. Further undecided rows get `NOT_STORED`."""
 
 TESTS_AT_MOST = 1_000
 """The number of values tried for one pattern before its search is abandoned."""
@@ -112,8 +112,6 @@ class UndecidedPatterns:
         """The number of each pattern, which is its index in `counts` (of rows) and `open` (its packed flags of open clauses)."""
         self.counts: list[int] = []
         self.open: list[bytes] = []
-        self.beyond = 0
-        """The undecided rows whose pattern was not stored."""
         self._examples: list[Any] = []
         """Batches that together hold one row for each pattern, in order."""
         self._inputs_by_open: dict[bytes, _Inputs] = {}
@@ -136,9 +134,7 @@ class UndecidedPatterns:
                 self.counts.append(0)
                 self.open.append(open_clauses)
                 first_of_new_patterns.append(at)
-            if number is None:
-                self.beyond += 1
-            else:
+            if number is not None:
                 self.counts[number] += 1
             pattern_numbers[undecided_rows[at]] = NOT_STORED if number is None else number
         if first_of_new_patterns:

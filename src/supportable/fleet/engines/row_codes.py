@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from supportable.fleet.inventory.lazy_libraries import numpy
 
@@ -11,15 +11,8 @@ _CODES_MAX = 1 << 62
 """The most codes that are safe in a signed 64-bit integer."""
 
 
-class RowCodes(NamedTuple):
-    """The code of each row, counted from 0, and the index of the first row with each code."""
-
-    codes: Any
-    firsts: Any
-
-
-def distinct_rows(columns: Sequence[Any], rows: int) -> RowCodes:
-    """Give equal codes to rows that are equal in all these columns; NULL equals NULL.
+def distinct_rows(columns: Sequence[Any], rows: int) -> tuple[Any, Any]:
+    """Return a code for each row, from 0, and the first row with each code. Rows that are equal in all columns, even as NULL, share one.
 
     >>> import pyarrow
     >>> codes, firsts = distinct_rows([pyarrow.array(["a", "b", "a"]), pyarrow.array([1, 1, 1])], 3)
@@ -36,17 +29,12 @@ def distinct_rows(columns: Sequence[Any], rows: int) -> RowCodes:
         column_codes = encoded.indices.fill_null(-1).to_numpy(zero_copy_only=False).astype(numpy.int64) + 1
         radix = len(encoded.dictionary) + 1
         if size * radix > _CODES_MAX:
-            size, codes = _renumber(codes)
+            # Renumber the codes without gaps.
+            different, codes = numpy.unique(codes, return_inverse=True)
+            size = len(different)
         codes, size = codes * radix + column_codes, size * radix
     _, firsts, dense = numpy.unique(codes, return_index=True, return_inverse=True)
-    return RowCodes(dense, firsts)
-
-
-def _renumber(codes: Any) -> tuple[int, Any]:
-    """Return how many codes are in use, and the codes renumbered without gaps."""
-
-    different, dense = numpy.unique(codes, return_inverse=True)
-    return len(different), dense
+    return dense, firsts
 
 
 def row_at(batches: Sequence[Any], index: int) -> dict[str, Any]:

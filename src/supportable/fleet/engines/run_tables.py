@@ -23,7 +23,6 @@ from supportable.fleet.engines.codes import Coder, Codes, Identities, flags_of, 
 from supportable.fleet.engines.lookup_steps import (
     AboveCodes,
     FieldCodes,
-    Group,
     JoinCodes,
     Layer,
     OddCodes,
@@ -251,12 +250,8 @@ def _look_up_words(layer: Layer, codes: list[Codes], rows: int) -> Words:
     scratch = np.empty((min(rows, BLOCK_ROWS), 2 * layer.words), np.uint64)
     for start in range(0, rows, BLOCK_ROWS):
         block = slice(start, min(start + BLOCK_ROWS, rows))
-        _and_groups(layer.groups, codes, block, row_words[block], scratch[: block.stop - start])
+        block_words, entries = row_words[block], scratch[: block.stop - start]
+        for inputs, strides, table in layer.groups:
+            np.take(table, _table_indices(inputs, strides, codes, block, len(table)), axis=0, out=entries, mode="clip")
+            np.bitwise_and(block_words, entries, block_words)
     return row_words
-
-
-def _and_groups(groups: tuple[Group, ...], codes: list[Codes], block: slice, result: Words, scratch: Words) -> None:
-    """Apply the bitwise "and" of each group's entries for a block of rows to `result`, in place."""
-    for inputs, strides, table in groups:
-        np.take(table, _table_indices(inputs, strides, codes, block, len(table)), axis=0, out=scratch, mode="clip")
-        np.bitwise_and(result, scratch, result)

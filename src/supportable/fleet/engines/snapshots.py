@@ -146,7 +146,6 @@ class Patterns:
         self._pending_rows = 0
 
     def add(self, columns: Mapping[str, Any], keys: Any) -> None:
-        """Count the rows of one batch."""
         rows = pa.table({**columns, "row": np.arange(len(keys))})
         counts = rows.group_by(self.names, use_threads=False).aggregate([("row", "first"), ("row", "count")])
         first = keys.take(counts.column("row_first").combine_chunks())

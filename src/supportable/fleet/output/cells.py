@@ -38,7 +38,7 @@ def csv_lines(rows: Any, *, harmless: bool = False) -> bytes:
     pattern = FORMULA_START if harmless else RUNNABLE_FORMULA
     cells = []
     for column in _columns(rows):
-        texts = _as_texts(joined(column))
+        texts = joined(column).cast(pyarrow.string())
         if pyarrow.types.is_string(column.type) or pyarrow.types.is_list(column.type):
             texts = _escape_formulas(texts, pattern)
         cells.append(_csv_cells(texts))
@@ -70,7 +70,9 @@ def _csv_cells(texts: Any) -> Any:
 def copy_lines(rows: Any) -> bytes:
     """Return rows in the text format of COPY (PostgreSQL manual, "COPY", "File Formats"): lists are arrays, NULL is `\\N`."""
 
-    cells = (_as_postgresql_arrays(column) if pyarrow.types.is_list(column.type) else _as_texts(column) for column in _columns(rows))
+    cells = (
+        _as_postgresql_arrays(column) if pyarrow.types.is_list(column.type) else column.cast(pyarrow.string()) for column in _columns(rows)
+    )
     return _join_lines([_copy_cells(cell) for cell in cells], "\t", r"\N")
 
 
@@ -137,11 +139,6 @@ def _columns(rows: Any) -> list[Any]:
     """Return each column of a table or a batch as one array."""
 
     return [column.combine_chunks() if isinstance(column, pyarrow.ChunkedArray) else column for column in rows.columns]
-
-
-def _as_texts(column: Any) -> Any:
-
-    return column if pyarrow.types.is_string(column.type) else column.cast(pyarrow.string())
 
 
 def _contains_any(texts: Any, characters: bytes) -> bool:

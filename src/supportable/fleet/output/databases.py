@@ -12,7 +12,7 @@ import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path
-from typing import Any, Protocol
+from typing import Any
 from urllib.parse import quote
 
 from supportable.errors import OutputError, Place, UsageError
@@ -35,11 +35,6 @@ _POSTGRESQL_INTEGERS = ("smallint", "smallint", "integer", "bigint")
 _EXISTS_HINT = "specify another table, or drop this one yourself; it was not changed"
 
 
-class _Database(Protocol):
-    def check(self) -> None: ...
-    def take(self, batches: Iterator[Any]) -> None: ...
-
-
 @contextmanager
 def open_table(where: str, schema: pyarrow.Schema, optional: str = "") -> Iterator[Writer]:
     """Yield a writer for a table, which is committed if the block succeeds. An existing one may lack the column `optional`."""
@@ -47,7 +42,7 @@ def open_table(where: str, schema: pyarrow.Schema, optional: str = "") -> Iterat
     parts = table.split(".")
     if len(parts) > 2 or not all(parts):
         raise UsageError(f"`{table}` is not a valid table name", hint="write TABLE, or SCHEMA.TABLE")
-    database: _Database
+    database: _Postgresql | _Duckdb | _Sqlite
     if kind.startswith("postgres"):
         database = _Postgresql(address, parts, schema, optional)
     elif kind == "duckdb":
@@ -74,7 +69,6 @@ class _RowBuffer:
             self._rows.write(rows)
 
     def batches(self) -> Iterator[Any]:
-        """Yield all rows again."""
 
         with self._explain_errors():
             self._rows.close()

@@ -100,11 +100,9 @@ class ParquetRows:
         self._writer = parquet.ParquetWriter(str(file) if isinstance(file, Path) else file, schema, compression="zstd")
 
     def write(self, rows: pyarrow.Table) -> None:
-        """Write one row group."""
         self._writer.write_table(rows)
 
     def close(self) -> None:
-        """Write the end of the file."""
         self._writer.close()
 
 
@@ -160,7 +158,6 @@ class JsonRows(_TextRows):
         connection.unregister("rows_to_write")
 
     def close(self) -> None:
-        """Close the file and the DuckDB workspace."""
         try:
             super().close()
         finally:

@@ -23,7 +23,6 @@ class JudgedRows:
         self.files: dict[int, Any] = {}
 
     def write(self, issuer_index: int, rows: Any) -> None:
-        """Add rows for one issuer."""
 
         if issuer_index not in self.files:
             self.files[issuer_index] = pyarrow.ipc.new_file(

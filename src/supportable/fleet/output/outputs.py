@@ -41,7 +41,7 @@ class Output:
         self._pending_rows += table.num_rows
         if self._pending_rows < GROUP_ROWS:
             return
-        rows = self._take_waiting()
+        rows = pyarrow.concat_tables(self._pending_tables)
         in_full_groups = rows.num_rows - rows.num_rows % GROUP_ROWS
         for start in range(0, in_full_groups, GROUP_ROWS):
             self._writer.write(rows.slice(start, GROUP_ROWS).combine_chunks())
@@ -50,12 +50,7 @@ class Output:
     def finish(self) -> None:
         """Write the remaining rows; called once, by `open_output`."""
         if self._pending_rows:
-            self._writer.write(self._take_waiting().combine_chunks())
-
-    def _take_waiting(self) -> Any:
-
-        rows, self._pending_tables = pyarrow.concat_tables(self._pending_tables), []
-        return rows
+            self._writer.write(pyarrow.concat_tables(self._pending_tables).combine_chunks())
 
 
 def is_workbook(where: str | Path | None) -> bool:

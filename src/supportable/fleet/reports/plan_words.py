@@ -15,7 +15,6 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
-from typing import NamedTuple
 
 from supportable.evidence.names import issuer_name
 from supportable.facts.fields import FIELDS, LISTINGS
@@ -110,27 +109,8 @@ def describe_scope(result: FleetPlan) -> str:
     return f"{printable(result.where)}, {days_in_words(result.as_of, result.known)}. Target: {aim}."
 
 
-class Work(NamedTuple):
-    """The totals of a plan: the systems in all and by outcome, the jobs, and how many systems wait for a question to be answered."""
-
-    systems: int
-    outcomes: Mapping[str, int]
-    jobs: Sequence[Job]
-    waiting: int
-    until: str
-    scheduled: int
-
-
-def _sum_up_work(result: FleetPlan) -> Work:
-    outcomes = {**result.deployments, NOTHING_TO_DO: result.lasting, **result.without_search}
-    return Work(
-        systems=result.report.deployments,
-        outcomes=outcomes,
-        jobs=result.jobs,
-        waiting=sum(count for _, count, _ in result.waiting),
-        until=result.until,
-        scheduled=result.scheduled,
-    )
+def _count_outcomes(result: FleetPlan) -> Counter[str]:
+    return Counter({**result.deployments, NOTHING_TO_DO: result.lasting, **result.without_search})
 
 
 def open_plan(result: FleetPlan) -> list[str]:
@@ -140,7 +120,7 @@ def open_plan(result: FleetPlan) -> list[str]:
         return [printable(no_release_note)]
     if opening := answers_in_words(result.answers, result.report):
         return [*opening, *count_tasks(result.work)]
-    return [_write_work_headline(_sum_up_work(result))]
+    return [_write_work_headline(result)]
 
 
 def count_tasks(work: Sequence[Job]) -> list[str]:
@@ -154,40 +134,41 @@ def count_tasks(work: Sequence[Job]) -> list[str]:
     return [f"The plan has {many(now, 'task')} for now{later}."]
 
 
-def _write_work_headline(work: Work) -> str:
+def _write_work_headline(result: FleetPlan) -> str:
     """Say how many systems need a change, and when. It is the headline only where their groups are not known."""
-    all_systems, outcomes = many(work.systems), Counter(work.outcomes)
-    scheduled_now = sum(job.deployments for job in work.jobs if job.by is None)
-    later = work.scheduled - scheduled_now
+    systems, outcomes = result.report.deployments, _count_outcomes(result)
+    all_systems = many(systems)
+    scheduled_now = sum(job.deployments for job in result.jobs if job.by is None)
+    later = result.scheduled - scheduled_now
     # A system whose plan waits for an answer has no job, but it has a problem today.
-    now = scheduled_now + work.waiting
-    if not work.jobs and not now:
+    now = scheduled_now + sum(count for _, count, _ in result.waiting)
+    if not result.jobs and not now:
         if outcomes["no way"]:
             return f"No available change can fix {number(outcomes['no way'])} of {all_systems}."
         if outcomes[ENDS_EARLY]:
-            return f"Support ends before {day_in_words(work.until)} for {number(outcomes[ENDS_EARLY])} of {all_systems}."
-        if _count_uncovered(work) < work.systems:
+            return f"Support ends before {day_in_words(result.until)} for {number(outcomes[ENDS_EARLY])} of {all_systems}."
+        if _count_uncovered(systems, outcomes) < systems:
             return f"No change is known to be needed for {all_systems}."
-        return "No policy covers these systems." if work.systems else "No system could be read."
+        return "No policy covers these systems." if systems else "No system could be read."
     count = now or later
     verb = "needs" if count == 1 else "need"
     needs = f"{number(count)} of {all_systems} {verb} a change"
     if now:
         return f"{needs} now" + (f", {number(later)} more later." if later else ".")
-    return f"{needs}, the first by {day_in_words(work.jobs[0].by or work.until)}."
+    return f"{needs}, the first by {day_in_words(result.jobs[0].by or result.until)}."
 
 
-def _count_uncovered(work: Work) -> int:
+def _count_uncovered(systems: int, outcomes: Mapping[str, int]) -> int:
     """Return the number of systems without any outcome, which are those that no selected policy covers."""
-    return work.systems - sum(work.outcomes.get(outcome, 0) for outcome in (*OUTCOMES, NOTHING_TO_DO, ENDS_EARLY, TOO_OLD))
+    return systems - sum(outcomes.get(outcome, 0) for outcome in (*OUTCOMES, NOTHING_TO_DO, ENDS_EARLY, TOO_OLD))
 
 
-def other_systems(work: Work) -> Iterator[str]:
-    """Yield sentences about the systems that the headline does not count."""
+def other_systems(systems: int, outcomes: Mapping[str, int]) -> Iterator[str]:
+    """Yield sentences about those of the `systems` that the headline does not count, given their number by outcome."""
     for outcome, template in {NOTHING_TO_DO: "No change is needed for {}.", **_OUTCOME_SENTENCES}.items():
-        if count := work.outcomes.get(outcome):
+        if count := outcomes.get(outcome):
             yield template.format(many(count))
-    if uncovered := _count_uncovered(work):
+    if uncovered := _count_uncovered(systems, outcomes):
         yield f"The selected policies do not cover {many(uncovered)}."
 
 
@@ -196,7 +177,7 @@ def describe_omissions(result: FleetPlan) -> Iterator[str]:
     yield from result.report.omissions
     if result.answers is None and result.report.deployments:
         yield "Today's statuses were not counted. The plans take extended support into account."
-    yield from other_systems(_sum_up_work(result))
+    yield from other_systems(result.report.deployments, _count_outcomes(result))
 
 
 def describe_missing_data(result: FleetPlan) -> Iterator[str]:

@@ -154,19 +154,14 @@ def reason_lines(reasons: Sequence[Reason], clause_texts: Mapping[str, str], wid
     yield from _mention_more_rules(reasons)
 
 
-def level_lines(levels: Iterable[tuple[str, int]], total: int) -> Iterator[str]:
-    """Yield a line for each level that any deployment has."""
-    for level, count in levels:
-        if count:
-            yield f"  {many(count):>{COUNT_WIDTH}}  {share(count, total):>7}  {level_words(level)}"
-
-
 def _describe_vendor(issuer_summary: IssuerSummary, clause_texts: Mapping[str, str], width: int) -> Iterator[str]:
     total = sum(issuer_summary.levels.values())
     yield printable(issuer_name(issuer_summary.issuer))
     if not total:
         yield "  no system was checked"
-    yield from level_lines(issuer_summary.levels.items(), total)
+    for level, count in issuer_summary.levels.items():
+        if count:
+            yield f"  {many(count):>{COUNT_WIDTH}}  {share(count, total):>7}  {level_words(level)}"
     if issuer_summary.failed:
         yield "Failed requirements"
         for clause, count in issuer_summary.failed[:SHOWN]:

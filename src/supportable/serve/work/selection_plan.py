@@ -20,7 +20,7 @@ from supportable.facts.field_names import HYPERVISOR_VERSION, MINOR, ON_NODE, SY
 from supportable.fleet.configuration_plans import NOT_SEARCHED, ConfigurationPlan, plan_configuration
 from supportable.fleet.configurations import FactCodes, without_names
 from supportable.fleet.plan import CONFIGURATIONS_MAX
-from supportable.fleet.plan_schedule import Configuration, Job, count_scheduled, list_work, waiting_of
+from supportable.fleet.plan_schedule import Configuration, Job, list_work
 from supportable.fleet.reports import plan_words
 from supportable.fleet.rows import doubted_deployment, topics_among
 from supportable.pages.numbers import many
@@ -178,11 +178,10 @@ def _summarise(configurations: Sequence[Configuration], jobs: Sequence[Job], unt
     outcomes = Counter[str]()
     for configuration in configurations:
         outcomes[configuration.plan.outcome] += configuration.deployments
-    waiting = sum(count for _, count, _ in waiting_of(configurations))
-    work = plan_words.Work(outcomes.total(), outcomes, jobs, waiting, until, count_scheduled(configurations))
+    others = plan_words.other_systems(outcomes.total(), outcomes)
     return {
         "headline": standing.headline,
-        "beside": [describe_urgency(standing.counts), *plan_words.count_tasks(jobs), *plan_words.other_systems(work)],
+        "beside": [describe_urgency(standing.counts), *plan_words.count_tasks(jobs), *others],
         "until": until,
     }
 

@@ -24,7 +24,7 @@ from supportable.fleet.inventory.mapping.model import CLUSTER_SIGNS, Column, Com
 from supportable.fleet.inventory.mapping.parse_columns import complete_columns, is_ignored, parse_columns
 from supportable.fleet.inventory.mapping.parse_fields import MAPPED_LISTINGS, TRUTHS, parse_allowed_fields, parse_field, parse_value
 from supportable.fleet.inventory.mapping.parse_layout import parse_csv, parse_dates, parse_join, parse_key, parse_members
-from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pairs_at, word_at, words_at, words_by_word
+from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pairs_at, parse_labels, word_at, words_at
 
 WITHOUT_KEY = ("alone", "above", "left-out")
 ROWS = ("deployment", "node")
@@ -54,7 +54,7 @@ def parse_mapping(tree: Table, built_in: Mapping[str, NamesTable], problems: Pro
         columns=columns,
         lists=list_columns,
         complete=_parse_completeness(tree, rows, problems),
-        labels=tuple(words_by_word(tree, "labels", problems).items()),
+        labels=tuple(parse_labels(tree, problems).items()),
         owner=optional_word_at(tree, "owner", problems),
         delimiter=delimiter,
         encoding=encoding,

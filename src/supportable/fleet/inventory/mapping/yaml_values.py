@@ -14,17 +14,17 @@ def words_at(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
     return tuple(item.text for item in nodes if isinstance(item, Scalar))
 
 
-def words_by_word(table: Table, key: str, problems: Problems) -> dict[str, str]:
-    """Return a list of columns (each its own label), or a mapping from label to column."""
-    node = table.get(key)
+def parse_labels(table: Table, problems: Problems) -> dict[str, str]:
+    """Return the column of each label. In a plain list, each column is its own label."""
+    node = table.get("labels")
     if isinstance(node, Scalar | Items):
-        return {word: word for word in words_at(table, key, problems)}
+        return {word: word for word in words_at(table, "labels", problems)}
     column_by_label = {}
-    for name, value in pairs_at(table, key, problems):
+    for name, value in pairs_at(table, "labels", problems):
         if isinstance(value, Scalar) and value.text:
             column_by_label[name.text] = value.text
         else:
-            problems.add(f"the label `{name.text}` is not a column", value.place, f"write `{key}: {{{name.text}: COLUMN}}`")
+            problems.add(f"the label `{name.text}` is not a column", value.place, f"write `labels: {{{name.text}: COLUMN}}`")
     return column_by_label
 
 
