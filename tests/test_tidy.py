@@ -121,7 +121,7 @@ OUTER = {
     "facts": "catalogue_extension renaming vocabulary",
     "files": "archive arguments cache data_folder installation moved postgresql postgresql_pool processes save settings"
     " temporary_folders text_lines",
-    "fleet": "answer_tables judging left_out level_changes mask_patterns on_spark over_time plan rollout sheet_columns",
+    "fleet": "answer_tables judging left_out mask_patterns on_spark over_time plan rollout",
     "language": "words",
     "pages": "html",
     "plan": "apply make",
