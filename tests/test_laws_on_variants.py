@@ -21,7 +21,7 @@ from supportable.evidence.plain_values import with_answers
 from supportable.facts.deployment import derive
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Collected, Observation, Source
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.updating import derive_again
 from supportable.plan import apply, make
 from supportable.plan.schedule.planned import Planned
@@ -113,7 +113,7 @@ def with_nodes_of(scheduled: ScheduledStep, deployment: Deployment) -> Deploymen
     step = scheduled.step
     others = [node for node in deployment.nodes if step.items and node.name not in step.items]
     left_alone = {node.name for node in others if node.values.get(step.field) not in (None, *step.values)}
-    if product := {MINOR: SYSTEM, HYPERVISOR_VERSION: HYPERVISOR}.get(step.field):
+    if product := {OS_MINOR_RELEASE: OS_RELEASE, HYPERVISOR_VERSION: HYPERVISOR}.get(step.field):
         changing = [node.values.get(product) for node in deployment.nodes if node.name in step.items]
         left_alone |= {node.name for node in others if node.values.get(product) not in (None, *changing)}
     return deployment.with_nodes(node for node in deployment.nodes if node.name not in left_alone) if left_alone else deployment

@@ -11,7 +11,7 @@ from supportable.evidence.readers.naming.linux_releases import release_of
 from supportable.evidence.readers.naming.other_systems import read_system_name
 from supportable.evidence.readers.naming.windows_releases import release_in
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.shown_releases import ShownBy, shown_releases
 from supportable.policy.tables.release_dates import dated_releases
 
@@ -84,10 +84,10 @@ def test_a_functional_level_comes_with_its_entry(run, tmp_path):
 def test_every_system_with_imported_dates_is_read_from_evidence():
     """By its caption, or by an ID and its number."""
     identities = [family.text for family in shown_releases(ShownBy.OS_RELEASE)]
-    for release in {entry.value for entry in dated_releases() if entry.field == SYSTEM and entry.as_of}:
+    for release in {entry.value for entry in dated_releases() if entry.field == OS_RELEASE and entry.as_of}:
         version = release.rpartition("-")[2]
         read = [found.value for identity in identities for found in release_of(identity, version, Source("os-release"), "a")]
-        caption = full_name_of(SYSTEM, release)
+        caption = full_name_of(OS_RELEASE, release)
         read += [found.value for found in read_system_name(caption, Source("uname"), machine="a") if isinstance(found, Observation)]
 
         assert release in (*read, release_in(caption))

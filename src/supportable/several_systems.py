@@ -11,7 +11,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
 from supportable.answer.judgement import Judgement
 from supportable.evidence.read import Reading
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 
 _Checked = tuple[Reading, Judgement]
 
@@ -40,7 +40,7 @@ def judge_systems(reading: Reading, judge: Callable[[Reading], Judgement]) -> It
 
 def _names_operating_system(system: Reading) -> bool:
     deployment = system.deployment
-    return any(SYSTEM in node.facts for node in deployment.nodes) or any(entry.field == SYSTEM for entry in deployment.unattributed)
+    return any(OS_RELEASE in node.facts for node in deployment.nodes) or any(entry.field == OS_RELEASE for entry in deployment.unattributed)
 
 
 def _shows_more(whole: Answer, parts: Sequence[Answer]) -> bool:

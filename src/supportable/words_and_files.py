@@ -28,7 +28,7 @@ from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Values
 from supportable.facts.fact import ABSENT, TYPED_TEXT, Unread
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.arguments import as_day, as_text
 from supportable.language.phrases import END_OF_SUPPORT, MOST_NODES, WHICH
 from supportable.pages.words import shortened
@@ -156,8 +156,8 @@ def _demand_in(text: str) -> AskedDemand | None:
 def _list_lookup_fields(parsed: Parsed) -> set[str]:
     """Return the fields that a question about releases asks for or names itself. The files' values for them are left out of it."""
     fields = {*parsed.systems[0].candidates, *parsed.deployment.typed_facts}
-    if PRODUCT in fields:
-        fields.add(RELEASE)
+    if WORKLOAD_PRODUCT in fields:
+        fields.add(WORKLOAD_RELEASE)
     return fields
 
 
@@ -183,7 +183,7 @@ def _changes_in(parsed: Parsed) -> Iterator[str]:
     if len(parsed.systems) > 1 or parsed.deployment.programs or not all(phrase.fields for phrase in phrases):
         return
     for phrase in phrases:
-        if any(field in (SYSTEM, RELEASE, HYPERVISOR) for field, _ in phrase.fields) or components_named(phrase.words):
+        if any(field in (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR) for field, _ in phrase.fields) or components_named(phrase.words):
             yield phrase.words
         else:
             for field, value in phrase.fields:

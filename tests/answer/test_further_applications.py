@@ -13,7 +13,7 @@ from supportable.answer.groups import Group
 from supportable.answer.problems.comparing import find_new_or_worse
 from supportable.errors import DeploymentFileError
 from supportable.evidence.exported_values import values_from
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 
 DAY = "2027-01-02"
 ADVISOR = Advisor()
@@ -78,7 +78,7 @@ def test_none_beside_the_release_of_a_node_changes_nothing(keys, name):
 def test_patroni_is_for_postgresql():
     reading = read("os: RHEL 9\nnodes: 3\ncluster: Patroni\nsoftware: [SQL Server 2022, PostgreSQL 17]\n")
 
-    assert reading.deployment.values[RELEASE] == "postgresql-17"
+    assert reading.deployment.values[WORKLOAD_RELEASE] == "postgresql-17"
 
 
 def test_its_operating_system_counts():

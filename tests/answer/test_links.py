@@ -11,7 +11,7 @@ import yaml
 from shipped import shipped_packs
 from supportable import Advisor
 from supportable.answer.output.text import render
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.policy.folders.pack_files import SHIPPED
 
@@ -49,7 +49,7 @@ def test_every_life_cycle_links_to_its_vendor_or_has_a_reason():
         elsewhere |= {document.id for document in pack.documents if not leads_to_vendor(document.address, pack.issuer)}
         life_cycles |= {clause.citation.document for clause in pack.clauses if clause.life_cycle and clause.caps}
         for release, address in pack.release_pages:
-            assert release in (*FIELDS[RELEASE].values, *FIELDS[SYSTEM].values)
+            assert release in (*FIELDS[WORKLOAD_RELEASE].values, *FIELDS[OS_RELEASE].values)
             assert leads_to_vendor(address, pack.issuer)
 
     assert sorted((elsewhere & life_cycles) - EXCUSED) == []

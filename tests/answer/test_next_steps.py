@@ -20,7 +20,7 @@ from supportable.change.parts import Change
 from supportable.evidence.names import name_of
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
@@ -58,13 +58,13 @@ def sql(release, **more):
 @pytest.mark.system("needs many answers")
 def test_every_ended_release_with_a_successor_has_a_fix_that_names_one():
     """It holds for each operating system and application in the packs, for one system and in a fleet."""
-    entries = [entry for entry in dated_releases() if entry.field in (SYSTEM, RELEASE) and "support" in entry.ends]
+    entries = [entry for entry in dated_releases() if entry.field in (OS_RELEASE, WORKLOAD_RELEASE) and "support" in entry.ends]
     current = {(entry.field, entry.value) for entry in entries if entry.out <= DAY and not entry.ends["support"][-1].over_by(DAY)}
     checked, unnamed = 0, []
     for field, release in sorted({(entry.field, entry.value) for entry in entries} - current):
         successors = [name_of(field, later) for other, later in current if other == field and is_later(field, release, later)]
         facts = {"workload": {"product": family_of(release, field), "release": release}}
-        if field == SYSTEM:
+        if field == OS_RELEASE:
             facts = {"workload": {"product": "other"}, "nodes": [{"name": "a", "os": {"release": release}}]}
         judgement = judged(deployment_from(facts))
         for answer in (judgement.answer, answer_of(judgement)) if successors else ():

@@ -21,22 +21,22 @@ from supportable.answer.steps.evaluate import Evaluated
 from supportable.evidence.names.newer import NewerRelease
 from supportable.facts.dates import add_days
 from supportable.facts.fact import Loss, Obstacle, Unsettled
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.health import Fault, FaultKind
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_FALSE
 
 pytestmark = pytest.mark.quick
 
-LIFE_CYCLE = ClauseOutcome(rule(SYSTEM, "rhel-9", life_cycle=True), judgements.pack(), CODE_FALSE)
+LIFE_CYCLE = ClauseOutcome(rule(OS_RELEASE, "rhel-9", life_cycle=True), judgements.pack(), CODE_FALSE)
 ENDS = Failure(LIFE_CYCLE, Level.UNSUPPORTED)
 LIMITS = Failure(ClauseOutcome(rule(FENCING, True), judgements.pack(), CODE_FALSE), Level.LIMITED)
 ON_SALE = ENDS._replace(sold_by=LIFE_CYCLE)
 BOUGHT = ON_SALE._replace(bought=True)
 LOST = [Loss("a.tar", "is cut off", "Copy it again.")]
 UNREAD = Unsettled((FENCING,), "is cut off", SOURCE)
-NEWER = [NewerRelease(SYSTEM, "A 4", "A 3")]
-STRANGE_SYSTEM = Product(Layer.OPERATING_SYSTEM, "Zork", (SYSTEM,), {}, ())
+NEWER = [NewerRelease(OS_RELEASE, "A 4", "A 3")]
+STRANGE_SYSTEM = Product(Layer.OPERATING_SYSTEM, "Zork", (OS_RELEASE,), {}, ())
 
 
 def evaluated(*failures, unknown=(), **more):
@@ -106,7 +106,7 @@ GROUPS = {
     "a failed witness": (SUPPORTED, with_faults(FaultKind.FAILED_WITNESS), Group.UNKNOWN),
     "a machine in support": (OPEN, {"machine": MACHINE}, Group.FINE),
     "a machine that is not covered": (NOT_COVERED, {"machine": MACHINE}, Group.UNKNOWN),
-    "a machine with an unknown release": (OPEN, {"machine": MACHINE._replace(unknown=(SYSTEM,))}, Group.UNKNOWN),
+    "a machine with an unknown release": (OPEN, {"machine": MACHINE._replace(unknown=(OS_RELEASE,))}, Group.UNKNOWN),
     "a machine with an unread word": (OPEN, {"machine": MACHINE, "words": TypedWords(not_understood=("Zork",))}, Group.UNKNOWN),
 }
 

@@ -16,7 +16,7 @@ from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN,
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.change.parts import Change, Effect, End, Permission, Replacement, Result, Ruling, Shift, strictest
 from supportable.change.result import effect_of, end_of, result_of
-from supportable.facts.field_names import CLOUD, MINOR
+from supportable.facts.field_names import CLOUD, OS_MINOR_RELEASE
 from supportable.policy.engine.compile import CODE_UNKNOWN
 
 pytestmark = pytest.mark.quick
@@ -67,7 +67,7 @@ def state(status, *problems, node=None, gaps=(), waiting=(), needs_facts=False, 
     return SimpleNamespace(answer=Answer(status, "", findings=problems, **answer), assessment=assessment, judgement=judgement)
 
 
-GAP = Gap("Which minor release?", frozenset([MINOR]))
+GAP = Gap("Which minor release?", frozenset([OS_MINOR_RELEASE]))
 UNCHECKED = StackRow(Layer.APPLICATION, "Zork", None)
 UNDECIDED = [ClauseOutcome(rule(FENCING, True, id=FAULT.clause), judgements.pack(), CODE_UNKNOWN)]
 
@@ -93,13 +93,17 @@ RESULTS = {
     "a question in place of a yes": (GOOD, state(OPEN), UNKNOWN),
     "a question in place of a problem": (LOST, state(OPEN), UNKNOWN),
     "a problem that another hid is not new": (LOST, state(OPEN, FAULT), UNKNOWN),
-    "unless the change sets its cause": (LOST, state(OPEN, FAULT._replace(cause=((MINOR, "4"),)), node={MINOR: 4}), WORSE),
+    "unless the change sets its cause": (
+        LOST,
+        state(OPEN, FAULT._replace(cause=((OS_MINOR_RELEASE, "4"),)), node={OS_MINOR_RELEASE: 4}),
+        WORSE,
+    ),
     "an end of support was not hidden": (FAULTY, state(OPEN, EXTENDABLE), WORSE),
     "an old gap is ignored": (with_gap(), with_gap(), SAME),
     "also when a problem is fixed": (state(LIMITED, FAULT, gaps=[GAP]), with_gap(), BETTER),
     "but not a further gap": (with_gap(), with_gap(Gap("Two sites?")), UNKNOWN),
-    "nor one whose fact is set": (with_gap(), with_gap(node={MINOR: 4}), UNKNOWN),
-    "nor one whose fact is dropped": (with_gap(node={MINOR: 4}), with_gap(), UNKNOWN),
+    "nor one whose fact is set": (with_gap(), with_gap(node={OS_MINOR_RELEASE: 4}), UNKNOWN),
+    "nor one whose fact is dropped": (with_gap(node={OS_MINOR_RELEASE: 4}), with_gap(), UNKNOWN),
     "nor beside a missing fact": (with_gap(), with_gap(needs_facts=True), UNKNOWN),
     "nor beside an unread word": (with_gap(), with_gap(typed_words=TypedWords(not_understood=("Zork",))), UNKNOWN),
     "an unchecked application always counts": (with_gap(), with_gap(stack=[UNCHECKED]), UNKNOWN),

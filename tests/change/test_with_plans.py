@@ -9,7 +9,7 @@ from supportable.answer.output.next_step_words import describe_due
 from supportable.change.make import compare
 from supportable.change.words import way_sections
 from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import apply, make
 from supportable.timeline import make as timeline
 
@@ -106,13 +106,13 @@ def test_no_release_of_ceph_is_skipped(system, ceph):
 @pytest.mark.system("makes a long plan")
 def test_a_plan_names_no_update_after_the_newest_known_one(system):
     linux = system("workload: SQL Server 2022 CU12\ncluster: none\nos: Ubuntu 22.04\nvirtual: no")
-    result = linux.plan(want={RELEASE: ("sql-server-2025",), SYSTEM: ("ubuntu-24.04",)}).advice.phases[-1].result
+    result = linux.plan(want={WORKLOAD_RELEASE: ("sql-server-2025",), OS_RELEASE: ("ubuntu-24.04",)}).advice.phases[-1].result
     newest = builds_by_release()["sql-server-2025"].first_with_newest(CUMULATIVE_UPDATE)
     assert 0 < result.values[CUMULATIVE_UPDATE] <= newest.named_level(CUMULATIVE_UPDATE)
 
 
 @pytest.mark.system("makes long plans")
-@pytest.mark.parametrize(("release", "changed"), [("11.4", set()), ("11.8", {RELEASE}), ("12.3", set())])
+@pytest.mark.parametrize(("release", "changed"), [("11.4", set()), ("11.8", {WORKLOAD_RELEASE}), ("12.3", set())])
 def test_no_system_is_replaced_to_gain_a_few_days(system, release, changed):
     """AlmaLinux 8 ends twelve days before MariaDB 12.3."""
     planned = system(GALERA % (release, "AlmaLinux 8")).plan()
@@ -135,7 +135,7 @@ def test_a_minority_that_is_far_behind_is_reinstalled(system):
 
 @pytest.mark.system("makes a long plan")
 def test_a_wanted_migration_does_not_call_a_supported_cluster_unsupported(system):
-    text = system(GROUP).plan_text(want={SYSTEM: ("windows-server-2025",)}, path=True)
+    text = system(GROUP).plan_text(want={OS_RELEASE: ("windows-server-2025",)}, path=True)
     assert "alongside the old one" in text and "not fully supported" not in text and "logins, jobs" in text
 
 
@@ -159,7 +159,7 @@ def test_a_move_that_fixes_a_problem_is_due_now(advisor, year, words):
     ],
 )
 def test_a_file_with_aliases_gets_new_values(system, text):
-    new = apply.rewrite(system(text).path, {(RELEASE, None): "sql-server-2022"}).new
+    new = apply.rewrite(system(text).path, {(WORKLOAD_RELEASE, None): "sql-server-2022"}).new
     deployment = system(new).reading.deployment
-    assert deployment.values[RELEASE] == "sql-server-2022" and [node.name for node in deployment.nodes] == ["x", "y"]
+    assert deployment.values[WORKLOAD_RELEASE] == "sql-server-2022" and [node.name for node in deployment.nodes] == ["x", "y"]
     assert "# keep" in new

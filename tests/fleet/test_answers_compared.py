@@ -8,7 +8,7 @@ from plain_records import ENDED, EXTENDABLE, FAULT, FENCING, GRAVE_FAULT, cluste
 from supportable.answer.answer import Answer
 from supportable.answer.groups import Group
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.facts.field_names import MINOR, NODES, SYSTEM
+from supportable.facts.field_names import NODES, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.fleet.answers_compared import compare_answers, compare_systems, find_failing
 from supportable.fleet.known_fields import lost_between
 
@@ -38,12 +38,12 @@ CHANGES = {
     "a question in place of a problem": (LOST, ASKING, [], "open"),
     "a gap in place of a yes": (GOOD, answer(NOT_COVERED), [], "open"),
     "a question is answered": (ASKING, GOOD, [], "better"),
-    "an emptied cell resolves no problem": (FAULTY, GOOD, [MINOR, FENCING], "open"),
+    "an emptied cell resolves no problem": (FAULTY, GOOD, [OS_MINOR_RELEASE, FENCING], "open"),
     "nor one of two": (BOTH, LOST, [FENCING], "open"),
     "nor the second of two": (BOTH, GOOD, [FENCING], "open"),
-    "nor a question": (ASKING, GOOD, [MINOR], "open"),
+    "nor a question": (ASKING, GOOD, [OS_MINOR_RELEASE], "open"),
     "it hides no other repair": (BOTH, FAULTY, [FENCING], "better"),
-    "and no new problem": (GOOD, FAULTY, [MINOR], "worse"),
+    "and no new problem": (GOOD, FAULTY, [OS_MINOR_RELEASE], "worse"),
 }
 
 
@@ -79,7 +79,7 @@ def test_a_gate_fails_exactly_on_what_is_new_more_urgent_or_has_a_new_problem():
     """For each pair of groups, with a system that is missing on either side, each fate of a problem, and with facts lost or not."""
     problems = [((), ()), ((FAULT,), (FAULT,)), ((FAULT,), ()), ((), (FAULT,)), ((ENDED,), (FAULT,)), ((ENDED,), (ENDED, FAULT))]
     wrong = []
-    for case in product([None, *URGENCY], [None, *URGENCY], problems, ([], [MINOR]), URGENCY[:3]):
+    for case in product([None, *URGENCY], [None, *URGENCY], problems, ([], [OS_MINOR_RELEASE]), URGENCY[:3]):
         was, now, (old, new), lost, gate = case
         before, after = {"a": in_group(was, *old)} if was else {}, {"a": in_group(now, *new)} if now else {}
         is_within = now in URGENCY[: URGENCY.index(gate) + 1]
@@ -101,7 +101,7 @@ def test_each_change_of_group_counts_and_unknown_is_never_good_news():
         "worse worse - better",
         "worse worse open -",
     ]
-    assert list_kinds("ends-soon", [MINOR]) == "worse - open open"
+    assert list_kinds("ends-soon", [OS_MINOR_RELEASE]) == "worse - open open"
 
 
 @table("before, after, lost, kind", CHANGES)
@@ -111,16 +111,16 @@ def test_a_system_is_listed_with_that_change(before, after, lost, kind):
     assert [change.kind for change in changes] == ([kind] if kind else [])
 
 
-NODE = {SYSTEM: "rhel-8", MINOR: 4}
+NODE = {OS_RELEASE: "rhel-8", OS_MINOR_RELEASE: 4}
 LOSSES = {
     "a changed value": (cluster({FENCING: True}, NODE, NODE), []),
     "an emptied cell": (cluster({}, NODE, NODE), [FENCING]),
-    "on one node of two": (cluster({FENCING: False}, NODE, {SYSTEM: "rhel-8"}), [MINOR]),
+    "on one node of two": (cluster({FENCING: False}, NODE, {OS_RELEASE: "rhel-8"}), [OS_MINOR_RELEASE]),
     "a node leaves a complete list": (cluster({FENCING: False}, NODE), []),
     "a bare node joins it": (cluster({FENCING: False}, NODE, NODE, {}), []),
-    "the list becomes partial": (cluster({FENCING: False}, NODE, complete=False), [MINOR, SYSTEM, NODES]),
-    "what belonged to a replaced release": (cluster({FENCING: False}, NODE, {SYSTEM: "rhel-9"}), []),
-    "an emptied release is not replaced": (cluster({FENCING: False}, {}, {}), [MINOR, SYSTEM]),
+    "the list becomes partial": (cluster({FENCING: False}, NODE, complete=False), [OS_MINOR_RELEASE, OS_RELEASE, NODES]),
+    "what belonged to a replaced release": (cluster({FENCING: False}, NODE, {OS_RELEASE: "rhel-9"}), []),
+    "an emptied release is not replaced": (cluster({FENCING: False}, {}, {}), [OS_MINOR_RELEASE, OS_RELEASE]),
 }
 
 

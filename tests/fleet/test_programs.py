@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 from shipped import CACHE
 from supportable.errors import MappingError
 from supportable.evidence.names.applications import find_product, read_application, write_program
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence, Program
 from supportable.fleet import judging
@@ -66,9 +66,12 @@ def test_a_damaged_mark_causes_no_error(start, rest):
 
 
 def test_each_release_is_read_back_from_its_program():
-    programs = {release: write_program({PRODUCT: find_product(release), RELEASE: release}, INVENTORY) for release in FIELDS[RELEASE].values}
+    programs = {
+        release: write_program({WORKLOAD_PRODUCT: find_product(release), WORKLOAD_RELEASE: release}, INVENTORY)
+        for release in FIELDS[WORKLOAD_RELEASE].values
+    }
 
-    assert [release for release, program in programs.items() if read_application(program.full_name).get(RELEASE) != release] == []
+    assert [release for release, program in programs.items() if read_application(program.full_name).get(WORKLOAD_RELEASE) != release] == []
 
 
 def test_a_normalised_inventory_of_2fe42dbaf_has_the_programs_and_answers_of_its_source(answerer):
@@ -80,7 +83,7 @@ def test_a_normalised_inventory_of_2fe42dbaf_has_the_programs_and_answers_of_its
     assert name_programs(stored["undated"]) == [("Acme 7", "running", "")]
     assert name_programs(stored["mentioned"]) == [("MySQL 5.7", "mentioned", "")]
     assert [name for name, *_ in name_programs(stored["instances"])] == ["SQL Server 2014 SP3", "SQL Server 2019 CU18 Standard"]
-    assert doubted_deployment(stored["system"]).nodes[0].values[SYSTEM] == "centos-7"
+    assert doubted_deployment(stored["system"]).nodes[0].values[OS_RELEASE] == "centos-7"
     answers = dict(zip(stored, answerer.answers(list(stored.values())), strict=True))
     assert [key for key, answer in answers.items() if answer.group == "act-now"] == ["further", "instances", "system"]
     assert [key for key, answer in answers.items() if answer.group == "fine"] == ["current"]
@@ -91,7 +94,7 @@ def test_a_normalised_inventory_of_2fe42dbaf_has_the_programs_and_answers_of_its
 
 def test_instances_that_a_console_stored_among_its_words_become_programs():
     plain = json.loads(knowledge_to_json(row_knowledge('{"key": "a"}', INVENTORY)))
-    facts = [[PRODUCT, "sql-server"], [RELEASE, "sql-server-2014"]]
+    facts = [[WORKLOAD_PRODUCT, "sql-server"], [WORKLOAD_RELEASE, "sql-server-2014"]]
     plain["words"] = [["SQL Server 2014", "SQL Server 2014", facts, ["a.csv", None, "one of several instances"]]]
 
     deployment = knowledge_from_json(json.dumps(plain)).reading.deployment
@@ -119,7 +122,7 @@ def test_rows_that_differ_in_undated_programs_differ_only_in_their_marks(read):
     cells = ("Acme 7", "Zorbledger 2; Quillbook", "SQL Server 2022; Acme 7", "Quillbook; SQL Server 2022; Zorbledger 2")
     rows, _ = read("Host,OS,Software\n" + "".join(f"a{number},RHEL 9,{cell}\n" for number, cell in enumerate(cells)))
 
-    rest = [(row[PRODUCT], [mark for mark in row[DOUBTS].split() if not list_programs(mark)]) for row in rows.values()]
+    rest = [(row[WORKLOAD_PRODUCT], [mark for mark in row[DOUBTS].split() if not list_programs(mark)]) for row in rows.values()]
 
     assert rest[0] == rest[1] and rest[2] == rest[3]
 
@@ -171,7 +174,7 @@ def test_a_server_that_is_installed_on_a_cluster_is_its_application(read):
     rows, _ = read("Cluster,Host,OS,Software\n" + "".join(lines), mapping)
 
     values = doubted_deployment(rows["c"]).values
-    assert (values[RELEASE], values["cluster.service"]) == ("postgresql-16", "pacemaker")
+    assert (values[WORKLOAD_RELEASE], values["cluster.service"]) == ("postgresql-16", "pacemaker")
 
 
 def test_a_column_that_ignores_other_names_keeps_the_programs_that_have_dates(read):

@@ -20,7 +20,7 @@ from supportable.evidence.names.index import ways_to_write
 from supportable.evidence.names.release_names import locate_releases, write_release_filter
 from supportable.evidence.opening.unopened import describe_unopened
 from supportable.evidence.readers.reader import Unopened
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.formats.opening import open_inventory
 from supportable.fleet.inventory.report import Tally
@@ -446,7 +446,7 @@ def test_the_filter_lets_each_name_of_a_release_pass_and_no_text_breaks_the_sear
     passing = re.compile(write_release_filter())
     names = [
         name
-        for field in (SYSTEM, RELEASE)
+        for field in (OS_RELEASE, WORKLOAD_RELEASE)
         for value in FIELDS[field].values
         for name in (name_of(field, value), *ways_to_write(field, value))
     ]

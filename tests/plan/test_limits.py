@@ -9,7 +9,7 @@ import pytest
 from schema_checks import validator
 from supportable import Advisor, SupportableError, check_change, read_files
 from supportable.change.requested import read_request
-from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import make
 from supportable.plan.output.summary import summary_of
 from supportable.policy.question import PolicyQuery
@@ -45,9 +45,15 @@ def test_a_late_migration_has_extended_updates_first_and_the_way_in_place():
     ("options", "releases"),
     [
         ({"in_place": True}, ["sql-server-2022", "windows-server-2019", "windows-server-2022"]),
-        ({"in_place": True, "want": {RELEASE: ("sql-server-2025",)}}, ["windows-server-2019", "sql-server-2025", "windows-server-2022"]),
-        ({"allow": {RELEASE: ("sql-server-2022",), SYSTEM: ("windows-server-2019",)}}, ["sql-server-2022", "windows-server-2019"]),
-        ({"keep": (RELEASE,)}, ["windows-server-2019"]),
+        (
+            {"in_place": True, "want": {WORKLOAD_RELEASE: ("sql-server-2025",)}},
+            ["windows-server-2019", "sql-server-2025", "windows-server-2022"],
+        ),
+        (
+            {"allow": {WORKLOAD_RELEASE: ("sql-server-2022",), OS_RELEASE: ("windows-server-2019",)}},
+            ["sql-server-2022", "windows-server-2019"],
+        ),
+        ({"keep": (WORKLOAD_RELEASE,)}, ["windows-server-2019"]),
     ],
 )
 def test_limits_keep_the_way_in_place_and_are_repeated(options, releases):
@@ -75,7 +81,7 @@ def test_the_vendors_rule_against_a_way_in_place_is_cited(command):
 
 
 def test_a_limit_on_guests_is_not_blamed_for_the_end_of_hosts():
-    planned = plan(f"{SQL}hypervisor: ESXi 8.0 U3", allow={RELEASE: ("sql-server-2022",)})
+    planned = plan(f"{SQL}hypervisor: ESXi 8.0 U3", allow={WORKLOAD_RELEASE: ("sql-server-2022",)})
     assert "vSphere 9.1 reaches end of support. Nothing that lasts much longer" in summary_of(planned).notes[0]
 
 
@@ -88,7 +94,7 @@ def test_a_hypervisor_given_as_the_system_gets_the_name_of_its_field(command):
     [
         ("os: ESXi 7.0\nhosts: 3", "os=ESXi 8", {HYPERVISOR_VERSION: ("8.0",)}),
         ("os: Proxmox VE 8\nhosts: 3", "os=Proxmox VE 9", {HYPERVISOR_VERSION: ("9",)}),
-        ("nodes: [{database: PostgreSQL 14}, {database: PostgreSQL 15}]", "application=17", {RELEASE: ("postgresql-17",)}),
+        ("nodes: [{database: PostgreSQL 14}, {database: PostgreSQL 15}]", "application=17", {WORKLOAD_RELEASE: ("postgresql-17",)}),
     ],
 )
 def test_a_target_is_read_as_the_file_is(system, wish, wanted):
@@ -212,7 +218,9 @@ def test_a_demand_to_stay_in_place_changes_nothing_else(words):
         assert not read_request(words + remark, QUESTION).in_place
 
 
-@pytest.mark.parametrize(("os", "limit"), [("RHEL 8.10", {"keep": (RELEASE,)}), ("RHEL 9.2", {"allow": {SYSTEM: ("rhel-9",)}})])
+@pytest.mark.parametrize(
+    ("os", "limit"), [("RHEL 8.10", {"keep": (WORKLOAD_RELEASE,)}), ("RHEL 9.2", {"allow": {OS_RELEASE: ("rhel-9",)}})]
+)
 def test_no_limit_is_blamed_for_the_end_of_the_latest_release(os, limit):
     planned = plan(f"database: SAP HANA 2.0 SPS08\nos: {os}\ncluster: Pacemaker\nnodes: 2", **limit)
     assert "SPS 08 reaches end of support. Nothing that lasts much longer" in summary_of(planned).notes[0]
@@ -220,14 +228,16 @@ def test_no_limit_is_blamed_for_the_end_of_the_latest_release(os, limit):
 
 def test_a_limit_on_the_database_installs_no_old_cluster_software():
     system = 'database: PostgreSQL 14\nos: Ubuntu 24.04\ncluster: {service: Patroni, version: "3.0.2"}\nnodes: 3'
-    planned = plan(system, allow={RELEASE: ("postgresql-16",)})
+    planned = plan(system, allow={WORKLOAD_RELEASE: ("postgresql-16",)})
     assert releases_in_place(planned.advice.steps) == ["3.3", "4.1", "postgresql-16"]
     assert "With `--allow workload.release`" in summary_of(planned).notes[0]
 
 
 @pytest.mark.parametrize(("start", "releases"), [("11.1", ["ibm-db2-12.1"]), ("10.5", ["ibm-db2-11.5", "ibm-db2-12.1"])])
 def test_db2_skips_only_what_ibm_describes(start, releases):
-    planned = plan(f"database: Db2 {start}\ntype: HADR\nos: RHEL 8.10\nnodes: 2", keep=(SYSTEM,), want={RELEASE: ("ibm-db2-12.1",)})
+    planned = plan(
+        f"database: Db2 {start}\ntype: HADR\nos: RHEL 8.10\nnodes: 2", keep=(OS_RELEASE,), want={WORKLOAD_RELEASE: ("ibm-db2-12.1",)}
+    )
     assert releases_in_place(planned.advice.steps) == releases
 
 
@@ -237,15 +247,15 @@ def test_a_rollout_ends_when_its_minor_release_does():
 
 
 def test_a_wanted_system_does_not_overtake_the_application():
-    planned = plan(SQL, in_place=True, want={SYSTEM: ("windows-server-2022",)})
+    planned = plan(SQL, in_place=True, want={OS_RELEASE: ("windows-server-2022",)})
     assert releases_in_place(planned.advice.steps) == ["sql-server-2022", "windows-server-2019", "windows-server-2022"]
     assert not planned.falls_short
 
 
 def test_an_ended_target_is_named_and_passed_while_other_wishes_stay(command, tmp_path):
     system = "database: MySQL 5.7\ntype: InnoDB Cluster\nos: RHEL 8.10\nnodes: 3\n"
-    others = {SYSTEM: ("rhel-9",)}
-    planned = plan(system, want={RELEASE: ("mysql-8.0",), **others})
+    others = {OS_RELEASE: ("rhel-9",)}
+    planned = plan(system, want={WORKLOAD_RELEASE: ("mysql-8.0",), **others})
     assert summary_of(planned).phases == summary_of(plan(system, want=others)).phases
     assert {"mysql-8.0", "rhel-9"} < {done.step.values[0] for done in planned.advice.steps}
     assert "MySQL 8.0 ended on 30 April 2026" in summary_of(planned).limits[1]
@@ -257,14 +267,14 @@ def test_an_ended_target_is_named_and_passed_while_other_wishes_stay(command, tm
 
 
 def test_only_the_ended_update_of_a_target_is_left_out():
-    planned = plan("os: SLES 12 SP5\ncluster: Pacemaker\nnodes: 2", want={SYSTEM: ("sles-15",), "nodes.os.service_pack": (4,)})
+    planned = plan("os: SLES 12 SP5\ncluster: Pacemaker\nnodes: 2", want={OS_RELEASE: ("sles-15",), "nodes.os.service_pack": (4,)})
     assert [target.field for target in planned.ended_targets] == ["nodes.os.service_pack"]
     assert "SLES 15 SP7" in summary_of(planned).phases[-1].steps[-1].title
 
 
 def test_a_rhel_8_cluster_has_a_way_in_place_with_its_conditions():
     def upgrade(lines):
-        return plan(f"cluster: Pacemaker\nnodes: 2\n{lines}", in_place=True, want={SYSTEM: ("rhel-9",)})
+        return plan(f"cluster: Pacemaker\nnodes: 2\n{lines}", in_place=True, want={OS_RELEASE: ("rhel-9",)})
 
     [step] = summary_of(upgrade("os: RHEL 8.10")).phases[0].steps
     assert all(words in step.how for words in ("7012677", "Confirm in", "Resilient Storage")) and not step.documented
@@ -273,12 +283,12 @@ def test_a_rhel_8_cluster_has_a_way_in_place_with_its_conditions():
 
 
 def test_what_check_calls_due_is_planned_beyond_the_end_of_what_is_kept():
-    planned = plan(SQL.replace("2016 SP3", "2017"), keep=(SYSTEM,))
+    planned = plan(SQL.replace("2016 SP3", "2017"), keep=(OS_RELEASE,))
     assert summary_of(planned).notes[0].startswith("These steps do not move the deadline of 12 January 2027")
 
 
 def test_an_alternative_does_not_stop_where_it_gains_no_time():
-    planned = plan(SQL, want={RELEASE: ("sql-server-2022",), SYSTEM: ("windows-server-2022",)})
+    planned = plan(SQL, want={WORKLOAD_RELEASE: ("sql-server-2022",), OS_RELEASE: ("windows-server-2022",)})
     (phase,) = planned.advice.phases
     assert [done.step.values[0] for done in phase.instead] == ["sql-server-2022", "windows-server-2019", "windows-server-2022"]
 
@@ -287,7 +297,7 @@ def test_an_alternative_does_not_stop_where_it_gains_no_time():
 def test_no_alternative_is_offered_that_in_place_cannot_plan(nodes):
     text = f"cluster: Pacemaker\nstorage: GFS2\n{nodes}\n"
 
-    assert SYSTEM not in [done.step.field for done in plan(text, in_place=True).advice.steps]
+    assert OS_RELEASE not in [done.step.field for done in plan(text, in_place=True).advice.steps]
     assert any(done.builds for done in plan(text).advice.steps)
     assert not any(phase.instead for phase in plan(text).advice.phases)
 

@@ -3,7 +3,7 @@
 import pytest
 
 from supportable import Advisor, check_change, plan_upgrade, read_files
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import make
 
 DAY, EARLIER = "2026-12-30", "2026-02-01"
@@ -28,7 +28,7 @@ def mysql(*releases):
 def list_stops(system, day=DAY, **options):
     planned = make.plan(system, make.Request(reasons=False, **options), ADVISOR.question(day, DAY))
     steps = [done.step for done in planned.advice.steps]
-    return [step.values[0].partition("-")[2] for step in steps if step.field in (RELEASE, SYSTEM)]
+    return [step.values[0].partition("-")[2] for step in steps if step.field in (WORKLOAD_RELEASE, OS_RELEASE)]
 
 
 @pytest.mark.sampled(one_in=3)
@@ -49,8 +49,8 @@ def test_a_plan_makes_only_the_stops_that_the_vendor_requires(system, releases, 
 
 
 def test_a_wanted_short_term_release_is_reached_from_the_last_long_term_one():
-    assert list_stops(mysql("8.0"), EARLIER, want={RELEASE: ("mysql-9.6",)}) == ["8.4", "9.6"]
-    assert list_stops(ubuntu("22.04"), EARLIER, want={SYSTEM: ("ubuntu-25.10",)}) == ["24.04", "24.10", "25.04", "25.10"]
+    assert list_stops(mysql("8.0"), EARLIER, want={WORKLOAD_RELEASE: ("mysql-9.6",)}) == ["8.4", "9.6"]
+    assert list_stops(ubuntu("22.04"), EARLIER, want={OS_RELEASE: ("ubuntu-25.10",)}) == ["24.04", "24.10", "25.04", "25.10"]
 
 
 def test_a_short_term_release_is_the_target_only_while_no_other_follows():

@@ -8,7 +8,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.assuming.assumptions import FOR_OTHER_NODES
 from supportable.answer.output.entries import choose_questions, list_doubtful
 from supportable.answer.problem import Problem
-from supportable.facts.field_names import NODES, ROLLING
+from supportable.facts.field_names import NODES, ROLLING_UPGRADE
 
 
 def _list_certain(answer: Answer) -> list[Problem]:
@@ -55,7 +55,7 @@ def denied_problems(answer: Answer) -> Iterator[str]:
 
 def questions_taken_for_granted(answer: Answer) -> Iterator[str]:
     finishes = any(step.behind is not None for step in answer.next_steps)
-    if finishes and any(question.fields == (ROLLING,) for question in choose_questions(answer)):
+    if finishes and any(question.fields == (ROLLING_UPGRADE,) for question in choose_questions(answer)):
         yield "it asks whether an upgrade is in progress, and says to finish it"
 
 

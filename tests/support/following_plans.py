@@ -14,7 +14,7 @@ from supportable import Advisor, Deployment
 from supportable.answer.moved_deployment import moved
 from supportable.facts.deployment import derive
 from supportable.facts.fact import fact_for
-from supportable.facts.field_names import HYPERVISOR_VERSION, IN_PROGRESS, RELEASE, ROLLING, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, IN_PROGRESS, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.updating import derive_again
 from supportable.plan import make
@@ -24,7 +24,7 @@ from supportable.plan.schedule.some_nodes import on_some_nodes
 from supportable.policy.engine.topics import topics_of
 from supportable.upgrades.releases import UPDATES_OF, is_later, release_of, releases_for
 
-MAJOR = (RELEASE, SYSTEM, HYPERVISOR_VERSION)
+MAJOR = (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION)
 NODE_BY_NODE = (*MAJOR, *UPDATES_OF)
 
 
@@ -93,11 +93,11 @@ class Follower:
 
 def _has_gained_a_target(finished: list[ScheduledStep], lost: set[str], gained: set[str]) -> bool:
     """An exemption: on a newer operating system, `check` may name a later release of the application, and the plan follows it."""
-    if len(lost) != 1 or len(gained) != 1 or not {*lost, *gained} <= set(FIELDS[RELEASE].values):
+    if len(lost) != 1 or len(gained) != 1 or not {*lost, *gained} <= set(FIELDS[WORKLOAD_RELEASE].values):
         return False
     fields = {done.step.field for done in finished}
     is_installed = any(done.step.values[0] in lost for done in finished)
-    return SYSTEM in fields and not is_installed and is_later(RELEASE, *lost, *gained)
+    return OS_RELEASE in fields and not is_installed and is_later(WORKLOAD_RELEASE, *lost, *gained)
 
 
 def _list_states(state: Deployment, done: ScheduledStep) -> Iterator[tuple[str, Deployment]]:
@@ -106,7 +106,7 @@ def _list_states(state: Deployment, done: ScheduledStep) -> Iterator[tuple[str, 
         begun = on_some_nodes(state, after, nodes[:1])
         if not done.stops_cluster:
             # The user answers the question of `check`, so that the vendor's rules on rolling upgrades apply.
-            begun = derive(begun.with_facts({ROLLING: fact_for(IN_PROGRESS)}))
+            begun = derive(begun.with_facts({ROLLING_UPGRADE: fact_for(IN_PROGRESS)}))
         yield "after the first node of", begun
     yield "after", after
 

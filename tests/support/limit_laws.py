@@ -1,12 +1,12 @@
 """What holds when a plain stack is planned again with a limit. Each law gets its `Run` and a function that plans with options."""
 
 from stack_laws import list_skips
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 
 
 def _major_steps(planned):
     phases = planned.advice.phases or planned.advice.meanwhile
-    return [done for phase in phases for done in phase.steps if done.step.field in (RELEASE, SYSTEM)]
+    return [done for phase in phases for done in phase.steps if done.step.field in (WORKLOAD_RELEASE, OS_RELEASE)]
 
 
 def _route(planned):
@@ -28,7 +28,7 @@ def forgotten_products(run, plan):
     alone = {
         target.facts[0][0] for due in run.due for target in due.targets if target.is_covered and not (target.together_with or target.also)
     }
-    for kept, other in ((RELEASE, SYSTEM), (SYSTEM, RELEASE)):
+    for kept, other in ((WORKLOAD_RELEASE, OS_RELEASE), (OS_RELEASE, WORKLOAD_RELEASE)):
         if len(moved) == 2 and other in alone and {done.step.field for done in _major_steps(plan(keep=(kept,)))} != {other}:
             yield f"--keep {kept} does not move {other} alone"
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable import Advisor, Answer, deployment_from
 from supportable.evidence.names import name_of
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.fleet.inventory.doubts import with_doubts
@@ -125,9 +125,9 @@ def _name(view: Values, *fields: str) -> str:
 
 def _describe(view: Values) -> Member:
     minor = view.get("nodes.os.minor_release")
-    system = _name(view, SYSTEM) + (f".{minor}" if minor else "")
+    system = _name(view, OS_RELEASE) + (f".{minor}" if minor else "")
     return Member(
-        app=_name(view, RELEASE, "workload.service_pack", "workload.cumulative_update"),
+        app=_name(view, WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update"),
         os=f"{system} {_name(view, 'nodes.os.service_pack', 'nodes.os.edition')}".strip(),
         platform=_name(view, "nodes.cloud") or _name(view, "nodes.hypervisor", "nodes.hypervisor_version") or "physical",
     )
@@ -150,9 +150,9 @@ def _list_neighbours(view: Values, field: str, updates: tuple[str, ...]) -> Iter
 def _list_mixes_of(system: str) -> Iterator[Mix]:
     view = _view(system)
     usual = _describe(view)
-    for kind, other in _list_neighbours(view, RELEASE, ("workload.service_pack", "workload.cumulative_update")):
+    for kind, other in _list_neighbours(view, WORKLOAD_RELEASE, ("workload.service_pack", "workload.cumulative_update")):
         yield Mix(system, f"application-{kind}", usual, _describe(other))
-    for kind, other in _list_neighbours(view, SYSTEM, ("nodes.os.service_pack", "nodes.os.minor_release")):
+    for kind, other in _list_neighbours(view, OS_RELEASE, ("nodes.os.service_pack", "nodes.os.minor_release")):
         yield Mix(system, f"system-{kind}", usual, _describe(other))
     for at, platform in enumerate(PLATFORMS):
         if platform != usual.platform:
@@ -162,7 +162,7 @@ def _list_mixes_of(system: str) -> Iterator[Mix]:
 @cache
 def list_mixes() -> tuple[Mix, ...]:
     """Return the mixes of the typical clusters that have an operating system."""
-    typical = [name for name in systems() if name.startswith("typical-") and _name(_view(name), SYSTEM)]
+    typical = [name for name in systems() if name.startswith("typical-") and _name(_view(name), OS_RELEASE)]
     clusters = [name for name in typical if isinstance(nodes := _spell(name)["nodes"], list) and len(nodes) > 1]
     return tuple(mix for name in clusters for mix in _list_mixes_of(name))
 
@@ -174,7 +174,7 @@ def list_new_nodes() -> tuple[Mix, ...]:
     by_design = {}
     for mix in list_mixes():
         if mix.kind == "system-ahead" and (application := by_name.get(f"{mix.system}.application-ahead")):
-            design = tuple(map(_view(mix.system).get, (PRODUCT, TOPOLOGY, SERVICE)))
+            design = tuple(map(_view(mix.system).get, (WORKLOAD_PRODUCT, TOPOLOGY, SERVICE)))
             by_design.setdefault(design, mix._replace(kind=NEW_NODE, last=mix.last._replace(app=application.last.app)))
     return tuple(by_design.values())
 

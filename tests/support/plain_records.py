@@ -13,7 +13,7 @@ from supportable.answer.status import LIMITED, NOT_SUPPORTED
 from supportable.facts.conditions import Every, Is
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
 from supportable.facts.fact import DISAGREE, Known, Source, Unknown, fact_for
-from supportable.facts.field_names import NODES, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE
 from supportable.policy.engine.clauses import Clause, select
 from supportable.policy.engine.compile import compile_pack
 
@@ -61,6 +61,6 @@ def rule(field: str, *values, **changes) -> Clause:
 def assess_by(rules: list[Clause], deployment: Deployment) -> Assessment:
     """Assess a cluster of RHEL by these rules, with the built-in defaults. Without any, it is supported."""
     answers = ("life-cycle-system", "cluster-on-system", "fencing")
-    affirming = rule(SYSTEM, "rhel-8", "rhel-9", id="life", life_cycle=True, answers=answers)
+    affirming = rule(OS_RELEASE, "rhel-8", "rhel-9", id="life", life_cycle=True, answers=answers)
     pack = compile_pack(select(judgements.pack("red-hat", (affirming, *rules)), (), DAY, DAY))
     return assess(deployment, lambda facts: context_for_packs(facts, [pack], applying=()))

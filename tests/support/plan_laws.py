@@ -1,7 +1,15 @@
 """What holds for every plan. Each function yields the violations, given the answer of `check`."""
 
 from supportable.facts.deployment import derive
-from supportable.facts.field_names import EXTENDED_RELEASES, LAYER_OF_SYSTEM, NODE_RELEASE, RELEASE, ROLLING, SERVICE, SYSTEM
+from supportable.facts.field_names import (
+    EXTENDED_RELEASES,
+    NODE_WORKLOAD_RELEASE,
+    OS_LAYER,
+    OS_RELEASE,
+    ROLLING_UPGRADE,
+    SERVICE,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS
 from supportable.plan.apply import differences
 from supportable.plan.output.summary import summary_of
@@ -86,13 +94,13 @@ def forbidden_ways(answer, planned):
     """Nodes do not get a system in their own cluster for which the vendor wants a new one, unless most nodes have it already."""
     nodes = {node.name: view for node, view in zip(planned.plan.deployment.nodes, planned.plan.deployment.node_views(), strict=False)}
     for done in steps_of(planned):
-        if done.step.field != SYSTEM or not done.step.items:
+        if done.step.field != OS_RELEASE or not done.step.items:
             continue
-        change = {SYSTEM: done.step.values[0]}
-        is_minority = 2 * sum(view.get(SYSTEM) == change[SYSTEM] for view in nodes.values()) > len(nodes)
+        change = {OS_RELEASE: done.step.values[0]}
+        is_minority = 2 * sum(view.get(OS_RELEASE) == change[OS_RELEASE] for view in nodes.values()) > len(nodes)
         way = way_between([nodes[name] for name in done.step.items], change, any_source=True)
         if way.method is Method.NEW_CLUSTER and not (done.beside or is_minority):
-            yield f"{done.step.items} cannot reach {change[SYSTEM]} in their cluster"
+            yield f"{done.step.items} cannot reach {change[OS_RELEASE]} in their cluster"
         nodes |= {name: {**nodes[name], **change} for name in done.step.items}
 
 
@@ -146,7 +154,7 @@ def unnamed_changes(answer, planned):
         if value is None or RESTATED.get(field) == value or (field, value) in in_evidence:
             continue
         # The nodes get the application's release, and cluster software that was only derived is written out.
-        if field == NODE_RELEASE and (RELEASE, value) in named:
+        if field == NODE_WORKLOAD_RELEASE and (WORKLOAD_RELEASE, value) in named:
             continue
         if field == SERVICE and derive(planned.advice.start, for_answer=True).values.get(SERVICE) == value:
             continue
@@ -161,7 +169,7 @@ def mixed_results(answer, planned):
     """A plan does not end in the middle of a rolling upgrade, and a new cluster has one system."""
     result = planned.advice.phases[-1].result if planned.advice.phases else planned.advice.start
     is_built = any(done.beside for done in steps_of(planned))
-    if planned.plan.ways and differ_in(result, SYSTEM) and (is_built or result.values.get(ROLLING) == LAYER_OF_SYSTEM):
+    if planned.plan.ways and differ_in(result, OS_RELEASE) and (is_built or result.values.get(ROLLING_UPGRADE) == OS_LAYER):
         yield "the nodes end on different systems"
 
 

@@ -5,7 +5,7 @@ from step_value_laws import VALUE_LAWS, list_work_on_nodes
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.conditions import Always
 from supportable.facts.dates import NO_DATE, add_days
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, RELEASE, SERVICE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.plan.search.target import is_wish
 from supportable.upgrades.catching_up import list_members
 from supportable.upgrades.pairs import Pair
@@ -119,7 +119,7 @@ def list_skips(planned):
             for done in steps:
                 field, value = done.step.field, done.step.values[0]
                 reinstalls = done.procedure is not None and done.procedure.reinstalls
-                is_checked = done.in_place and field in (RELEASE, SYSTEM) and not reinstalls
+                is_checked = done.in_place and field in (WORKLOAD_RELEASE, OS_RELEASE) and not reinstalls
                 if is_checked and may_skip_too_much(node, {field: value}, done.procedure):
                     yield f"in place from {node[field]} to {value}"
                 node = view_after(node, {part.field: part.values[0] for part in (done.step, *done.along)})
@@ -132,7 +132,7 @@ def skipped_releases(run):
 def unnamed_minor_releases(run):
     """A step names the minor release that its result relies on."""
     for step in run.steps:
-        if MINOR in step.sets and f".{step.sets[MINOR]}" not in step.words.title:
+        if OS_MINOR_RELEASE in step.sets and f".{step.sets[OS_MINOR_RELEASE]}" not in step.words.title:
             yield f"no minor release in: {step.brief}"
 
 
@@ -193,7 +193,7 @@ def steps_for_finished_nodes(run):
     """A wish for the release that the newest node has, written without its update, gives that node no other, and is no obstacle."""
     planned = run.planned
     members = list_members(planned.advice.start)
-    for wanted in {RELEASE, SYSTEM, HYPERVISOR_VERSION}.intersection(planned.limits.want if members else ()):
+    for wanted in {WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION}.intersection(planned.limits.want if members else ()):
         newest, release = find_newest_release(members, wanted)
         if planned.limits.want[wanted] != (release,) or planned.ended_targets:
             continue

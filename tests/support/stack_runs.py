@@ -11,7 +11,7 @@ from command_runs import without_verdicts
 from stacks import DAY
 from supportable import Advisor, SupportableError, check_change
 from supportable.answer.next_step import NextStep, Target
-from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import apply, make
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import summary_of
@@ -47,7 +47,7 @@ class Step(NamedTuple):
 
     @property
     def is_major(self) -> bool:
-        return self.field in (RELEASE, SYSTEM, HYPERVISOR_VERSION)
+        return self.field in (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION)
 
     @property
     def brief(self) -> str:
@@ -113,7 +113,7 @@ def _state_of(answer) -> State:
 def _steps_of(planned):
     for phase, summary in zip(planned.advice.phases, summary_of(planned).phases, strict=True):
         # A new cluster for a new release is built by the procedure for that release.
-        migrates = any(done.beside and done.step.field == RELEASE for done in phase.steps)
+        migrates = any(done.beside and done.step.field == WORKLOAD_RELEASE for done in phase.steps)
         for done, words in zip(phase.steps, summary.steps, strict=True):
             yield Step(
                 by=phase.by,
@@ -122,7 +122,7 @@ def _steps_of(planned):
                 words=words,
                 in_place=done.in_place,
                 builds=done.builds,
-                has_procedure=done.procedure is not None or (migrates and done.step.field == SYSTEM),
+                has_procedure=done.procedure is not None or (migrates and done.step.field == OS_RELEASE),
                 pair=done.pair,
                 after=_state_of(done.after) if done.after else None,
                 ended={failure.judged.clause.id for failure in done.failures if failure.judged.clause.life_cycle},

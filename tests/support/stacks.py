@@ -12,7 +12,7 @@ from typing import NamedTuple
 from sampling import seeded_order
 from supportable.evidence.names import name_of
 from supportable.facts.dates import NO_DATE, add_days
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.tables.release_dates import dated_releases
 
@@ -172,11 +172,11 @@ def _with_platforms(design, pairs, lines, platforms):
 
 def _pairs_of(design):
     """Yield the names of the applications and systems that were current at about the same time."""
-    systems = [release for family in design.systems for release in _releases(SYSTEM, family)]
+    systems = [release for family in design.systems for release in _releases(OS_RELEASE, family)]
     for (application, year), (system, since) in product(_applications(design), systems):
         if year and not -3 <= year - since <= 6:
             continue
-        name = system.upper().replace("-", " for SAP ") if design.minors is SAP_MINORS else name_of(SYSTEM, system)
+        name = system.upper().replace("-", " for SAP ") if design.minors is SAP_MINORS else name_of(OS_RELEASE, system)
         for minor in design.minors.get(system, [""]):
             yield application, name + minor
 
@@ -185,9 +185,9 @@ def _applications(design):
     if isinstance(design.application, dict):
         yield from design.application.items()
         return
-    for release, year in _releases(RELEASE, design.application):
+    for release, year in _releases(WORKLOAD_RELEASE, design.application):
         for suffix in ("", *EDITIONS_AND_UPDATES.get(release, ())):
-            yield name_of(RELEASE, release) + suffix, year
+            yield name_of(WORKLOAD_RELEASE, release) + suffix, year
 
 
 def _releases(field, family):

@@ -6,7 +6,7 @@ The laws cover the steps of a plan, the changes that come with them, and the alt
 from supportable.answer.life_cycle.minor_fixes import find_newest_minors
 from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPICS, family_of
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.products import minor_releases
@@ -52,7 +52,7 @@ def steps_backwards(run):
 def _is_release(field):
     # A topic may hold a release as a number, as that of Azure Local does.
     is_topic = field in TOPICS and field.endswith("-release")
-    return field in (RELEASE, SYSTEM, *UPDATES_OF) or FIELDS[field].kind == "version" or is_topic
+    return field in (WORKLOAD_RELEASE, OS_RELEASE, *UPDATES_OF) or FIELDS[field].kind == "version" or is_topic
 
 
 def _starts_again(field, before, after):
@@ -76,9 +76,9 @@ def _exists(field, node, planned):
     if listed := releases_for(field, node):
         release = release_of(listed, value)
         return release is not None and release.out <= planned.as_of
-    if field == MINOR and (minors := minor_releases(family_of(node[SYSTEM]))):
-        return value <= find_newest_minors(minors, as_of=planned.as_of).get(node[SYSTEM], value)
-    if field == CUMULATIVE_UPDATE and (builds := builds_by_release().get(node[RELEASE])):
+    if field == OS_MINOR_RELEASE and (minors := minor_releases(family_of(node[OS_RELEASE]))):
+        return value <= find_newest_minors(minors, as_of=planned.as_of).get(node[OS_RELEASE], value)
+    if field == CUMULATIVE_UPDATE and (builds := builds_by_release().get(node[WORKLOAD_RELEASE])):
         return value <= (builds.first_with_newest(field).named_level(field) or 0)
     if FIELDS[field].kind == "name":
         return value in FIELDS[field].values and planned.model.released.get(field, {}).get(value, "") <= planned.as_of

@@ -13,7 +13,7 @@ from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import PRODUCT_FIELDS, absent_text
 from supportable.evidence.readers.written.deployment_file import observe
 from supportable.facts.fact import ABSENT, Listed, Observation
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, USES
 from supportable.pages.words import counted
 from supportable.policy.engine.clauses import Clause, Example, Pack, TopicRule
@@ -68,9 +68,9 @@ def list_failing() -> Iterator[Failing]:
 def _can_be_said(case: Failing) -> bool:
     """Some examples give one product the release of another, to test a bound. No name says that."""
     facts = case.read().own
-    if PRODUCT not in facts or RELEASE not in facts:
+    if WORKLOAD_PRODUCT not in facts or WORKLOAD_RELEASE not in facts:
         return True
-    return understand(name_of(RELEASE, facts[RELEASE])).fields.get(PRODUCT) == facts[PRODUCT]
+    return understand(name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])).fields.get(WORKLOAD_PRODUCT) == facts[WORKLOAD_PRODUCT]
 
 
 def write_file(stated: Stated, *, in_words: bool) -> dict:
@@ -154,7 +154,7 @@ def _name_product(facts: dict) -> str:
     if facts.keys() == {HYPERVISOR_VERSION}:
         return f"{label(HYPERVISOR_VERSION)} {facts[HYPERVISOR_VERSION]}"
     # One name stands for both the hosts' operating system and the guests' hypervisor.
-    if facts == {SYSTEM: "azure-local"}:
+    if facts == {OS_RELEASE: "azure-local"}:
         return "Azure Local itself"
     if facts == {HYPERVISOR: "azure-local"}:
         return "guests on Azure Local"

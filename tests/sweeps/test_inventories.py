@@ -21,7 +21,7 @@ from supportable.change.parts import Effect
 from supportable.errors import InventoryError
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import read_value
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.fleet import judging, over_time, plan, rollout
 from supportable.fleet.inventory.doubts import rows_in_effect
@@ -333,7 +333,7 @@ def test_an_uneven_row_is_read_rightly_or_counted_by_its_line(sweep, tmp_path, p
 
 def list_columns():
     """Yield a field and a release of each family, with each header and cell that can state it."""
-    for field in (SYSTEM, RELEASE):
+    for field in (OS_RELEASE, WORKLOAD_RELEASE):
         for family in FIELDS[field].families:
             name = name_of(field, family[len(family) // 2])
             subject, _, version = name.rpartition(" ")
@@ -441,7 +441,7 @@ def list_mixed_columns():
         yield header, usual, [*hypervisors, *clouds, "ESXi 7.0", "VM"], VIRTUAL
     for header, usual in product(("HA", "Cluster type"), ("WSFC", "FCI")):
         yield header, usual, [*topologies, "AG", "AlwaysOn"], "workload.topology"
-    yield "OS", "RHEL 9.6", ["ESXi 6.7", "VMware ESXi 8.0.3", "Proxmox VE 8", "XCP-ng 8.3"], SYSTEM
+    yield "OS", "RHEL 9.6", ["ESXi 6.7", "VMware ESXi 8.0.3", "Proxmox VE 8", "XCP-ng 8.3"], OS_RELEASE
 
 
 def test_a_cell_states_what_it_does_in_a_file_whatever_the_rest_of_its_column(sweep, tmp_path):
@@ -467,7 +467,7 @@ def test_a_configured_guest_type_counts_only_where_the_guest_reports_nothing(swe
     for headers in cases:
         table = [("Name", *headers), ("a", "RHEL 7", "RHEL 9"), ("b", "RHEL 6", ""), ("c", "RHEL 6", "")]
         systems, _ = read(save(tmp_path / "a.csv", table))
-        if [system["nodes"][0][SYSTEM] for system in systems] != ["rhel-9", "rhel-6", "rhel-6"]:
+        if [system["nodes"][0][OS_RELEASE] for system in systems] != ["rhel-9", "rhel-6", "rhel-6"]:
             wrong.append(headers)
     sweep.report(f"guest types: {len(wrong)} of {len(cases)} pairs of columns give a wrong release")
     assert wrong == []
@@ -476,21 +476,21 @@ def test_a_configured_guest_type_counts_only_where_the_guest_reports_nothing(swe
 def test_an_exact_release_outranks_the_guest_type_in_any_letter_case(sweep, tmp_path):
     usual = ("VM", "OS according to the configuration file", "OS according to the VMware Tools", "Guest Detailed Data")
     internal = ("vInfoVMName", "vInfoOS", "vInfoOSTools", "vInfoGuestDetailedData")
-    releases = [release for family in FIELDS[SYSTEM].families for release in family]
-    rows = [(release, "RHEL 6", "RHEL 7", f"bitness='64' prettyName='{name_of(SYSTEM, release)} (Acme)'") for release in releases]
+    releases = [release for family in FIELDS[OS_RELEASE].families for release in family]
+    rows = [(release, "RHEL 6", "RHEL 7", f"bitness='64' prettyName='{name_of(OS_RELEASE, release)} (Acme)'") for release in releases]
     rows += [("reported", "RHEL 6", "RHEL 7", "prettyName='Unknown Linux'"), ("off", "RHEL 6", "", "")]
     expected = {release: release for release in releases} | {"reported": "rhel-7", "off": "rhel-6"}
     for headers, case in sweep.of(product((usual, internal), ("strip", "lower", "upper")), sample=2):
         systems, _ = read(save(tmp_path / "a.csv", [[getattr(header, case)() for header in headers], *rows]))
 
-        assert {system["key"]: system["nodes"][0][SYSTEM] for system in systems} == expected, (headers, case)
+        assert {system["key"]: system["nodes"][0][OS_RELEASE] for system in systems} == expected, (headers, case)
 
 
 def test_each_urgent_system_is_in_the_plan_with_its_date(sweep, tmp_path):
     """It has a job, or is named with what stands in the way. Each job begins with its verb."""
-    systems = [(name_of(SYSTEM, release), application) for release in FIELDS[SYSTEM].values for application in ("", "Payroll")]
-    systems += [(system, name_of(RELEASE, release)) for release in FIELDS[RELEASE].values for system in ("", "AIX 7.2")]
-    systems += [("Windows Server 2016", name_of(PRODUCT, application)) for application in FIELDS[PRODUCT].values]
+    systems = [(name_of(OS_RELEASE, release), application) for release in FIELDS[OS_RELEASE].values for application in ("", "Payroll")]
+    systems += [(system, name_of(WORKLOAD_RELEASE, release)) for release in FIELDS[WORKLOAD_RELEASE].values for system in ("", "AIX 7.2")]
+    systems += [("Windows Server 2016", name_of(WORKLOAD_PRODUCT, application)) for application in FIELDS[WORKLOAD_PRODUCT].values]
     cases = {f"s{number}": case for number, case in enumerate(sweep.of(product(systems, (1, 2)), sample=8))}
     cases["soon"] = (("Windows Server 2016", "Payroll"), 2)
     question = save(tmp_path / "a.csv", [HEADER, *(row for name, (stack, nodes) in cases.items() for row in rows_of(name, *stack, nodes))])
@@ -509,12 +509,12 @@ def test_each_urgent_system_is_in_the_plan_with_its_date(sweep, tmp_path):
 
 def list_upgrades():
     """Yield the stack before and after each step to the next release, and the change in words."""
-    series = [[name_of(SYSTEM, release) for release in family] for family in FIELDS[SYSTEM].families]
+    series = [[name_of(OS_RELEASE, release) for release in family] for family in FIELDS[OS_RELEASE].families]
     series += [[f"{name}{minor}" for minor in range(1, 8)] for name in ("RHEL 9.", "Rocky Linux 9.", "SLES 15 SP")]
     for old, new in (pair for names in series for pair in pairwise(names)):
         yield (old, ""), (new, ""), new
-    for family in FIELDS[RELEASE].families:
-        for old, new in pairwise(name_of(RELEASE, release) for release in family):
+    for family in FIELDS[WORKLOAD_RELEASE].families:
+        for old, new in pairwise(name_of(WORKLOAD_RELEASE, release) for release in family):
             system = "Windows Server 2019" if "Server" in old else "RHEL 8.10"
             yield (system, old), (system, new), new
 
@@ -541,16 +541,16 @@ def test_diff_says_worse_only_where_a_change_does(sweep, tmp_path):
 
 def draw_server(name, system, choose):
     """Return the rows of a machine or a cluster on an operating system, with software that may have ended or have no dates."""
-    applications = [name_of(RELEASE, release) for release in FIELDS[RELEASE].values]
+    applications = [name_of(WORKLOAD_RELEASE, release) for release in FIELDS[WORKLOAD_RELEASE].values]
     programs = ("Tomcat 8.5", "Node.js 22", "Veeam Backup & Replication 12", "Quillbook 8", "", "")
     software = "; ".join(filter(None, (choose(("", choose(applications))), choose(programs))))
     hypervisor = choose(("", "", "VMware ESXi 6.7", "VMware ESXi 8.0", "Hyper-V 2012 R2", "Hyper-V 2022"))
-    return [(*row[:-1], hypervisor) for row in rows_of(name, name_of(SYSTEM, system), software, choose((1, 1, 2)))]
+    return [(*row[:-1], hypervisor) for row in rows_of(name, name_of(OS_RELEASE, system), software, choose((1, 1, 2)))]
 
 
 def test_the_statement_is_complete_and_its_counts_agree(sweep, tmp_path):
     """Ends are also counted release by release, without any answer. The statement must have all of those, and every Act now system."""
-    cases = sweep.of(product(FIELDS[SYSTEM].values, range(3)), sample=30, key=str)
+    cases = sweep.of(product(FIELDS[OS_RELEASE].values, range(3)), sample=30, key=str)
     table = [row for number, case in enumerate(cases) for row in draw_server(f"s{number}", case[0], random.Random(str(case)).choice)]
     question = save(tmp_path / "a.csv", [(*HEADER[:-1], "Hypervisor"), *table])
 

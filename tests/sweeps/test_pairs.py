@@ -19,7 +19,7 @@ from console_in_process import console_in_process
 from supportable import Advisor, SupportableError, plan_upgrade, read_files
 from supportable.answer.groups import Group
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.mcp.tools import Tools
@@ -93,8 +93,10 @@ def has_ended(name: str) -> bool:
 @cache
 def list_pairs() -> list[Pair]:
     chosen = []
-    for product in FIELDS[PRODUCT].values:
-        releases = [name_of(RELEASE, release) for release in long_term_only(RELEASE, FIELDS[RELEASE].family(product))]
+    for product in FIELDS[WORKLOAD_PRODUCT].values:
+        releases = [
+            name_of(WORKLOAD_RELEASE, release) for release in long_term_only(WORKLOAD_RELEASE, FIELDS[WORKLOAD_RELEASE].family(product))
+        ]
         names = [f"{name} {pack}".strip() for name in releases for pack in SERVICE_PACKS.get(name, [""])]
         for is_wanted in (has_ended, lambda name: not has_ended(name)):
             chosen += [name for name in names if is_wanted(name)][-1:]
@@ -121,7 +123,7 @@ def list_faults(pair: Pair, answer) -> Iterator[str]:
         yield f"is {answer.group}, not {pair.group}: {answer.headline}"
     if len([row for row in answer.stack if row.layer == "application"]) != 2:
         yield "lacks a row"
-    ends = {problem.text for problem in answer.findings if problem.last_day and RELEASE in problem.fields and problem.fix}
+    ends = {problem.text for problem in answer.findings if problem.last_day and WORKLOAD_RELEASE in problem.fields and problem.fix}
     if len(ends) < len(pair.ended):
         yield "lacks a problem or its fix"
 

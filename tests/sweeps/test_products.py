@@ -25,7 +25,15 @@ from supportable.evidence.names.written import read_value
 from supportable.evidence.plain_values import deployment_from, with_answers
 from supportable.evidence.read import Reading, read_files
 from supportable.evidence.updating import with_reading
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODE_RELEASE, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import (
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    NODE_WORKLOAD_RELEASE,
+    OS_RELEASE,
+    SERVICE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.facts.updating import stated_facts
@@ -39,14 +47,19 @@ from supportable.words_and_files import with_words
 
 DAY = "2026-12-26"
 DETAILS = {
-    PRODUCT: {
+    WORKLOAD_PRODUCT: {
         "workload.edition": "web",
         "workload.service_pack": 71,
         "workload.cumulative_update": 72,
         "workload.version": "73.1",
         "nodes.workload_build": "73.1.1",
     },
-    SYSTEM: {"nodes.os.edition": "advanced-server", "nodes.os.minor_release": 74, "nodes.os.service_pack": 75, "nodes.os.build": "76.1"},
+    OS_RELEASE: {
+        "nodes.os.edition": "advanced-server",
+        "nodes.os.minor_release": 74,
+        "nodes.os.service_pack": 75,
+        "nodes.os.build": "76.1",
+    },
     HYPERVISOR: {HYPERVISOR_VERSION: "77.1", "nodes.vcf_version": "78.1"},
     SERVICE: {"cluster.version": "79.1", "nodes.cluster_stack_version": "80.1"},
 }
@@ -74,10 +87,14 @@ class Product(NamedTuple):
 def list_products():
     """Return each product of the packs, with its newest release if it has releases."""
     products = []
-    for owner in FIELDS[PRODUCT].values:
-        releases = FIELDS[RELEASE].family(owner)
-        products.append(Product(PRODUCT, owner, RELEASE, releases[-1]) if releases else Product(PRODUCT, owner, PRODUCT, owner))
-    products += [Product(SYSTEM, family[-1], SYSTEM, family[-1]) for family in FIELDS[SYSTEM].families if len(family) > 1]
+    for owner in FIELDS[WORKLOAD_PRODUCT].values:
+        releases = FIELDS[WORKLOAD_RELEASE].family(owner)
+        products.append(
+            Product(WORKLOAD_PRODUCT, owner, WORKLOAD_RELEASE, releases[-1])
+            if releases
+            else Product(WORKLOAD_PRODUCT, owner, WORKLOAD_PRODUCT, owner)
+        )
+    products += [Product(OS_RELEASE, family[-1], OS_RELEASE, family[-1]) for family in FIELDS[OS_RELEASE].families if len(family) > 1]
     products += [Product(layer, value, layer, value) for layer in (HYPERVISOR, SERVICE) for value in FIELDS[layer].values]
     return [product for product in products if product.owner != "other"]
 
@@ -109,7 +126,7 @@ def by_answer_in_words(system, new):
 
 
 def by_answer_for_nodes(system, new):
-    return with_answers(system, {NODE_RELEASE: new.name}) if new.field == RELEASE else None
+    return with_answers(system, {NODE_WORKLOAD_RELEASE: new.name}) if new.field == WORKLOAD_RELEASE else None
 
 
 def by_assistant(system, new):
@@ -162,13 +179,17 @@ def by_adding_sentence(system, new):
 
 
 def by_answer_with_the_old_product(system, new):
-    return with_answers(system, {PRODUCT: system.values[PRODUCT], **new.identifiers}) if new.field == RELEASE else None
+    return (
+        with_answers(system, {WORKLOAD_PRODUCT: system.values[WORKLOAD_PRODUCT], **new.identifiers})
+        if new.field == WORKLOAD_RELEASE
+        else None
+    )
 
 
 def by_want(system, new):
     """A plan gives the installed product what is wanted."""
-    if new.field == RELEASE:
-        text = f"{RELEASE}={new.identifiers[RELEASE]}"
+    if new.field == WORKLOAD_RELEASE:
+        text = f"{WORKLOAD_RELEASE}={new.identifiers[WORKLOAD_RELEASE]}"
     elif new.layer == HYPERVISOR and HYPERVISOR_VERSION in read_value(f"{new.name} 8.0", HYPERVISOR).facts:
         text = f"{HYPERVISOR_VERSION}={new.name} 8.0"
     else:
@@ -205,14 +226,14 @@ def find_violation(way, old, new):
         return find_loss(system, after, new)
     of_old = {old.field: old.value, **DETAILS[old.layer]}.items()
     for before, node in zip(system.node_views(), after.node_views(), strict=True):
-        is_same = all(node.get(field) == before.get(field) for field in (old.layer, NODE_RELEASE, *dict(of_old)))
-        if is_same and node.get(RELEASE) == before.get(RELEASE) and way not in REPLACING:
+        is_same = all(node.get(field) == before.get(field) for field in (old.layer, NODE_WORKLOAD_RELEASE, *dict(of_old)))
+        if is_same and node.get(WORKLOAD_RELEASE) == before.get(WORKLOAD_RELEASE) and way not in REPLACING:
             continue
-        adds_application = way is by_sentence and old.layer == PRODUCT
+        adds_application = way is by_sentence and old.layer == WORKLOAD_PRODUCT
         if way in REFUSING or adds_application:
             return "was not refused"
         # A release alone names its product too.
-        implied = new.owner if node.get(RELEASE) == new.value else None
+        implied = new.owner if node.get(WORKLOAD_RELEASE) == new.value else None
         if node.get(new.layer, implied) != new.owner:
             return f"has the product {node.get(new.layer)}"
         if left := dict(of_old & node.items()):
@@ -224,12 +245,12 @@ def find_loss(system, after, new):
     """Return what is wrong after a second application was added. Either may be the main one."""
     old = system.values
     applications = [after.values, *map(read_program, after.list_running_programs())]
-    named = {(facts.get(PRODUCT), facts.get(RELEASE)) for facts in applications}
-    if named != {(old[PRODUCT], old.get(RELEASE)), (new.owner, new.value)}:
+    named = {(facts.get(WORKLOAD_PRODUCT), facts.get(WORKLOAD_RELEASE)) for facts in applications}
+    if named != {(old[WORKLOAD_PRODUCT], old.get(WORKLOAD_RELEASE)), (new.owner, new.value)}:
         return f"has {named}"
-    left = dict(DETAILS[PRODUCT].items() & after.node_views()[0].items())
-    is_old_main = after.values[PRODUCT] == old[PRODUCT]
-    return "" if left == (DETAILS[PRODUCT] if is_old_main else {}) else f"has the details {left}"
+    left = dict(DETAILS[WORKLOAD_PRODUCT].items() & after.node_views()[0].items())
+    is_old_main = after.values[WORKLOAD_PRODUCT] == old[WORKLOAD_PRODUCT]
+    return "" if left == (DETAILS[WORKLOAD_PRODUCT] if is_old_main else {}) else f"has the details {left}"
 
 
 @pytest.mark.parametrize("way", [*REPLACING, by_sentence, *REFUSING])
@@ -247,7 +268,7 @@ def test_no_product_has_the_version_of_another(sweep, way):
     [
         (HYPERVISOR_VERSION, "Proxmox VE 8", {HYPERVISOR: "proxmox-ve", HYPERVISOR_VERSION: "8"}),
         ("cluster.version", "Pacemaker 2.1", {SERVICE: "pacemaker", "cluster.version": "2.1"}),
-        ("workload.version", "PostgreSQL 16", {PRODUCT: "postgresql", RELEASE: "postgresql-16"}),
+        ("workload.version", "PostgreSQL 16", {WORKLOAD_PRODUCT: "postgresql", WORKLOAD_RELEASE: "postgresql-16"}),
     ],
 )
 def test_a_version_that_names_its_product_brings_it_along(field, text, facts):
@@ -299,8 +320,11 @@ def has_ended(name):
 def list_named():
     """Return the pairs of applications. Each product takes part with its newest release that has ended, and its newest in support."""
     chosen = []
-    for product in FIELDS[PRODUCT].values:
-        names = [name_of(RELEASE, release) for release in reversed(long_term_only(RELEASE, FIELDS[RELEASE].family(product)))]
+    for product in FIELDS[WORKLOAD_PRODUCT].values:
+        names = [
+            name_of(WORKLOAD_RELEASE, release)
+            for release in reversed(long_term_only(WORKLOAD_RELEASE, FIELDS[WORKLOAD_RELEASE].family(product)))
+        ]
         chosen += [*islice(filter(has_ended, names), 1), *islice(filterfalse(has_ended, names), 1)]
     return [Named(system, *names) for system in SYSTEMS for names in permutations(chosen, 2)]
 

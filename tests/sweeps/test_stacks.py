@@ -27,7 +27,7 @@ from stacks import DAY, list_stacks, list_uneven_stacks
 from supportable import Advisor, read_files
 from supportable.change.requested import read_request
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import make
 from supportable.upgrades.catching_up import list_members
 
@@ -138,7 +138,7 @@ def test_a_limit_changes_only_what_it_limits(runs, sweep):
 def test_a_request_for_the_first_upgrade_starts_at_the_stack(runs, sweep):
     question, wrong, requests = Advisor().question(DAY, DAY), [], 0
     for stack, run in runs.items():
-        step = next((step for step in run.steps if step.field in (RELEASE, SYSTEM)), None)
+        step = next((step for step in run.steps if step.field in (WORKLOAD_RELEASE, OS_RELEASE)), None)
         if step is None or not stack.is_physical:
             continue
         field, target = step.field, step.sets[step.field]

@@ -16,7 +16,7 @@ from supportable.answer.steps.decide import decide_status
 from supportable.answer.steps.open_points import list_assumptions, list_questions
 from supportable.facts.conditions import Matrix
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.engine.compile import Compiled, with_matrices
 
 
@@ -32,7 +32,7 @@ def decide_apart_from_end(assessment: Assessment) -> PartialResult | None:
     review = ignoring_ends.assumed.review
     rules = review.with_defaults.judged if review else ignoring_ends.evaluated.strict
     # A table of releases is about an application, which this system may not have.
-    has_application = PRODUCT in ignoring_ends.context.known.values
+    has_application = WORKLOAD_PRODUCT in ignoring_ends.context.known.values
     ended_programs = [program for program in assessment.programs if any(failure.judged.gives_end_date for failure in program.failures)]
     ends = list_ends(assessment)
     final_ends = {end.text for end in ends if not any(map(end.is_earlier_phase_of, ends))}

@@ -29,7 +29,7 @@ from supportable.facts.asides import NO_MEMBER, OTHER_GROUP, Asides, KeyNotes
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Item, derive
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Unsettled, Value
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.single_server import implies_cluster, is_machine
 from supportable.pages.words import joined
 
@@ -78,11 +78,11 @@ def _choose_mentions(mentioned: Sequence[Observation], deployment: Deployment) -
         if mention.field in known_fields or mention.source in contradicted_lines:
             continue
         # A minor release, an edition or an update is offered only with its release.
-        is_of_known_system = SYSTEM in known_fields and mention.field.startswith("nodes.")
-        is_of_known_application = RELEASE in known_fields and mention.field in _RELEASE_DETAILS
+        is_of_known_system = OS_RELEASE in known_fields and mention.field.startswith("nodes.")
+        is_of_known_application = WORKLOAD_RELEASE in known_fields and mention.field in _RELEASE_DETAILS
         if not is_of_known_system and not is_of_known_application:
             mentions.append(mention)
-    names_a_release = any(mention.field in (SYSTEM, RELEASE) for mention in mentions)
+    names_a_release = any(mention.field in (OS_RELEASE, WORKLOAD_RELEASE) for mention in mentions)
     return mentions if names_a_release else []
 
 
@@ -94,15 +94,15 @@ def _ask_to_confirm(decision: Decision, mentions: Sequence[Observation], deploym
         deployment = deployment.with_nodes([Item(UNNAMED, {}, {})])
     supposed = supposing(deployment, {mention.field: mention.value for mention in mentions})
     if_confirmed = decide(assess(derive(supposed), context_for), as_of=decision.as_of)
-    further_values = tuple((mention.field, mention.value) for mention in mentions[1:] if mention.field != PRODUCT)
+    further_values = tuple((mention.field, mention.value) for mention in mentions[1:] if mention.field != WORKLOAD_PRODUCT)
     question = OpenQuestion(
         _word_question(mentions), fields[:1], _HOW_TO_CONFIRM, suggested=str(mentions[0].value), suggested_with=further_values
     )
     if decision.status == SUPPORTED and if_confirmed.needs_action:
         assumed = decision.assumed
-        if RELEASE in fields:
+        if WORKLOAD_RELEASE in fields:
             # No default stands in for what the text speaks of.
-            assumed = tuple(assumption for assumption in assumed if PRODUCT not in assumption.fields)
+            assumed = tuple(assumption for assumption in assumed if WORKLOAD_PRODUCT not in assumption.fields)
         decision = decision._replace(status=OPEN, supporting=(), assumed=assumed)
     others = [other for other in decision.questions if other.fields[0] not in fields]
     return decision._replace(
@@ -131,11 +131,11 @@ def _word_question(mentions: Sequence[Observation]) -> str:
 def _name_products(values: Mapping[str, Value | Absence]) -> str:
     """Return the products among these values, the application with its edition and updates."""
     software = []
-    if RELEASE in values:
+    if WORKLOAD_RELEASE in values:
         details = [name_of(field, value) for field, value in values.items() if field in _RELEASE_DETAILS]
-        software.append(" ".join([name_of(RELEASE, values[RELEASE]), *details]))
+        software.append(" ".join([name_of(WORKLOAD_RELEASE, values[WORKLOAD_RELEASE]), *details]))
     software += [name_of(field, values[field]) for field in ("workload.topology", "cluster.service") if field in values]
-    system = system_name(values) if SYSTEM in values else ""
+    system = system_name(values) if OS_RELEASE in values else ""
     return " on ".join(filter(None, (" with ".join(software), system)))
 
 
@@ -145,7 +145,7 @@ def _find_ended_outsiders(
     """Yield each release outside the cluster whose life cycle has ended."""
     machines: dict[tuple[str, str], list[str]] = {}
     for observation in outsiders:
-        if observation.field in (RELEASE, SYSTEM):
+        if observation.field in (WORKLOAD_RELEASE, OS_RELEASE):
             names = machines.setdefault((observation.field, str(observation.value)), [])
             if observation.item and observation.item not in names:
                 names.append(observation.item)
@@ -161,7 +161,7 @@ def _find_ended_outsiders(
 
 def _assemble_alone(field: str, release: str) -> Deployment:
     """Return a deployment with only this release, and with its product, without which some life cycles do not apply."""
-    if field == SYSTEM:
-        return assemble("", [Observation(SYSTEM, release, Source(""), THIS_MACHINE)])
-    facts = {RELEASE: release, PRODUCT: find_product(release)}
+    if field == OS_RELEASE:
+        return assemble("", [Observation(OS_RELEASE, release, Source(""), THIS_MACHINE)])
+    facts = {WORKLOAD_RELEASE: release, WORKLOAD_PRODUCT: find_product(release)}
     return assemble("", [Observation(name, value, Source("")) for name, value in facts.items()])

@@ -26,7 +26,7 @@ from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
 from supportable.answer.steps.statuses import Statuses, decide_statuses
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE, ROLLING, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 
 if TYPE_CHECKING:
     from supportable.answer.programs.dated import DatedProgram
@@ -76,7 +76,7 @@ class Assessment:
         if self.assumed.review is None or self.evaluated.ends_all_support:
             return tuple(assumptions)
         # A default for one kind of node, such as a virtual machine, is assumed of those nodes only.
-        not_assumed = {ROLLING, *doubted_fields, *self.assumed.review.with_defaults.unsolved}
+        not_assumed = {ROLLING_UPGRADE, *doubted_fields, *self.assumed.review.with_defaults.unsolved}
         for kind, evaluated, assumed in zip(self.normalised.kinds, self.evaluated.of_kinds, self.assumed.of_kinds, strict=True):
             excluded_fields = not_assumed.union(self.context.known.values, *(assumption.fields for assumption in assumptions))
             kind_assumptions = collect_assumptions(kind.context, evaluated, assumed.review, doubted_fields)
@@ -120,7 +120,7 @@ class Assessment:
     def _assessed_programs(self) -> tuple[RuledProgram[Assessment], ...]:
         assess_alone = partial(assess, context_for=self.normalised.context_for, sharing=self._sharing)
         programs = judge_ruled_programs(self.sorted_programs.ruled, self, assess_alone)
-        partners = [program for program in programs if program.is_on_other_machine and program.field != SYSTEM]
+        partners = [program for program in programs if program.is_on_other_machine and program.field != OS_RELEASE]
         return tuple(program for program in programs if self._counts_partners or program not in partners)
 
     @cached_property
@@ -149,7 +149,7 @@ class Assessment:
         return self.dated_programs[0].end_dates if self.normalised.main_package else ()
 
     def _find_system_end(self) -> str:
-        return next((end.day for end in self.end_dates if end.field == SYSTEM and end.kind is not EndKind.RULE), "")
+        return next((end.day for end in self.end_dates if end.field == OS_RELEASE and end.kind is not EndKind.RULE), "")
 
     @cached_property
     def programs(self) -> tuple[JudgedProgram, ...]:
@@ -192,7 +192,7 @@ class Assessment:
     def end_dates(self) -> tuple[EndDate, ...]:
         """The ends that lie ahead even if the nodes keep updating their minor release, the earliest first."""
         if self.normalised.main_package:
-            return tuple(end for end in self.assumed.end_dates if not (end.field == RELEASE and end.rule.gives_end_date))
+            return tuple(end for end in self.assumed.end_dates if not (end.field == WORKLOAD_RELEASE and end.rule.gives_end_date))
         return self.assumed.end_dates
 
     def list_deadlines(self, as_of: str) -> tuple[EndDate, ...]:

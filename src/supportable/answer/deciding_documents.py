@@ -13,7 +13,7 @@ from supportable.answer.problems.findings import Failure
 from supportable.answer.problems.listed_pairs import Pair, describe_nearest, describe_unstated, pairs_of
 from supportable.answer.status import LIMITED
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import NODE_RELEASE, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Basis, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
@@ -70,9 +70,9 @@ def find_table(rules: Sequence[ClauseOutcome], assumed: Sequence[Assumption], kn
 
 def _may_be_for_other_releases(table: ClauseOutcome, known: Deployment) -> bool:
     """Whether a table is undecided for lack of one release, and nothing suggests that it is about this system."""
-    if RELEASE in known.values or table.code in (CODE_TRUE, CODE_FALSE):
+    if WORKLOAD_RELEASE in known.values or table.code in (CODE_TRUE, CODE_FALSE):
         return False
-    has_several = any(NODE_RELEASE in node.values for node in known.nodes)
+    has_several = any(NODE_WORKLOAD_RELEASE in node.values for node in known.nodes)
     return has_several or bool(_find_nearest(pairs_of(table.clause, table.pack), known))
 
 
@@ -84,12 +84,12 @@ def _find_nearest(pairs: Sequence[Pair], known: Deployment) -> str:
 
 
 def _find_unstated(pairs: Sequence[Pair], known: Deployment) -> str:
-    if RELEASE not in known.values:
+    if WORKLOAD_RELEASE not in known.values:
         return ""
     return max((describe_unstated(pairs, node) for node in known.node_views()), key=len)
 
 
 def _pairs_releases(rule: ClauseOutcome) -> bool:
-    if not rule.can_lower_status or not rule.required.issuperset((RELEASE, SYSTEM)):
+    if not rule.can_lower_status or not rule.required.issuperset((WORKLOAD_RELEASE, OS_RELEASE)):
         return False
     return bool(matrices_read(rule.clause)) and would_answer(product_on_system(), rule)

@@ -27,7 +27,7 @@ from supportable.answer.stack_row import StackRow
 from supportable.answer.status import ONE_SYSTEM, OPEN, SUPPORTED, Status, Subject
 from supportable.evidence.names.newer import NewerRelease
 from supportable.facts.fact import Loss, Unsettled
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.tables.choices import Choice
 
 if TYPE_CHECKING:
@@ -185,7 +185,7 @@ class Decision(NamedTuple):
         if self.words.other_unread or self._has_reservation:
             return False
         if self.status == OPEN and self.machine is not None:
-            return set(self.machine.unknown) <= {PRODUCT}
+            return set(self.machine.unknown) <= {WORKLOAD_PRODUCT}
         return self.is_otherwise_supported and not self._has_alarm
 
     @property

@@ -25,7 +25,7 @@ from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import EXTENDED_RELEASES, RELEASE, WITNESS
+from supportable.facts.field_names import EXTENDED_RELEASES, WITNESS, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Level
@@ -134,7 +134,7 @@ def _list_unjudged_fields(assessment: Assessment, decision: Decision, outcomes: 
     # No rule applies to extended support before it begins, but it has moved an end date.
     extended_fields = {end.field for end in assessment.end_dates if end.bought_ahead}
     if any(program.uses_extension for program in assessment.programs):
-        extended_fields.add(RELEASE)
+        extended_fields.add(WORKLOAD_RELEASE)
     confirming_fields = find_confirmations(assessment.context.known) if unjudged_fields else set()
     unjudged = []
     for field in unjudged_fields:

@@ -31,7 +31,7 @@ from supportable.facts.conditions import Is
 from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known, atoms_of
 from supportable.facts.single_server import is_machine, is_single_server
 from supportable.policy.engine.clauses import Clause
@@ -92,7 +92,7 @@ def _find_steps_of_programs(decision: Decision, assessment: Assessment, waivers:
     for program in assessment.ruled_programs:
         own_decision = decision._replace(findings=decision.problems_of(program.name))
         moves = _find_moves(own_decision, program.assessment, waivers, among_many=True)
-        steps = [step._replace(application=program.name, is_cluster=False) for field, step in moves if field == RELEASE]
+        steps = [step._replace(application=program.name, is_cluster=False) for field, step in moves if field == WORKLOAD_RELEASE]
         yield from recommend(steps, decision.as_of)
 
 
@@ -116,7 +116,7 @@ def _find_fixes(assessment: Assessment, moves: Sequence[tuple[str, NextStep]], a
         replaced_on = [step.day for field, step in moves if field in end.rule.required]
         if any(not day or day <= end.day for day in replaced_on):
             continue
-        if MINOR not in end.rule.required:
+        if OS_MINOR_RELEASE not in end.rule.required:
             yield NextStep(end.product, end.day, ended=False, targets=(), fix=_choose_fix(end.rule.clause))
         elif not is_update_named:
             is_update_named = True
@@ -181,7 +181,7 @@ def _find_moves(
 
 def _rank_product(product: _Product) -> tuple[bool, bool]:
     """Sort the application first, as `TargetChooser` needs it, and then the operating system."""
-    return product.field != RELEASE, product.field != SYSTEM
+    return product.field != WORKLOAD_RELEASE, product.field != OS_RELEASE
 
 
 def _add_targets(
@@ -190,7 +190,7 @@ def _add_targets(
     """Give each step the releases to move to. The order matters: each choice can change those after it."""
     products = [product for product in sorted(due_releases, key=_rank_product) if product in steps]
     ended_hosts: list[_Product] = []
-    if any(product.field == SYSTEM for product in products):
+    if any(product.field == OS_RELEASE for product in products):
         # A new operating system is installed on hosts that are already upgraded.
         hosts = [product for product in products if steps[product].on_hosts]
         ended_hosts = [product for product in hosts if steps[product].ended]

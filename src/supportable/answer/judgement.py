@@ -7,7 +7,7 @@ from supportable.answer.answer import Answer
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unread
-from supportable.facts.field_names import PRODUCT, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.vocabulary import Vocabulary
 from supportable.policy.engine.compile import Compiled
 from supportable.verdict.judge import Verdict, judge
@@ -58,7 +58,7 @@ class Judgement(NamedTuple):
         # Imported lazily for fast startup: most input has facts.
         from supportable.program_dates.own_dates import known_table
 
-        names = [phrase.words for phrase in self.deployment.words if phrase.field in (PRODUCT, SYSTEM)]
+        names = [phrase.words for phrase in self.deployment.words if phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE)]
         return not self.deployment.programs and not any(map(known_table().match, names))
 
     def __repr__(self) -> str:

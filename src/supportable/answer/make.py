@@ -22,7 +22,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.asides import NO_ASIDES, Asides
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import for_topics
 from supportable.policy.question import PolicyQuery
@@ -66,7 +66,7 @@ def complete_decision(decision: Decision, assessment: Assessment, judgement: Jud
 
 def with_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Add what the evidence holds besides the facts that were judged, such as other releases."""
-    if asides == NO_ASIDES and not deployment.is_disputed(SYSTEM):
+    if asides == NO_ASIDES and not deployment.is_disputed(OS_RELEASE):
         return decision
     # Imported lazily for fast startup: most evidence has none.
     from supportable.answer.asides import add_asides

@@ -9,7 +9,7 @@ from supportable.answer.problems.trying import supposing
 from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.updating import derive_again
@@ -32,11 +32,11 @@ def moved(deployment: Deployment, facts: Known) -> Deployment:
         setup_fields = [reset for reset in fields_reset_by(field) if carries_over(reset, field)]
         outdated_fields.update(setup_field for setup_field in setup_fields if not setup_field.endswith(".edition"))
     # The application may have been derived from a build that is now gone.
-    kept_values = {field: deployment.values[field] for field in (PRODUCT, RELEASE) if field in deployment.values}
-    if RELEASE not in kept_values:
+    kept_values = {field: deployment.values[field] for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if field in deployment.values}
+    if WORKLOAD_RELEASE not in kept_values:
         nodes_by_release = deployment.nodes_by_release()
         if len(nodes_by_release) == 1:
-            kept_values[RELEASE] = next(iter(nodes_by_release))
+            kept_values[WORKLOAD_RELEASE] = next(iter(nodes_by_release))
     changed = supposing(deployment.without(outdated_fields), {**kept_values, **facts}, source=_PROPOSED)
     changed = changed.without(list(discontinued_editions(changed)))
     return derive_again(changed, newer=list(facts), before=deployment)

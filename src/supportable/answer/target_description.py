@@ -17,7 +17,16 @@ from supportable.answer.problems.findings import Failure, problem_of
 from supportable.answer.target_trials import IN_PLACE, PRODUCT_FIELDS, Move, Proposal, Trial, Trials, facts_of, find_way
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, NODES, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import (
+    CLOUD,
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    NODES,
+    OS_RELEASE,
+    SERVICE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.scopes import Known
 from supportable.upgrades.catching_up import list_levels
 from supportable.upgrades.pairs import Pair, look_up_pair
@@ -25,7 +34,7 @@ from supportable.upgrades.parts import Method, State, Way
 from supportable.upgrades.releases import UPDATES_OF, name_level
 from supportable.upgrades.way import is_way_confirmed, view_after
 
-_RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *UPDATES_OF, "workload.version", PRODUCT, SERVICE, NODES, HYPERVISOR, CLOUD})
+_RELEASE_FIELDS = frozenset({*PRODUCT_FIELDS, *UPDATES_OF, "workload.version", WORKLOAD_PRODUCT, SERVICE, NODES, HYPERVISOR, CLOUD})
 """A rule that reads only these fields is about nothing but which releases run together."""
 
 
@@ -88,11 +97,11 @@ def _choose_method(trial: Trial, paths: Sequence[Way], node: Known, application_
     """Return the method of the hardest hop on the paths, or a new cluster if no order in place is known to work."""
     proposal = trial.proposal
     hardest = max((hop.method for path in paths for hop in path.hops), key=BY_EFFORT.index, default=Method.UNKNOWN)
-    moves_os_and_application = {SYSTEM, RELEASE} <= proposal.facts.keys()
+    moves_os_and_application = {OS_RELEASE, WORKLOAD_RELEASE} <= proposal.facts.keys()
     application_can_go_first = hardest in IN_PLACE and application_first in proposal.moves
     if moves_os_and_application and not application_can_go_first:
         return Method.NEW_CLUSTER
-    if proposal.main.field == SYSTEM:
+    if proposal.main.field == OS_RELEASE:
         main_path = paths[0]
         node_with_companions = {**node, **facts_of(proposal.companions)}
         if _passes_omitted_pair(main_path, node_with_companions, trial.before):
@@ -102,10 +111,10 @@ def _choose_method(trial: Trial, paths: Sequence[Way], node: Known, application_
 
 def _passes_omitted_pair(path: Way, node: Known, before: Assessment) -> bool:
     """Return whether an upgrade path leads through an operating system that the application's table omits."""
-    stops = [{**node, **hop.change} for hop in path.through if SYSTEM in hop.change]
-    if RELEASE not in node:
+    stops = [{**node, **hop.change} for hop in path.through if OS_RELEASE in hop.change]
+    if WORKLOAD_RELEASE not in node:
         # Only some nodes state a release.
-        stops = [{**stop, RELEASE: release} for stop in stops for release in before.stated.nodes_by_release()]
+        stops = [{**stop, WORKLOAD_RELEASE: release} for stop in stops for release in before.stated.nodes_by_release()]
     return any(look_up_pair(stop, before.context.packs) is Pair.OMITTED for stop in stops)
 
 

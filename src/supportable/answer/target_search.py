@@ -15,7 +15,7 @@ from supportable.answer.life_cycle.general_fixes import oldest_first
 from supportable.answer.next_step import BY_EFFORT, NOTICE_DAYS
 from supportable.answer.target_trials import CLUSTER_VERSION, IN_PLACE, PRODUCT_FIELDS, Move, Proposal, Trial, Trials, facts_of, find_way
 from supportable.facts.dates import add_days
-from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.upgrades.catching_up import is_behind
 from supportable.upgrades.parts import Method, State, Way
@@ -85,11 +85,11 @@ class Search:
                 return self._find_better_stop(trial, hindered_trials) or trial
             hindered_trials.append(trial)
 
-        if self._field == SYSTEM and self._application_first is not None:
+        if self._field == OS_RELEASE and self._application_first is not None:
             after_application = self._find_upgrade_after(self._application_first, hindered_trials)
             if after_application is not None:
                 return after_application
-        if self._field == RELEASE:
+        if self._field == WORKLOAD_RELEASE:
             # Other products change anyway, so only the upgrades that even a new cluster needs first still count.
             # Among equals, the release that lasts longest comes first.
             hindered_trials.sort(key=lambda trial: trial.until, reverse=True)
@@ -123,7 +123,7 @@ class Search:
 
     def _count_interim_releases(self, trial: Trial) -> int:
         """Return how many releases of the application even a new cluster cannot skip."""
-        return sum(RELEASE in hop.change for hop in self._find_path(trial.proposal, new_cluster=True).through)
+        return sum(WORKLOAD_RELEASE in hop.change for hop in self._find_path(trial.proposal, new_cluster=True).through)
 
     def _find_longer_lasting(self, candidates: Sequence[Proposal], easiest: Trial) -> Trial | None:
         """Return a release that fits and lasts a year longer. It may take along only what is due, or adds little work."""
@@ -132,7 +132,7 @@ class Search:
         later = [candidate for candidate in lasting if candidate.main.successor.until > easiest.proposal.main.successor.until]
         may_move = {*self._trials.due, CLUSTER_VERSION}
         if self._find_path(easiest.proposal).method is Method.NEW_CLUSTER:
-            may_move.add(RELEASE)  # The application is installed anew anyway.
+            may_move.add(WORKLOAD_RELEASE)  # The application is installed anew anyway.
         companion_fields = [field for field in PRODUCT_FIELDS if field in may_move]
         for trial in self._try_first_few(later, needed_until):
             combined = self._add_companions(trial, companion_fields, needed_until)
@@ -151,7 +151,7 @@ class Search:
             proposals = [best.proposal.with_companion(companion) for companion in companions]
             for companion_trial in self._try_first_few(proposals, needed_until):
                 combined = companion_trial
-                if field == SYSTEM and companion_trial.conflicts and HYPERVISOR_VERSION in self._trials.due:
+                if field == OS_RELEASE and companion_trial.conflicts and HYPERVISOR_VERSION in self._trials.due:
                     # Hosts that are replaced anyway are no reason to build on an older operating system.
                     combined = self._add_companions(companion_trial, [HYPERVISOR_VERSION], needed_until)
                 if combined.obstacles < best.obstacles:
@@ -179,9 +179,9 @@ class Search:
 
 def _rank_by_effort(path: Way) -> tuple[int, int, bool]:
     """Return a key that sorts the easiest upgrade path first."""
-    if path.hops and RELEASE in path.hops[-1].change:
+    if path.hops and WORKLOAD_RELEASE in path.hops[-1].change:
         # An update on the way is no reason to buy an older release.
-        path = path._replace(hops=tuple(hop for hop in path.hops if UPDATES_OF.get(next(iter(hop.change))) != RELEASE))
+        path = path._replace(hops=tuple(hop for hop in path.hops if UPDATES_OF.get(next(iter(hop.change))) != WORKLOAD_RELEASE))
     hardest_method = max((BY_EFFORT.index(hop.method) for hop in path.hops), default=0)
     return hardest_method, len(path.hops), not _is_direct(path)
 

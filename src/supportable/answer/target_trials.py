@@ -18,7 +18,7 @@ from supportable.answer.moved_deployment import moved
 from supportable.answer.problems.findings import Failure
 from supportable.answer.steps.assume import Assumed
 from supportable.facts.fact import Value
-from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.policy.engine.clauses import Clause
 from supportable.upgrades.pairs import Pair, look_up_pair
@@ -27,7 +27,7 @@ from supportable.upgrades.successors import Successor
 from supportable.upgrades.way import way_between
 
 CLUSTER_VERSION = "cluster.version"
-PRODUCT_FIELDS = (SYSTEM, RELEASE, CLUSTER_VERSION, HYPERVISOR_VERSION)
+PRODUCT_FIELDS = (OS_RELEASE, WORKLOAD_RELEASE, CLUSTER_VERSION, HYPERVISOR_VERSION)
 """The fields that hold the release of a product: the operating system, the application, the cluster software and the hypervisor."""
 IN_PLACE = (Method.ROLLING, Method.IN_PLACE, Method.OFFLINE)
 """The methods that keep the cluster."""
@@ -128,7 +128,7 @@ class Trials:
         conflicts = _find_conflicts(proposal, self.start, after)
         trial = Trial(proposal, self.start, after, _find_last_day(proposal, after, end_dates=()), conflicts)
         if _makes_omitted_pair(proposal, after):
-            return trial._replace(new_gaps=1, gap_fields=(SYSTEM, RELEASE), is_omitted=True)
+            return trial._replace(new_gaps=1, gap_fields=(OS_RELEASE, WORKLOAD_RELEASE), is_omitted=True)
         if conflicts or trial.until == _ALREADY_ENDED:
             # Applying the defaults (`after.assumed`) is most of the work, and cannot make this one fit.
             return trial
@@ -144,7 +144,7 @@ class Trials:
             return len(_find_silent_rules(after, proposal) - _find_silent_rules(self.start, proposal)), ()
         gaps = _list_gaps(assumed)
         # An old gap counts too if moving what is due anyway may close it.
-        is_unlisted_pair = any(SYSTEM in rule.fields and RELEASE in rule.fields for rule in assumed.review.completeness.silent)
+        is_unlisted_pair = any(OS_RELEASE in rule.fields and WORKLOAD_RELEASE in rule.fields for rule in assumed.review.completeness.silent)
         counts_old_gaps = is_unlisted_pair and self._leaves_half_of_pair(proposal)
         if not counts_old_gaps:
             gaps -= _list_gaps(self.start.assumed)
@@ -154,7 +154,7 @@ class Trials:
 
     def _leaves_half_of_pair(self, proposal: Proposal) -> bool:
         """Return whether only one of the operating system and the application moves, though the other is due."""
-        unmoved_fields = {SYSTEM, RELEASE} - proposal.fields
+        unmoved_fields = {OS_RELEASE, WORKLOAD_RELEASE} - proposal.fields
         return len(unmoved_fields) == 1 and unmoved_fields <= self.due
 
 
@@ -169,14 +169,14 @@ def find_way(start: Assessment, nodes: Sequence[Known], proposal: Proposal, *, n
     node_count = len(node_list.items) if node_list.complete else 0
     change = facts_of([proposal.main])
     goal = facts_of(proposal.companions)
-    has_begun = SYSTEM in change and any(node.values.get(SYSTEM) == change[SYSTEM] for node in node_list.items)
+    has_begun = OS_RELEASE in change and any(node.values.get(OS_RELEASE) == change[OS_RELEASE] for node in node_list.items)
     return way_between(nodes, change, goal=goal, new_cluster=new_cluster, node_count=node_count, any_source=has_begun)
 
 
 def _find_cluster_software_needed(start: Assessment, proposal: Proposal) -> Known:
     """Return the version of the cluster software that the upgrade path to a new application installs first, if it does."""
     known = start.context.known
-    application = next((move for move in proposal.moves if move.field == RELEASE), None)
+    application = next((move for move in proposal.moves if move.field == WORKLOAD_RELEASE), None)
     if application is None or CLUSTER_VERSION not in known.values:
         return {}
     path = find_way(start, known.node_views(), Proposal(application))
@@ -219,7 +219,7 @@ def _find_last_day(proposal: Proposal, after: Assessment, end_dates: Sequence[En
 
 def _makes_omitted_pair(proposal: Proposal, after: Assessment) -> bool:
     """Return whether the application's table omits the operating system after the moves, and no failed rule says so already."""
-    pair = {SYSTEM, RELEASE}
+    pair = {OS_RELEASE, WORKLOAD_RELEASE}
     if pair.isdisjoint(proposal.facts) or any(pair <= failure.judged.required for failure in after.failures):
         return False
     return any(look_up_pair(node, after.context.packs) is Pair.OMITTED for node in after.context.known.node_views())

@@ -19,7 +19,7 @@ from supportable.answer.target_description import describe_target
 from supportable.answer.target_search import Search
 from supportable.answer.target_trials import IN_PLACE, Move, Proposal, Trial, Trials, find_way
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.upgrades.successors import Successor
 from supportable.upgrades.way import view_after, way_between
@@ -101,7 +101,7 @@ class Targets:
         choice = Search(self._trials, field, nodes, as_of=self._as_of, application_first=self._application_first).choose(deadline)
         if choice is None:
             return ()
-        if field == RELEASE:
+        if field == WORKLOAD_RELEASE:
             has_ended = deadline == self._as_of
             if has_ended:
                 self._for_ended_application = choice.easiest.proposal
@@ -130,6 +130,6 @@ class Targets:
 
 def _can_go_first(application: Trial, nodes: Sequence[Known]) -> bool:
     """Return whether the application can be upgraded in place, on the present operating system and with no other product."""
-    if application.proposal.companions or application.new_gaps or application.is_hindered_by(SYSTEM):
+    if application.proposal.companions or application.new_gaps or application.is_hindered_by(OS_RELEASE):
         return False
     return find_way(application.before, nodes, application.proposal).method in IN_PLACE

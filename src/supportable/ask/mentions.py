@@ -21,7 +21,7 @@ from supportable.evidence.phrases.idioms import blanked, text_of
 from supportable.facts.asides import Asides, Remark
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Observation, Value
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.programs import Presence, Program
 from supportable.facts.restating import product_of, with_product
@@ -50,12 +50,12 @@ def with_mentions(extras: Asides, deployment: Deployment) -> Asides:
 
 def list_mentioned_programs(remarks: Sequence[Remark], deployment: Deployment, offered: Sequence[Observation]) -> Iterator[Program]:
     """Yield the releases of other applications than the one that the evidence shows, or else that is `offered` for confirmation."""
-    shown = with_product(deployment.member_views()[0]).get(PRODUCT)
-    main = shown or with_product({mention.field: mention.value for mention in offered}).get(PRODUCT)
+    shown = with_product(deployment.member_views()[0]).get(WORKLOAD_PRODUCT)
+    main = shown or with_product({mention.field: mention.value for mention in offered}).get(WORKLOAD_PRODUCT)
     for remark in remarks:
         for named in list_running(remark.text):
             # The host `hana1` and the package `mariadb-5.5.68` have no space.
-            if product_of(named.releases[0].get(RELEASE)) not in (None, main) and " " in named.name:
+            if product_of(named.releases[0].get(WORKLOAD_RELEASE)) not in (None, main) and " " in named.name:
                 yield Program(named.name, remark.source, Presence.MENTIONED)
 
 
@@ -71,9 +71,9 @@ def _read_remark(remark: Remark) -> dict[str, Observation]:
     if len(systems) == 1:
         for phrase in systems[0].deployment.typed_phrases:
             values.update((field, value) for field, value in phrase.fields if value is not ABSENT)
-    applications = [release for field, release in list_named_releases(remark.text) if field == RELEASE]
-    if RELEASE not in values and applications:
-        values[RELEASE] = min(applications, key=_rank_by_age)
+    applications = [release for field, release in list_named_releases(remark.text) if field == WORKLOAD_RELEASE]
+    if WORKLOAD_RELEASE not in values and applications:
+        values[WORKLOAD_RELEASE] = min(applications, key=_rank_by_age)
     return {field: Observation(field, value, remark.source) for field, value in values.items()}
 
 
@@ -86,7 +86,7 @@ def _names_only_parts(line: str) -> bool:
 
 def _rank_by_age(release: Value | Absence) -> int:
     """Return -1 for the newest release of a product, -2 for the one before, and so on; 0 for an unknown one."""
-    family = FIELDS[RELEASE].family(family_of(release, RELEASE))
+    family = FIELDS[WORKLOAD_RELEASE].family(family_of(release, WORKLOAD_RELEASE))
     return family.index(str(release)) - len(family) if release in family else 0
 
 
@@ -114,10 +114,10 @@ def _choose_values(fields: Sequence[str], named: Sequence[tuple[Remark, dict[str
     # A line with a label outranks mere sentences.
     labelled = [values for remark, values in with_main_field if remark.is_labelled]
     lines = labelled or [values for _, values in with_main_field]
-    if main_field == RELEASE and lines:
+    if main_field == WORKLOAD_RELEASE and lines:
         # Nothing else would ask for the application, and the oldest release is the first to end.
-        oldest = min((values[RELEASE].value for values in lines), key=_rank_by_age)
-        lines = [values for values in lines if values[RELEASE].value == oldest]
+        oldest = min((values[WORKLOAD_RELEASE].value for values in lines), key=_rank_by_age)
+        lines = [values for values in lines if values[WORKLOAD_RELEASE].value == oldest]
     if len({values[main_field].value for values in lines}) == 1:
         fullest = max(lines, key=lambda values: len(values.keys() & set(fields)))
         yield from (fullest[field] for field in fields if field in fullest)

@@ -18,13 +18,13 @@ from supportable.facts.field_names import (
     CLOUD,
     HYPERVISOR,
     NODES,
-    PRODUCT,
-    RELEASE,
+    OS_EXTENDED_SUPPORT,
+    OS_RELEASE,
     SERVICE,
-    SYSTEM,
-    SYSTEM_EXTENDED_SUPPORT,
     TOPOLOGY,
     VIRTUAL,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.named_components import Found
@@ -36,7 +36,7 @@ from supportable.upgrades.outdated import outdated_by_upgrade
 from supportable.upgrades.releases import UPDATES_OF
 
 PLATFORM = (CLOUD, HYPERVISOR, VIRTUAL)
-_IDENTITY_FIELDS = (PRODUCT, TOPOLOGY, SERVICE)
+_IDENTITY_FIELDS = (WORKLOAD_PRODUCT, TOPOLOGY, SERVICE)
 """The fields by which procedures are chosen. A file may only imply them, as a release implies its product."""
 
 
@@ -73,12 +73,12 @@ def changed(deployment: Deployment, change: Change) -> Deployment:
     cleared = _without_outdated(deployment, change)
     # A node without evidence stays one, so that the answer still says what it assumes about it.
     undescribed = [node.name for node in missing_nodes(deployment)]
-    after = _with_values(cleared, change.facts, source).without([SYSTEM], on=undescribed)
-    if SYSTEM in change.facts:
+    after = _with_values(cleared, change.facts, source).without([OS_RELEASE], on=undescribed)
+    if OS_RELEASE in change.facts:
         after = after.without(set(discontinued_editions(after)).difference(change.facts))
     after = derive_again(after, newer=[*change.facts, *change.dropped], before=deployment)
     # The application stays, even if it was known only from a build that an update has replaced.
-    application = {field: cleared.values[field] for field in (PRODUCT, RELEASE) if field in cleared.values}
+    application = {field: cleared.values[field] for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if field in cleared.values}
     lost = {field: value for field, value in application.items() if field not in after.facts}
     return derive(_with_values(after, lost, source)) if lost else after
 
@@ -105,10 +105,10 @@ def _list_outdated(node: Facts, facts: Facts) -> set[str]:
     """Return the fields whose values no longer hold once a node has some new facts."""
     differing = differing_fields(facts, node)
     # Naming a product that was unknown replaces nothing. An update is new even if the installed one is unknown.
-    replaced = [field for field in differing if field in node or field in (RELEASE, *UPDATES_OF)]
+    replaced = [field for field in differing if field in node or field in (WORKLOAD_RELEASE, *UPDATES_OF)]
     outdated = outdated_by_upgrade(node, replaced)
-    if SYSTEM not in differing:
-        outdated.discard(SYSTEM_EXTENDED_SUPPORT)  # It is kept, and the result names the purchase as its condition.
+    if OS_RELEASE not in differing:
+        outdated.discard(OS_EXTENDED_SUPPORT)  # It is kept, and the result names the purchase as its condition.
     outdated.update(differing)
     outdated.update(restate(node, facts).outdated)
     if is_another_platform(node, facts):

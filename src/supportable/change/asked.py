@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.evidence.names.typed_secrets import redact_typed
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 
 if TYPE_CHECKING:
     from supportable.facts.deployment import Deployment
@@ -77,5 +77,5 @@ def cluster_asked(asked: AskedChange, as_of: str) -> Deployment | None:
     parsed = parse(asked.system, as_of)
     deployment = parsed.deployment
     is_all_read = all(phrase.fields for phrase in deployment.words) and not (parsed.day or parsed.left_out or parsed.passed_over)
-    is_one_cluster = len(parsed.systems) == 1 and "cluster.service" in deployment.values and SYSTEM in node_views(deployment)[0]
+    is_one_cluster = len(parsed.systems) == 1 and "cluster.service" in deployment.values and OS_RELEASE in node_views(deployment)[0]
     return deployment if is_all_read and is_one_cluster else None

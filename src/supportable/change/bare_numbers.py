@@ -13,7 +13,7 @@ from collections.abc import Sequence
 
 from supportable.change.named_releases import CLAUSE_END, NamedRelease, read_levels
 from supportable.evidence.names.parsing import mentions_in
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.written_dates import MONTH_NAME
 from supportable.upgrades.releases import release_of, releases_for
 
@@ -34,7 +34,7 @@ _BEFORE_RELEASE = re.compile(
 """The words that lead to a release. After another word, a number may be a date, or the version of a product that is not known here."""
 _RUNS_ON = re.compile(r"(?i)\b(?:on|with) $")
 _BOTH = re.compile(r"(?i)\bboth (?:[a-z ]+ and [a-z ]+ )?to $")
-_GENERAL_NAMES = {SYSTEM: "os|operating system", RELEASE: "database|db", HYPERVISOR: "hosts|hypervisor"}
+_GENERAL_NAMES = {OS_RELEASE: "os|operating system", WORKLOAD_RELEASE: "database|db", HYPERVISOR: "hosts|hypervisor"}
 
 
 def read_bare_number(
@@ -101,10 +101,10 @@ def _rank_products(number: re.Match[str], releases: Sequence[NamedRelease], prod
         return [product for product in products if before.endswith(f" {_shorten_name(product)}")]
 
     # In "2019 on Windows Server 2019", or directly after another product's name, the number is no release of the operating system.
-    os_releases = [release for release in releases if release.part == SYSTEM]
+    os_releases = [release for release in releases if release.part == OS_RELEASE]
     runs_on_os = any(text[number.end() : os_release.start] == " on " for os_release in os_releases)
     if runs_on_os or (os_releases and not follows_lead_in):
-        products = [product for product in products if product.part != SYSTEM or product.end == len(before)]
+        products = [product for product in products if product.part != OS_RELEASE or product.end == len(before)]
 
     end_of_name = len(before.removesuffix(" version").removesuffix(" from"))
     adjacent = [product for product in products if product.end == end_of_name]
@@ -164,7 +164,7 @@ def _choose_reading(readings: Sequence[NamedRelease], number: re.Match[str], rel
         earlier = [release for release in releases if release.end < start]
         for reading in readings:
             # Beside a second application, only the product's own releases say that.
-            same_product = [old for old in earlier if old.product == reading.product and old.part == RELEASE]
+            same_product = [old for old in earlier if old.product == reading.product and old.part == WORKLOAD_RELEASE]
             goes_back = any(reading.find_difference(old) and not reading.follows(old) for old in same_product or earlier)
             if not goes_back:
                 return reading

@@ -20,7 +20,7 @@ from supportable.change.bare_numbers import NUMBER, PAIRING, UPDATE, read_bare_n
 from supportable.change.named_releases import NamedRelease, list_levels, read_levels
 from supportable.evidence.names import name_of, understand
 from supportable.evidence.names.parsing import mentions_in
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, USES, family_of
 from supportable.facts.scopes import Known
 
@@ -66,7 +66,7 @@ def _find_named_products(text: str, node: Known) -> Iterator[NamedRelease]:
         start, end = mention.start, _skip_suffixes(text, mention.end)
         if HYPERVISOR in mention.fields:
             end = _skip_hypervisor_version(text, start, end)
-        if SYSTEM in mention.fields:
+        if OS_RELEASE in mention.fields:
             start = _find_start_of_long_name(text, start, end)
         typed = text[start:end]
         if NUMBER.match(typed):
@@ -74,7 +74,7 @@ def _find_named_products(text: str, node: Known) -> Iterator[NamedRelease]:
         for part, product in _name_products(mention.fields):
             if part == SERVICE and not typed.lower().startswith(product.lower()):
                 continue  # A component of the cluster software, such as Corosync, has its own numbers.
-            if part == HYPERVISOR and mention.fields[HYPERVISOR] == node.get(PRODUCT):
+            if part == HYPERVISOR and mention.fields[HYPERVISOR] == node.get(WORKLOAD_PRODUCT):
                 continue  # The nodes of a Hyper-V cluster are hosts, and Hyper-V has the release of their operating system.
             stated = {field: value for field, value in mention.fields.items() if field in list_levels(part)}
             yield NamedRelease(start, end, part, product, typed, read_levels(typed, part) or stated)
@@ -82,9 +82,9 @@ def _find_named_products(text: str, node: Known) -> Iterator[NamedRelease]:
 
 def _list_implied_products(text: str, parsed: Parsed, node: Known) -> Iterator[NamedRelease]:
     """Yield the products that the system has or may have. They have no words, so they are placed at the end of the text."""
-    os_facts: list[Known] = [{SYSTEM: family[-1]} for family in parsed.systems[0].candidates.get(SYSTEM, ())]
-    release_by_os_name = {name: release for release in FIELDS[SYSTEM].values for _, name in _name_products({SYSTEM: release})}
-    os_facts += [{SYSTEM: release} for name, release in release_by_os_name.items() if name.lower() in text.lower()]
+    os_facts: list[Known] = [{OS_RELEASE: family[-1]} for family in parsed.systems[0].candidates.get(OS_RELEASE, ())]
+    release_by_os_name = {name: release for release in FIELDS[OS_RELEASE].values for _, name in _name_products({OS_RELEASE: release})}
+    os_facts += [{OS_RELEASE: release} for name, release in release_by_os_name.items() if name.lower() in text.lower()]
     for facts in (node, *os_facts):
         for part, product in _name_products(facts):
             yield NamedRelease(len(text), len(text), part, product)
@@ -95,11 +95,11 @@ def _find_ends_of_foreign_names(text: str, parsed: Parsed) -> set[int]:
     ends: set[int] = set()
     for phrase in parsed.deployment.words:
         fields = dict(phrase.fields)
-        if SYSTEM in fields:
+        if OS_RELEASE in fields:
             continue  # This is the nodes' own operating system.
         values = [value for field, value in fields.items() if not field.startswith(USES)]
-        names_os = any(value in FIELDS[SYSTEM].values for value in values)
-        names_os_of_hosts = HYPERVISOR_VERSION in fields and any(SYSTEM in name.fields for name in mentions_in(phrase.words).mentions)
+        names_os = any(value in FIELDS[OS_RELEASE].values for value in values)
+        names_os_of_hosts = HYPERVISOR_VERSION in fields and any(OS_RELEASE in name.fields for name in mentions_in(phrase.words).mentions)
         start = text.rfind(phrase.words)
         if (names_os or names_os_of_hosts) and start >= 0:
             ends.update(range(start + 1, start + len(phrase.words) + 1))
@@ -108,7 +108,7 @@ def _find_ends_of_foreign_names(text: str, parsed: Parsed) -> set[int]:
 
 def _find_code_names(text: str, products: Sequence[NamedRelease]) -> Iterator[NamedRelease]:
     """Yield the releases that are a word apart from their product, as in "Debian 11 cluster, upgrade to bookworm"."""
-    owners = {product.product: product for product in products if product.part in (RELEASE, SYSTEM)}
+    owners = {product.product: product for product in products if product.part in (WORKLOAD_RELEASE, OS_RELEASE)}
     for match in list(_CODE_NAME.finditer(text))[:NAMES_MAX]:
         start = match.end()
         overlaps_product = any(product.start < match.end("longer") and start < product.end for product in products)
@@ -142,21 +142,21 @@ def _find_start_of_long_name(text: str, start: int, end: int) -> int:
         return start
     word_starts = [words_before.start() + word.start() for word in re.finditer(r"\w+", words_before[0])]
     for word_start in reversed(word_starts):
-        if SYSTEM in read_levels(text[word_start:end], SYSTEM):
+        if OS_RELEASE in read_levels(text[word_start:end], OS_RELEASE):
             return word_start
     return start
 
 
 def _name_products(facts: Known) -> Iterator[tuple[str, str]]:
     """Yield each part that some facts name, with the name of its product."""
-    if RELEASE in facts:
+    if WORKLOAD_RELEASE in facts:
         # A release implies its product.
-        facts = {**understand(name_of(RELEASE, facts[RELEASE])).fields, **facts}
-    for part, field in ((RELEASE, PRODUCT), (SYSTEM, SYSTEM), (HYPERVISOR, HYPERVISOR), (SERVICE, SERVICE)):
+        facts = {**understand(name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])).fields, **facts}
+    for part, field in ((WORKLOAD_RELEASE, WORKLOAD_PRODUCT), (OS_RELEASE, OS_RELEASE), (HYPERVISOR, HYPERVISOR), (SERVICE, SERVICE)):
         value = facts.get(field)
         if not isinstance(value, str) or value == "other":
             continue
-        if field == SYSTEM:
-            yield part, family_name(SYSTEM, family_of(value, SYSTEM))
+        if field == OS_RELEASE:
+            yield part, family_name(OS_RELEASE, family_of(value, OS_RELEASE))
         else:
             yield part, name_of(field, value)

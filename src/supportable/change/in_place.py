@@ -17,7 +17,7 @@ from supportable.change.upgrade import Upgrade
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.words import joined
 from supportable.policy.tables.procedures import Source
 from supportable.upgrades.checklist import make_checklist
@@ -157,7 +157,7 @@ def _judge_by_procedure(upgrade: Upgrade, upgrade_path: Way) -> Ruling:
     if upgrade_path.method is Method.NEW_CLUSTER:
         reason = cited(f"The only procedure here needs {_describe_new_nodes(upgrade)}.", procedure.source)
         return Ruling(Permission.DOUBTFUL, (reason, how), f"the only known way is {_describe_new_nodes(upgrade)}")
-    if upgrade.field == SYSTEM and not procedure.source.vendor:
+    if upgrade.field == OS_RELEASE and not procedure.source.vendor:
         return Ruling(Permission.UNKNOWN, (how,), "the vendor must confirm the way in place", is_second_hand=True)
     if may_skip_too_much(upgrade.old, {upgrade.field: upgrade.new[upgrade.field]}, procedure):
         doubt = Reason("Other releases lie between these two. Check in the source below that they may be skipped.")

@@ -18,7 +18,7 @@ from supportable.change.parts import Change, Facts, Permission, Reason, Ruling, 
 from supportable.change.upgrade import Upgrade
 from supportable.facts.deployment import Deployment, Item, item_of
 from supportable.facts.fact import USER_INPUT, Source, fact_for
-from supportable.facts.field_names import NODE_RELEASE, NODES, RELEASE, ROLLING
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.updating import DEPENDENT_FIELDS
 from supportable.upgrades.parts import Method
@@ -42,7 +42,7 @@ def mixed_cluster(upgrades: Sequence[Upgrade], other_problems: Sequence[Problem]
 
 def _judge_by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker: Checker) -> Ruling | None:
     """Return what the rules say about the cluster after its first node; `None` if they say nothing."""
-    mixed_field = NODE_RELEASE if upgrade.field == RELEASE else upgrade.field
+    mixed_field = NODE_WORKLOAD_RELEASE if upgrade.field == WORKLOAD_RELEASE else upgrade.field
     if not upgrade.part.rolling or FIELDS[mixed_field].listing != NODES or upgrade.field not in upgrade.old:
         # No facts describe this mixture: no field holds the update of the application on one node, for example.
         return None
@@ -66,7 +66,7 @@ def _judge_by_rules(upgrade: Upgrade, other_problems: Sequence[Problem], checker
 def _find_permission(upgrade: Upgrade, mixed_field: str, halfway: Checked) -> Ruling | None:
     """Return the ruling of the rules that allow a mixture. They must read both the mixed field and the fact that an upgrade is rolling."""
     on_mixed_field = {rule.rule for rule in halfway.rules_on([mixed_field])}
-    passed = [rule for rule in halfway.rules_on([ROLLING]) if rule.outcome == PASSED and rule.rule in on_mixed_field]
+    passed = [rule for rule in halfway.rules_on([ROLLING_UPGRADE]) if rule.outcome == PASSED and rule.rule in on_mixed_field]
     if not passed:
         return None
     procedure = upgrade.way.procedure
@@ -90,11 +90,13 @@ def _judge_by_procedure(upgrade: Upgrade) -> Ruling:
 
 def _upgrade_first_node(upgrade: Upgrade) -> Deployment:
     """Return the system with only its first node upgraded. A single node stands for several."""
-    during = changed(upgrade.before, Change(str(_SOURCE.place), {ROLLING: upgrade.part.rolling}))
+    during = changed(upgrade.before, Change(str(_SOURCE.place), {ROLLING_UPGRADE: upgrade.part.rolling}))
     during = fill_missing_nodes(during).deployment
     first, *others = during.nodes or (item_of("node 1", {}),)
     others = others or [first._replace(name="another node")]
-    fields = {NODE_RELEASE: RELEASE} if upgrade.field == RELEASE else {level: level for level in upgrade.part.levels}
+    fields = (
+        {NODE_WORKLOAD_RELEASE: WORKLOAD_RELEASE} if upgrade.field == WORKLOAD_RELEASE else {level: level for level in upgrade.part.levels}
+    )
     waiting = [_with_release(node, fields, upgrade.old) for node in others]
     return during.with_nodes([_with_release(first, fields, upgrade.new), *waiting])
 

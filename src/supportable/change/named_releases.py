@@ -12,14 +12,22 @@ from typing import NamedTuple
 from supportable.evidence.names import understand
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, RELEASE, SERVICE, SYSTEM, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import (
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
+    OS_SERVICE_PACK,
+    SERVICE,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.scopes import Known
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import is_later
 
 LEVELS = {
-    RELEASE: (RELEASE, "workload.service_pack", "workload.cumulative_update", VERSION),
-    SYSTEM: (SYSTEM, SYSTEM_SERVICE_PACK, MINOR),
+    WORKLOAD_RELEASE: (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update", VERSION),
+    OS_RELEASE: (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE),
     HYPERVISOR: (HYPERVISOR, HYPERVISOR_VERSION),
     SERVICE: ("cluster.version",),
 }
@@ -69,9 +77,9 @@ def list_levels(part: str) -> tuple[str, ...]:
 def read_levels(name: str, part: str) -> Releases:
     """Return the levels that a name states; none unless every word is recognised, and is about this part.
 
-    >>> read_levels("SLES 15 SP4", SYSTEM)
+    >>> read_levels("SLES 15 SP4", OS_RELEASE)
     {'nodes.os.release': 'sles-15', 'nodes.os.service_pack': 4}
-    >>> read_levels("SLES 15 SP4", RELEASE)
+    >>> read_levels("SLES 15 SP4", WORKLOAD_RELEASE)
     {}
     """
     # Some hypervisors take a version only as the value of their field.

@@ -19,7 +19,7 @@ from supportable.facts.conditions import Condition, Is, walk
 from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EXTENDED_RELEASES, PRODUCT
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EXTENDED_RELEASES, WORKLOAD_PRODUCT
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import conditions_read
 
@@ -76,7 +76,7 @@ def _buy_for_named_product(product: str, offer_values: Facts) -> Facts:
     for question in parsed.questions:
         named_fields.update(*question.meanings)
     for field, value in offer_values.items():
-        names_application = field == APPLICATION_EXTENDED_SUPPORT and PRODUCT in named_fields
+        names_application = field == APPLICATION_EXTENDED_SUPPORT and WORKLOAD_PRODUCT in named_fields
         if names_application or EXTENDED_RELEASES[field] in named_fields:
             return {**parsed.fields, field: value}
     return {}

@@ -25,7 +25,7 @@ from supportable.facts.component_tables import products
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absence, Absent, Known, Value
-from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, SYSTEM, VIRTUAL
+from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, THIRD_PARTY, UNKNOWN_KEY
 from supportable.facts.named_components import Found, named
 from supportable.facts.restating import restate
@@ -55,7 +55,7 @@ def read_change(text: str, deployment: Deployment, checker: Checker) -> Change:
             raise UsageError(f"the change `{typed_text}` names no release", hint=f"name the one that replaces `{programs[0].full_name}`")
         return Change(typed_text, read_application(name), program=name)
     change = _read_facts(typed_text, deployment, checker)
-    if change.facts.get(PRODUCT) and find_named_programs(name_of(PRODUCT, change.facts[PRODUCT]), deployment):
+    if change.facts.get(WORKLOAD_PRODUCT) and find_named_programs(name_of(WORKLOAD_PRODUCT, change.facts[WORKLOAD_PRODUCT]), deployment):
         # It would replace the main application instead.
         raise _not_understood(typed_text, "name only the program and its release in this change")
     return change
@@ -175,7 +175,7 @@ def _read_as_value(text: str) -> WrittenValue | None:
 
     The fields tried are the hypervisor, the operating system, and those that depend on the platform, such as the fence agent.
     """
-    fields = dict.fromkeys((HYPERVISOR, SYSTEM, *(entry.replaced_by for entry in platform_values())))
+    fields = dict.fromkeys((HYPERVISOR, OS_RELEASE, *(entry.replaced_by for entry in platform_values())))
     attempts = [(field, text) for field in fields]
     key, _, version = text.rpartition(" ")
     key_field = field_called("nodes.", key) or ""
@@ -237,13 +237,15 @@ def _interpret_for_node(change: Change, node: Facts, today: str) -> Change:
 
 
 def _may_be_guest(node: Facts) -> bool:
-    runs_hypervisor = any(node.get(field) in FIELDS[HYPERVISOR].values for field in (PRODUCT, SYSTEM) if node.get(field) != "other")
+    runs_hypervisor = any(
+        node.get(field) in FIELDS[HYPERVISOR].values for field in (WORKLOAD_PRODUCT, OS_RELEASE) if node.get(field) != "other"
+    )
     return bool(node.get(VIRTUAL, not runs_hypervisor))
 
 
 def _for_guests(change: Change) -> Change:
     """Take the name of a host's operating system as the platform of virtual nodes, and not as their own OS."""
-    os_release = change.facts.get(SYSTEM)
+    os_release = change.facts.get(OS_RELEASE)
     if os_release is None:
         return change
     if os_release in FIELDS[HYPERVISOR].values:

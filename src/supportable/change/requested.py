@@ -27,7 +27,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.language.moves import find_some_nodes, is_move_finished, names_move
 from supportable.language.words import forms_of, word_list
@@ -317,7 +317,7 @@ def _find_system_before_move(reading: Reading, text: str, today: str) -> tuple[R
     old = node_views(before.deployment)[0]
     new = node_views(reading.deployment)[0]
     target: Releases = {}
-    for field in (RELEASE, SYSTEM):
+    for field in (WORKLOAD_RELEASE, OS_RELEASE):
         if field in old and field in new and new[field] != old[field]:
             target[field] = str(new[field])
     if not target:
@@ -329,7 +329,7 @@ def _find_system_before_move(reading: Reading, text: str, today: str) -> tuple[R
     if names_move(text):
         return older, target
     # "Exchange SE in coexistence with 2016": no move is asked for, but 2016 still runs.
-    if _has_ended(old.get(RELEASE), today):
+    if _has_ended(old.get(WORKLOAD_RELEASE), today):
         return older, {}
     return reading, {}
 
@@ -338,7 +338,7 @@ def _has_ended(release: object, today: str) -> bool:
     """Return whether every end of support that is known for a release has passed."""
     last_days: list[str] = []
     for entry in dated_releases():
-        if entry.field == RELEASE and entry.value == release:
+        if entry.field == WORKLOAD_RELEASE and entry.value == release:
             last_days += [end.until or NO_DATE for end in entry.ends.get("support", ())]
     return max(last_days, default=NO_DATE) < today
 
@@ -374,7 +374,7 @@ def _asks_for_in_place(move: Move, system: Deployment) -> bool:
     # such upgrade, and the usual plan says so.
     nodes = node_views(system)
     barriers = [find_barrier(nodes, field, value) for field, value in move.target.items()]
-    can_roll = SYSTEM in move.target and not any(barriers) and not _NEW_MACHINES.search(text)
+    can_roll = OS_RELEASE in move.target and not any(barriers) and not _NEW_MACHINES.search(text)
     for clause in map(str.strip, CLAUSE_END.split(text)):
         match = _IN_PLACE.search(clause)
         if match is None and can_roll:

@@ -18,7 +18,7 @@ from supportable.change.targets import list_new_values
 from supportable.evidence.names import name_of
 from supportable.evidence.names.main_application import make_main, read_program
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.plan.make import field_named
 from supportable.plan.model.program_limits import find_named_programs, name_product
@@ -29,7 +29,13 @@ _NOT = r"(?:cannot|can ?not|can't|must not|may not|won't|will not|do not|don't)(
 _MACHINES = r"(?:hardware|servers?|machines?|hosts|cluster|nodes)"
 _BETWEEN_CLAUSES = re.compile(r"(?i)([,;:.?!] (?:but |and )?| but | because | and (?=we |our |the |it )| \(|\))")
 _YEAR = re.compile(r"\b20\d\d\b")
-_GENERAL_NAMES = {"os": SYSTEM, "system": SYSTEM, "database": RELEASE, "application": RELEASE, "hosts": HYPERVISOR_VERSION}
+_GENERAL_NAMES = {
+    "os": OS_RELEASE,
+    "system": OS_RELEASE,
+    "database": WORKLOAD_RELEASE,
+    "application": WORKLOAD_RELEASE,
+    "hosts": HYPERVISOR_VERSION,
+}
 _AROUND_NAME = {"we", "our", "the", "on", "at", "as", "it", "is", "operating", "release", "version"}
 
 _WORK = r"(?:it|this|that|everything|(?:the |all )?(?:upgrades?|work|migration))"
@@ -146,9 +152,9 @@ def read_limit(limit: StatedLimit, system: Deployment, today: str) -> ReadLimit:
 def _as_limit_on_program(product: str, limit: ReadLimit) -> ReadLimit:
     """Return a limit on the release of the main application as one on the program of a product."""
     quoted, meaning = limit
-    if quoted.field != RELEASE or meaning is None or meaning.allow.keys() - {RELEASE}:
+    if quoted.field != WORKLOAD_RELEASE or meaning is None or meaning.allow.keys() - {WORKLOAD_RELEASE}:
         return ReadLimit(quoted)
-    names = tuple(name_of(RELEASE, release) for release in meaning.allow.get(RELEASE, ()))
+    names = tuple(name_of(WORKLOAD_RELEASE, release) for release in meaning.allow.get(WORKLOAD_RELEASE, ()))
     return ReadLimit(quoted._replace(field=product), Limits(allow={product: names}) if names else Limits(keep=(product,)))
 
 
@@ -180,7 +186,7 @@ def _find_kept_field(words: str, system: Deployment) -> str:
     """Return the field of the first product that some words name, or else a placeholder."""
     node = node_views(system)[0]
     fields = dict(_GENERAL_NAMES)
-    for field in (HYPERVISOR_VERSION, SYSTEM, RELEASE):
+    for field in (HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE):
         if field in node:
             name = release_name(field, node) or name_of(field, node[field])
             fields[name.split()[0].casefold()] = field

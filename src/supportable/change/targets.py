@@ -21,7 +21,7 @@ from supportable.errors import UsageError
 from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence
-from supportable.facts.field_names import HYPERVISOR, RELEASE, SERVICE
+from supportable.facts.field_names import HYPERVISOR, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.language.moves import is_move_finished
 from supportable.plan.model.program_limits import find_named_programs, name_product
@@ -92,7 +92,7 @@ def _group_releases(named_releases: Sequence[NamedRelease], text: str) -> Iterat
         releases = [release for release in named_releases if release.part == part]
         products = dict.fromkeys(release.product for release in releases)
         running = {release.product for release in releases if not is_aimed_at(release, text) and not is_asked_for(release, text)}
-        if part == RELEASE and len(products) > 1 and running == products.keys():
+        if part == WORKLOAD_RELEASE and len(products) > 1 and running == products.keys():
             yield from ((part, [release for release in releases if release.product == product]) for product in products)
         else:
             yield part, releases
@@ -155,7 +155,7 @@ def _find_most_exact(releases: Iterable[NamedRelease]) -> NamedRelease:
 
 def aim_target(target: NamedRelease, present: Sequence[NamedRelease], system: Deployment) -> Releases:
     """Return a target in the form that `--want` takes. For a program, that is the release's name under its product."""
-    if target.part == RELEASE and find_named_programs(target.product, system):
+    if target.part == WORKLOAD_RELEASE and find_named_programs(target.product, system):
         return {name_product(target.product): target.name}
     return list_new_values(target, present)
 

@@ -18,12 +18,12 @@ from supportable.facts.field_names import (
     EDITION,
     HYPERVISOR,
     HYPERVISOR_VERSION,
-    LAYER_OF_APPLICATION,
-    LAYER_OF_SYSTEM,
-    MINOR,
-    RELEASE,
+    OS_LAYER,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
     SERVICE,
-    SYSTEM,
+    WORKLOAD_LAYER,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.tables.procedures import upgrade_paths
@@ -48,20 +48,20 @@ class Part(NamedTuple):
 
 PARTS = (
     Part(
-        SYSTEM,
-        (SYSTEM, "nodes.os.service_pack", MINOR),
-        {SYSTEM: "uses.os-upgrade-from", "nodes.os.service_pack": "uses.os-upgrade-from-service-pack"},
-        LAYER_OF_SYSTEM,
+        OS_RELEASE,
+        (OS_RELEASE, "nodes.os.service_pack", OS_MINOR_RELEASE),
+        {OS_RELEASE: "uses.os-upgrade-from", "nodes.os.service_pack": "uses.os-upgrade-from-service-pack"},
+        OS_LAYER,
     ),
     Part(
         "workload.product",
-        (RELEASE, "workload.service_pack", "workload.cumulative_update"),
+        (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update"),
         {
-            RELEASE: "uses.upgrade-from",
+            WORKLOAD_RELEASE: "uses.upgrade-from",
             "workload.service_pack": "uses.upgrade-from-service-pack",
             "workload.cumulative_update": "uses.upgrade-from-cumulative-update",
         },
-        LAYER_OF_APPLICATION,
+        WORKLOAD_LAYER,
     ),
     Part("workload.product", (EDITION,), {EDITION: "uses.upgrade-from-edition"}),
     Part(SERVICE, ("cluster.version",), previous={}),
@@ -106,8 +106,8 @@ class Upgrade(NamedTuple):
     @property
     def replaces_product(self) -> bool:
         """Whether another product takes the place of the old one."""
-        if self.field == SYSTEM:
-            return SYSTEM in self.old and family_of(self.old[SYSTEM]) != family_of(self.new[SYSTEM])
+        if self.field == OS_RELEASE:
+            return OS_RELEASE in self.old and family_of(self.old[OS_RELEASE]) != family_of(self.new[OS_RELEASE])
         return self.field == self.part.product
 
     @property
@@ -140,10 +140,10 @@ class Upgrade(NamedTuple):
     @property
     def reinstalls(self) -> bool:
         """Whether a minority catches up with the other nodes' operating system, to which no way leads in place."""
-        if self.field != SYSTEM or self.way.method is not Method.NEW_CLUSTER:
+        if self.field != OS_RELEASE or self.way.method is not Method.NEW_CLUSTER:
             return False
-        os_releases = [node.get(SYSTEM) for node in node_views(self.before)]
-        return 2 * os_releases.count(self.new[SYSTEM]) > len(os_releases)
+        os_releases = [node.get(OS_RELEASE) for node in node_views(self.before)]
+        return 2 * os_releases.count(self.new[OS_RELEASE]) > len(os_releases)
 
     @property
     def goes_back(self) -> bool:
@@ -158,7 +158,7 @@ class Upgrade(NamedTuple):
             return Way(())
         target = {field: self.new[field] for field in self.levels if field == self.field or self.new.get(field, ABSENT) is not ABSENT}
         node_count = len(self.before.nodes) if self.before.node_list.complete else 0
-        nodes = oldest_first(self.nodes, RELEASE) if RELEASE in target else []
+        nodes = oldest_first(self.nodes, WORKLOAD_RELEASE) if WORKLOAD_RELEASE in target else []
         return way_between(nodes or self.nodes, target, node_count=node_count, any_source=True)
 
 

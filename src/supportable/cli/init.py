@@ -18,7 +18,7 @@ from supportable.cli.question import vocabulary_argument
 from supportable.cli.terminal import MET, print_report, today
 from supportable.errors import UsageError
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.files.installation import shell_word
 from supportable.policy.tables.choices import asked_last
 
@@ -93,10 +93,10 @@ def _read_starting_point(options: argparse.Namespace) -> tuple[Reading, dict[str
     system = system_to_start_from(" ".join(options.words))
     name = name_after_file(Path(options.output).stem) if options.output else DEFAULT_NAME
     reading = Reading(system.deployment.with_name(name), read=(), unread=())
-    if SYSTEM not in system.candidates:
+    if OS_RELEASE not in system.candidates:
         return reading, {}
-    releases = system.candidates[SYSTEM][0]
-    return reading, {SYSTEM: releases[-1]}
+    releases = system.candidates[OS_RELEASE][0]
+    return reading, {OS_RELEASE: releases[-1]}
 
 
 def _find_questions(advisor: Advisor, reading: Reading, first_examples: Mapping[str, Value]) -> tuple[list[NextQuestion], dict[str, Value]]:

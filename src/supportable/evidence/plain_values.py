@@ -30,7 +30,7 @@ from supportable.facts.fact import (
     Value,
     spell_value,
 )
-from supportable.facts.field_names import NODE_RELEASE, NODES, RELEASE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, PROGRAMS
 from supportable.facts.item_names import item_key
 from supportable.facts.node_releases import agreed_release
@@ -125,9 +125,9 @@ def with_answers(deployment: Deployment, answers: Answers, *, about: Deployment 
 
     changed = deployment.with_listing(NODES, nodes) if nodes.items else deployment
     changed = _set_facts(changed, entries)
-    if NODE_RELEASE in answered_fields:
+    if NODE_WORKLOAD_RELEASE in answered_fields:
         # A release of the cluster that was derived from the nodes' old releases is out of date.
-        changed = changed.keeping(lambda field, fact: field != RELEASE or not is_derived(field, fact))
+        changed = changed.keeping(lambda field, fact: field != WORKLOAD_RELEASE or not is_derived(field, fact))
     if not deployment.nodes or (deployment.nodes[0].facts and not says_no_cluster(deployment.values)):
         # A caller that passes only the nodes' names may know that they differ.
         changed = drop_second_node(changed)

@@ -11,7 +11,7 @@ from __future__ import annotations
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import SourceKind
-from supportable.facts.field_names import NODES, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE
 from supportable.facts.item_names import UNNAMED_MACHINE, item_key
 from supportable.facts.updating import stated_facts, with_newer
 
@@ -20,7 +20,7 @@ def with_reading(old: Deployment, reading: Reading) -> Deployment:
     """Return the deployment after new evidence."""
     keys = {item_key("nodes", name) for name in _list_nodes_with_unrecognised_os(old, reading)}
     old = old.map_nodes(lambda node: _without_os(node) if item_key(NODES, node.name) in keys else node)
-    if any(SYSTEM in node.facts for node in reading.deployment.nodes):
+    if any(OS_RELEASE in node.facts for node in reading.deployment.nodes):
         old = _without_labelled_machine(old)
     return with_newer(old, reading.deployment)
 
@@ -38,12 +38,12 @@ def _without_labelled_machine(old: Deployment) -> Deployment:
 
 def _list_nodes_with_unrecognised_os(old: Deployment, reading: Reading) -> list[str]:
     """Return the nodes that have, or may have, an operating system that the new files show but no policy mentions."""
-    sources_by_node = {node.name: node.fact(SYSTEM).sources for node in reading.deployment.nodes if SYSTEM not in node.values}
+    sources_by_node = {node.name: node.fact(OS_RELEASE).sources for node in reading.deployment.nodes if OS_RELEASE not in node.values}
     # A fact that has sources but no value was looked at, and could not be settled.
     names = [name for name, sources in sources_by_node.items() if sources]
     for entry in reading.unrecognised:
         is_already_on_a_node = (entry.source,) in sources_by_node.values()
-        if entry.field != SYSTEM or is_already_on_a_node:
+        if entry.field != OS_RELEASE or is_already_on_a_node:
             continue
         if entry.item:
             names.append(entry.item)

@@ -32,7 +32,7 @@ from supportable.facts.fact import (
     is_unknown_value,
     spell_value,
 )
-from supportable.facts.field_names import NODES, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, THIRD_PARTY, UNCLEAR
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import tell_apart
@@ -206,7 +206,7 @@ def _list_unknown_releases(entries: Iterable[object], deployment: Deployment) ->
     """Return the releases in evidence that no pack knows, as if they had been typed, unless a known value overrides them."""
     by_name = {}
     for entry in filter(is_unknown_value, entries):
-        names_release = entry.is_newer or (entry.field == SYSTEM and entry.words)
+        names_release = entry.is_newer or (entry.field == OS_RELEASE and entry.words)
         if names_release and not _is_overridden(entry, deployment):
             words = redact_with_accounts(entry.words)
             by_name[words] = Interpretation(words, entry.choices, (), entry.source, field=entry.field)

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from supportable.facts.builds import SERVICE_PACK, VERSION
 from supportable.facts.derived import conclude
 from supportable.facts.fact import Known, Observation, Value
-from supportable.facts.field_names import LEVELS_ON_NODE, PRODUCT, RELEASE
+from supportable.facts.field_names import LEVELS_ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.topic_fields import Facts
 
@@ -18,11 +18,11 @@ def find_levels(product: str, version: str) -> dict[str, Value]:
     >>> find_levels("mariadb", "10.11.9")
     {'workload.release': 'mariadb-10.11'}
     """
-    facts: Facts = {PRODUCT: Known(product), VERSION: Known(version)}
+    facts: Facts = {WORKLOAD_PRODUCT: Known(product), VERSION: Known(version)}
     numbers = version.split(".")
     possible_releases = (f"{product}-{'.'.join(numbers[:count])}" for count in (2, 1))
-    if release := next((name for name in possible_releases if name in FIELDS[RELEASE].values), None):
-        facts[RELEASE] = Known(release)
+    if release := next((name for name in possible_releases if name in FIELDS[WORKLOAD_RELEASE].values), None):
+        facts[WORKLOAD_RELEASE] = Known(release)
     conclude(facts, ())
     return {field: fact.value for field in LEVELS_ON_NODE if isinstance(fact := facts.get(field), Known)}
 
@@ -32,7 +32,7 @@ def list_contradicting_packs(observations: Sequence[Observation]) -> list[Observ
     stated_by_source = {entry.source: entry.value for entry in observations if entry.field == SERVICE_PACK}
     if not stated_by_source:
         return []
-    product = next((str(entry.value) for entry in observations if entry.field == PRODUCT), "")
+    product = next((str(entry.value) for entry in observations if entry.field == WORKLOAD_PRODUCT), "")
     implied = []
     for entry in observations:
         if entry.field == VERSION and entry.source not in stated_by_source:

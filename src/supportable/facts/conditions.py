@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.facts.catalogue import per_catalogue
 from supportable.facts.dates import UNDATED, Dates
 from supportable.facts.fact import ABSENT, Absence, Value, equal_by_type
-from supportable.facts.field_names import BOTH_LAYERS, LAYER_OF_APPLICATION, LAYER_OF_SYSTEM, ROLLING
+from supportable.facts.field_names import BOTH_LAYERS, OS_LAYER, ROLLING_UPGRADE, WORKLOAD_LAYER
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
 
@@ -40,12 +40,12 @@ class Is(NamedTuple):
         A rolling upgrade of both the operating system and the application matches a condition that lists either of them. If the
         condition also lists `none`, it must list both.
 
-        >>> BOTH_LAYERS in Is(ROLLING, ("workload",)).matching, BOTH_LAYERS in Is(ROLLING, (ABSENT, "workload")).matching
+        >>> BOTH_LAYERS in Is(ROLLING_UPGRADE, ("workload",)).matching, BOTH_LAYERS in Is(ROLLING_UPGRADE, (ABSENT, "workload")).matching
         (True, False)
         """
-        if self.field != ROLLING:
+        if self.field != ROLLING_UPGRADE:
             return self.values
-        has_layer = [layer in self.values for layer in (LAYER_OF_SYSTEM, LAYER_OF_APPLICATION)]
+        has_layer = [layer in self.values for layer in (OS_LAYER, WORKLOAD_LAYER)]
         admits_both = all(has_layer) if ABSENT in self.values else any(has_layer)
         return (*self.values, BOTH_LAYERS) if admits_both else self.values
 

@@ -26,7 +26,7 @@ from supportable.facts.fact import (
     Unsettled,
     Value,
 )
-from supportable.facts.field_names import NODE_RELEASE, NODES, ON_NODE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, ON_NODE
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.node_releases import with_own_version
@@ -169,7 +169,7 @@ class Deployment(NamedTuple):
         """Group the nodes that name their own release of the application."""
         groups: dict[Value, list[Item]] = {}
         for node in self.nodes:
-            release = node.fact(NODE_RELEASE)
+            release = node.fact(NODE_WORKLOAD_RELEASE)
             if isinstance(release, Known):
                 groups.setdefault(release.value, []).append(node)
         return groups

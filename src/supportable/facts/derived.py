@@ -17,7 +17,7 @@ from supportable.facts.builds import VERSION, BuildLookup, numbers_of
 from supportable.facts.catalogue import BUILT_IN
 from supportable.facts.conditions import Condition, Is, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value
-from supportable.facts.field_names import IN_PROGRESS, ROLLING
+from supportable.facts.field_names import IN_PROGRESS, ROLLING_UPGRADE
 from supportable.facts.fields import FIELDS, TOPICS, USES
 from supportable.facts.node_releases import NODES_AGREE, add_agreed_levels
 from supportable.facts.rolling_upgrades import follows_nodes, list_differing_layers, name_layers
@@ -184,7 +184,7 @@ def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False, are_a
     changed = add_fields_of_topics(Owners(whole, nodes), dispute=not usual)
     for node in nodes:
         changed |= _dispute_clashes(node)
-    if follows_nodes(whole.get(ROLLING)):
+    if follows_nodes(whole.get(ROLLING_UPGRADE)):
         changed |= name_layers(whole, _list_upgraded_layers(whole, nodes))
     changed |= _apply_rules(whole, nodes, usual=usual)
     if (are_all_nodes or usual) and add_agreed_levels(whole, nodes):
@@ -196,14 +196,16 @@ def conclude(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False, are_a
 
 def list_signs_of_layers() -> list[Rule]:
     """Return the rules by which `cluster.rolling_upgrade: true` names what is upgraded although the nodes' versions are equal."""
-    return [rule for rule in rules_by_field().get(ROLLING, ()) if (ROLLING, Is(ROLLING, (IN_PROGRESS,))) in rule.when]
+    return [
+        rule for rule in rules_by_field().get(ROLLING_UPGRADE, ()) if (ROLLING_UPGRADE, Is(ROLLING_UPGRADE, (IN_PROGRESS,))) in rule.when
+    ]
 
 
 def _list_upgraded_layers(whole: Facts, nodes: Sequence[Facts]) -> Iterator[object]:
     """Yield what a rolling upgrade is changing: a layer is the operating system or the application."""
     yield from list_differing_layers(_known_values(whole), [_known_values(node) for node in nodes])
     for rule in list_signs_of_layers():
-        signs = [(field, test) for field, test in rule.when if field != ROLLING]
+        signs = [(field, test) for field, test in rule.when if field != ROLLING_UPGRADE]
         if all(any(meets(facts, field, test) for facts in (whole, *nodes)) for field, test in signs):
             yield rule.value
 

@@ -2,10 +2,10 @@
 
 NODES = "nodes"
 
-PRODUCT = "workload.product"
-RELEASE = "workload.release"
+WORKLOAD_PRODUCT = "workload.product"
+WORKLOAD_RELEASE = "workload.release"
 """The release of the application."""
-NODE_RELEASE = "nodes.workload_release"
+NODE_WORKLOAD_RELEASE = "nodes.workload_release"
 """The release of the application on one node."""
 EDITION = "workload.edition"
 SERVES = "workload.serves"
@@ -14,22 +14,22 @@ TOPOLOGY = "workload.topology"
 SERVICE = "cluster.service"
 """The cluster software."""
 
-ROLLING = "cluster.rolling_upgrade"
+ROLLING_UPGRADE = "cluster.rolling_upgrade"
 """What is being upgraded node by node. Its four values follow."""
-LAYER_OF_SYSTEM = "operating-system"
-LAYER_OF_APPLICATION = "workload"
+OS_LAYER = "operating-system"
+WORKLOAD_LAYER = "workload"
 BOTH_LAYERS = "operating-system-and-workload"
 IN_PROGRESS = "in-progress"
 """An upgrade that does not say what is upgraded. People write `true` or `yes` for it."""
 
-OF_THE_SYSTEM = "nodes.os."
+OS_PREFIX = "nodes.os."
 """The prefix of the fields of the operating system."""
-SYSTEM = "nodes.os.release"
-MINOR = "nodes.os.minor_release"
+OS_RELEASE = "nodes.os.release"
+OS_MINOR_RELEASE = "nodes.os.minor_release"
 SERVICE_PACK = "workload.service_pack"
-SYSTEM_SERVICE_PACK = "nodes.os.service_pack"
-SYSTEM_EDITION = "nodes.os.edition"
-SYSTEM_EXTENDED_SUPPORT = "nodes.os.extended_support"
+OS_SERVICE_PACK = "nodes.os.service_pack"
+OS_EDITION = "nodes.os.edition"
+OS_EXTENDED_SUPPORT = "nodes.os.extended_support"
 
 VIRTUAL = "nodes.virtual"
 HYPERVISOR = "nodes.hypervisor"
@@ -37,20 +37,20 @@ HYPERVISOR_VERSION = "nodes.hypervisor_version"
 CLOUD = "nodes.cloud"
 
 APPLICATION_EXTENDED_SUPPORT = "workload.extended_support"
-EXTENDED_RELEASES = {APPLICATION_EXTENDED_SUPPORT: RELEASE, SYSTEM_EXTENDED_SUPPORT: SYSTEM}
+EXTENDED_RELEASES = {APPLICATION_EXTENDED_SUPPORT: WORKLOAD_RELEASE, OS_EXTENDED_SUPPORT: OS_RELEASE}
 """Maps each field for extended support to that of the release that it is for."""
 REPLICATION = "replication.mechanism"
 REPLICATION_PRODUCT = "replication.product_present"
 WITNESS = "cluster.witness.kind"
 QUORUM_DEVICES = "cluster.quorum_devices"
-FENCED = "nodes.fencing_device"
+CAN_BE_FENCED = "nodes.fencing_device"
 FENCING_OBSTACLE = "nodes.fencing_obstacle"
-FROM_ANY_MEMBER = (FENCED, FENCING_OBSTACLE)
+FROM_ANY_MEMBER = (CAN_BE_FENCED, FENCING_OBSTACLE)
 """The cluster's configuration states these, so the node that they are about need not be the one that the file is from."""
 ORDINARY_PARTS = "uses.ordinary-parts"
 
 LEVELS_ON_NODE = {
-    RELEASE: NODE_RELEASE,
+    WORKLOAD_RELEASE: NODE_WORKLOAD_RELEASE,
     "workload.service_pack": "nodes.workload_service_pack",
     "workload.cumulative_update": "nodes.workload_cumulative_update",
 }
@@ -59,8 +59,8 @@ VERSION_ON_NODE = {**LEVELS_ON_NODE, "workload.version": "nodes.workload_build"}
 ON_NODE = {**VERSION_ON_NODE, APPLICATION_EXTENDED_SUPPORT: "nodes.workload_extended_support"}
 """The fields of the application in which nodes may differ, each with the field of one node."""
 OF_CLUSTER = {own: field for field, own in ON_NODE.items()}
-RELEASES_OF_A_NODE = (SYSTEM, SYSTEM_SERVICE_PACK, MINOR, HYPERVISOR_VERSION)
-WITH_LIFE_CYCLES = (*VERSION_ON_NODE, NODE_RELEASE, *RELEASES_OF_A_NODE)
+RELEASES_OF_A_NODE = (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE, HYPERVISOR_VERSION)
+WITH_LIFE_CYCLES = (*VERSION_ON_NODE, NODE_WORKLOAD_RELEASE, *RELEASES_OF_A_NODE)
 
 DISTRIBUTION_PACKAGE = "workload.distribution_package"
 DISTRIBUTION_PACKAGES = "nodes.os.distribution_packages"

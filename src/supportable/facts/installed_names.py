@@ -7,7 +7,7 @@ from supportable.errors import nearest
 from supportable.facts.component_tables import Product, Trace, component_kinds, name_key, product_named, product_with, products, products_in
 from supportable.facts.fact import Interpretation, Source
 from supportable.facts.field_names import REPLICATION_PRODUCT
-from supportable.facts.named_components import KIND, PRODUCT, Found, named, of_kind, of_product
+from supportable.facts.named_components import COMPONENT_PRODUCT, KIND, Found, named, of_kind, of_product
 
 _ANY_KIND = "software"
 """The kind of a component of which only the name is known."""
@@ -30,7 +30,7 @@ class InstalledName(NamedTuple):
         component = self.found.component
         name = f"{self.found.item} {self.version}".strip()
         text = component.noun if words.casefold() == name.casefold() else f"{name} ({component.noun})"
-        identity = {PRODUCT: component.product} if component.product else {KIND: self.found.kind.id}
+        identity = {COMPONENT_PRODUCT: component.product} if component.product else {KIND: self.found.kind.id}
         return Interpretation(words, text, tuple((self.found.implies or identity).items()), source)
 
 

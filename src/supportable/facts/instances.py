@@ -5,7 +5,7 @@ from typing import NamedTuple
 from supportable.facts.builds import CUMULATIVE_UPDATE, SERVICE_PACK, VERSION
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import NODES, PRODUCT, RELEASE, TOPOLOGY, VERSION_ON_NODE
+from supportable.facts.field_names import NODES, TOPOLOGY, VERSION_ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence
 
@@ -13,7 +13,7 @@ EXPRESS = "express"
 """Beside a full edition, SQL Server Express may be a witness or a tool's database rather than a replica."""
 UNCLUSTERED = "-"
 """Comes before the name of an instance that is only installed on a node."""
-OWN_FIELDS = (RELEASE, VERSION, SERVICE_PACK, CUMULATIVE_UPDATE, "workload.edition", *VERSION_ON_NODE.values())
+OWN_FIELDS = (WORKLOAD_RELEASE, VERSION, SERVICE_PACK, CUMULATIVE_UPDATE, "workload.edition", *VERSION_ON_NODE.values())
 
 
 def leave_application_open(deployment: Deployment) -> Deployment:
@@ -26,7 +26,7 @@ def leave_application_open(deployment: Deployment) -> Deployment:
         return Deployment(deployment.name)
     if not deployment.programs:
         return deployment
-    return deployment.without((PRODUCT, TOPOLOGY, *OWN_FIELDS))
+    return deployment.without((WORKLOAD_PRODUCT, TOPOLOGY, *OWN_FIELDS))
 
 
 class Instance(NamedTuple):

@@ -16,7 +16,7 @@ from supportable.facts.component_tables import ComponentKind, FieldValues, Produ
 from supportable.facts.fact import Fact, Known, Observation, Source, Unknown, fact_for
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 
-KIND, PRODUCT, MAKER, LOADED = (f"{THIRD_PARTY}.{key}" for key in ("kind", "product", "maker", "loaded"))
+KIND, COMPONENT_PRODUCT, MAKER, LOADED = (f"{THIRD_PARTY}.{key}" for key in ("kind", "product", "maker", "loaded"))
 
 
 class Found(NamedTuple):
@@ -48,7 +48,7 @@ class Found(NamedTuple):
     def observations(self, source: Source, item: str = "") -> list[Observation]:
         """Return the observations that add the component to the listing."""
         name = item or self.item
-        values = {THIRD_PARTY: name, KIND: self.kind.id, PRODUCT: self.component.product, MAKER: self.component.maker}
+        values = {THIRD_PARTY: name, KIND: self.kind.id, COMPONENT_PRODUCT: self.component.product, MAKER: self.component.maker}
         return [Observation(field, value, source, name) for field, value in values.items() if value]
 
 
@@ -109,7 +109,7 @@ def named(text: str, kind_name: str = "", maker: str = "") -> Found | None:
 def listed(facts: Mapping[str, Fact]) -> Found | None:
     """Return the component for an item of the listing, or `None` if its kind is unknown."""
     values = {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)}
-    kind, product, maker = (str(values.get(field, "")) for field in (KIND, PRODUCT, MAKER))
+    kind, product, maker = (str(values.get(field, "")) for field in (KIND, COMPONENT_PRODUCT, MAKER))
     identified = named(product, kind, maker)
     if identified and LOADED in values:
         return identified._replace(loaded=bool(values[LOADED]))
@@ -126,7 +126,7 @@ def add_implied(items: Iterable[Mapping[str, Fact]], whole: dict[str, Fact], nod
         identified = listed(item)
         if identified is None:
             continue
-        origin = (item.get(KIND) or item[PRODUCT]).sources
+        origin = (item.get(KIND) or item[COMPONENT_PRODUCT]).sources
         sources = tuple(source._replace(place=why) for source in origin)
         implied: dict[str, Fact] = {field: fact_for(value, *sources) for field, value in identified.implies.items()}
         of_whole = {field: fact for field, fact in implied.items() if FIELDS[field].listing is None}

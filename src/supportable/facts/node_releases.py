@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.facts.builds import DIRECTORY_BUILD, ROLLUP
 from supportable.facts.fact import Absence, Fact, Known, Source, Value
-from supportable.facts.field_names import LEVELS_ON_NODE, NODE_RELEASE, VERSION_ON_NODE
+from supportable.facts.field_names import LEVELS_ON_NODE, NODE_WORKLOAD_RELEASE, VERSION_ON_NODE
 from supportable.facts.topic_fields import Facts, is_open, with_reason
 
 NODES_AGREE = "every node runs this release"
@@ -41,7 +41,7 @@ def with_own_version(view: Mapping[str, Value | Absence]) -> dict[str, Value | A
     return own_view
 
 
-def agreed_release(nodes: Iterable[Mapping[str, Fact]], field: str = NODE_RELEASE) -> Known | None:
+def agreed_release(nodes: Iterable[Mapping[str, Fact]], field: str = NODE_WORKLOAD_RELEASE) -> Known | None:
     """Return the release or update that each of these nodes names; `None` if they differ, or if one names none."""
     releases: set[Value] = set()
     sources: dict[Source, None] = {}

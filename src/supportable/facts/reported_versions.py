@@ -13,7 +13,15 @@ from supportable.facts.builds import DIRECTORY_BUILD
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import USER_INPUT, Known, SourceKind, Unknown
-from supportable.facts.field_names import NODE_RELEASE, NODES, ON_NODE, PRODUCT, RELEASE, SYSTEM, VERSION_ON_NODE
+from supportable.facts.field_names import (
+    NODE_WORKLOAD_RELEASE,
+    NODES,
+    ON_NODE,
+    OS_RELEASE,
+    VERSION_ON_NODE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.item_names import item_key
 from supportable.facts.node_releases import list_finer_fields
 
@@ -22,7 +30,7 @@ def list_reporting_nodes(deployment: Deployment) -> dict[str, str]:
     """Return the names of the nodes whose operating system or application was read from a file, by key."""
     reporting = {}
     for node in deployment.nodes:
-        sources = (*node.fact(SYSTEM).sources, *node.fact(NODE_RELEASE).sources)
+        sources = (*node.fact(OS_RELEASE).sources, *node.fact(NODE_WORKLOAD_RELEASE).sources)
         if any(source.file != USER_INPUT for source in sources):
             reporting[item_key(NODES, node.name)] = node.name
     return reporting
@@ -58,12 +66,12 @@ def _without_clients_release(new: Deployment, old: Deployment) -> Deployment:
     """Drop a new release that only a client program showed, if the servers of a cluster showed theirs earlier."""
     if len(old.nodes) < 2:
         return new
-    is_only_of_client = {source.kind for source in new.fact(RELEASE).sources} == {SourceKind.CLIENT_PROGRAM}
+    is_only_of_client = {source.kind for source in new.fact(WORKLOAD_RELEASE).sources} == {SourceKind.CLIENT_PROGRAM}
     if not is_only_of_client:
         return new
-    old_releases = (old.fact(RELEASE), *(node.fact(NODE_RELEASE) for node in old.nodes))
+    old_releases = (old.fact(WORKLOAD_RELEASE), *(node.fact(NODE_WORKLOAD_RELEASE) for node in old.nodes))
     was_shown_by_server = any(source.kind is not SourceKind.CLIENT_PROGRAM for fact in old_releases for source in fact.sources)
-    return new.without([RELEASE]) if was_shown_by_server else new
+    return new.without([WORKLOAD_RELEASE]) if was_shown_by_server else new
 
 
 def _find_nodes_of_partial_report(old: Deployment, new: Deployment) -> dict[str, str]:
@@ -75,7 +83,7 @@ def _find_nodes_of_partial_report(old: Deployment, new: Deployment) -> dict[str,
     others = list_reporting_nodes(old).keys() - reporting.keys()
     if new.node_list.complete:
         others &= {item_key(NODES, node.name) for node in new.nodes}
-    is_same_product = PRODUCT not in old.values or new.values.get(PRODUCT) in (None, old.values[PRODUCT])
+    is_same_product = WORKLOAD_PRODUCT not in old.values or new.values.get(WORKLOAD_PRODUCT) in (None, old.values[WORKLOAD_PRODUCT])
     return reporting if others and is_same_product else {}
 
 
@@ -95,7 +103,7 @@ def gather_versions(deployment: Deployment) -> Deployment:
 
 def _find_named_nodes(new: Deployment, old: Deployment) -> dict[str, str]:
     """Return the old nodes that evidence without any node of its own names, as the prompt of a terminal does."""
-    if new.nodes or any(source.file == USER_INPUT for source in new.fact(RELEASE).sources):
+    if new.nodes or any(source.file == USER_INPUT for source in new.fact(WORKLOAD_RELEASE).sources):
         return {}
     mentioned_keys = {item_key(NODES, name) for kind, name in new.other_names if kind == "node"}
     old_names = {item_key(NODES, node.name): node.name for node in old.nodes}
@@ -122,7 +130,7 @@ def _without_contradicted(node: Item, new: Deployment) -> Item:
             continue
         if node.values.get(node_field) == new.values[field]:
             continue
-        if field == RELEASE and is_derived(RELEASE, new.facts[RELEASE]) and new.nodes_by_release():
+        if field == WORKLOAD_RELEASE and is_derived(WORKLOAD_RELEASE, new.facts[WORKLOAD_RELEASE]) and new.nodes_by_release():
             continue  # The new nodes state their own release, and the cluster's is only derived.
         outdated += [field, *list_finer_fields(field)]
     return node.without([ON_NODE[field] for field in outdated if field in ON_NODE])

@@ -4,7 +4,7 @@ A system has four products: its application, operating system, hypervisor and cl
 such as a release, a version, an update or an edition. A release of the application brings its product, and a new owner takes the old
 details away:
 
->>> restated = restate({PRODUCT: "sql-server", RELEASE: "sql-server-2016", SERVICE_PACK: 3}, {RELEASE: "postgresql-16"})
+>>> restated = restate({WORKLOAD_PRODUCT: "sql-server", WORKLOAD_RELEASE: "sql-server-2016", SERVICE_PACK: 3}, {WORKLOAD_RELEASE: "postgresql-16"})
 >>> restated.owner, SERVICE_PACK in restated.outdated
 ({'workload.product': 'postgresql'}, True)
 """
@@ -20,15 +20,15 @@ from supportable.facts.fact import Absence, Known, Unknown, Value
 from supportable.facts.field_names import (
     HYPERVISOR,
     HYPERVISOR_VERSION,
-    NODE_RELEASE,
+    NODE_WORKLOAD_RELEASE,
     NODES,
-    OF_THE_SYSTEM,
     ON_NODE,
-    PRODUCT,
-    RELEASE,
+    OS_PREFIX,
+    OS_RELEASE,
     SERVICE,
     SERVICE_PACK,
-    SYSTEM,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.item_names import item_key
@@ -39,23 +39,23 @@ Stated = Mapping[str, Value | Absence]
 _UPDATES = (SERVICE_PACK, "workload.cumulative_update", "workload.update_rollup")
 _OF_RELEASE = (*_UPDATES, "workload.build", "workload.version", "workload.extended_support", "workload.distribution_package")
 DETAILS = {
-    PRODUCT: (RELEASE, "workload.edition", "workload.topology", *_OF_RELEASE),
-    RELEASE: _OF_RELEASE,
+    WORKLOAD_PRODUCT: (WORKLOAD_RELEASE, "workload.edition", "workload.topology", *_OF_RELEASE),
+    WORKLOAD_RELEASE: _OF_RELEASE,
     "workload.cumulative_update": ("workload.build",),
-    NODE_RELEASE: (
+    NODE_WORKLOAD_RELEASE: (
         "nodes.workload_service_pack",
         "nodes.workload_cumulative_update",
         "nodes.workload_build",
         "nodes.workload_extended_support",
     ),
     SERVICE: ("cluster.version",),
-    SYSTEM: ("nodes.os.service_pack", "nodes.os.minor_release", "nodes.os.build", "nodes.os.kernel", "nodes.os.extended_support"),
+    OS_RELEASE: ("nodes.os.service_pack", "nodes.os.minor_release", "nodes.os.build", "nodes.os.kernel", "nodes.os.extended_support"),
     "nodes.os.service_pack": ("nodes.os.kernel",),
     "nodes.os.minor_release": ("nodes.os.kernel",),
     HYPERVISOR: (HYPERVISOR_VERSION, "nodes.hypervisor_validated"),
 }
 """For each product, release or update, the fields that mean nothing for another one. `list_details` has more for another product."""
-OWNERS = (PRODUCT, SYSTEM, HYPERVISOR, SERVICE)
+OWNERS = (WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR, SERVICE)
 
 
 class Restated(NamedTuple):
@@ -74,12 +74,12 @@ def restate(old: Stated, new: Stated) -> Restated:
     changed = {field for field in DETAILS if field in before and field in after and before[field] != after[field]}
     outdated = set(changed)
     for field in changed:
-        is_later_release = field == SYSTEM and family_of(before[field]) == family_of(after[field])
+        is_later_release = field == OS_RELEASE and family_of(before[field]) == family_of(after[field])
         outdated.update(DETAILS[field] if is_later_release else list_details(field))
-    if RELEASE in changed and before.get(NODE_RELEASE, before[RELEASE]) == before[RELEASE]:
+    if WORKLOAD_RELEASE in changed and before.get(NODE_WORKLOAD_RELEASE, before[WORKLOAD_RELEASE]) == before[WORKLOAD_RELEASE]:
         # The node had the release of its cluster, and follows it.
-        outdated.update(DETAILS[NODE_RELEASE])
-    owner = {PRODUCT: after[PRODUCT]} if PRODUCT in changed and PRODUCT not in new else {}
+        outdated.update(DETAILS[NODE_WORKLOAD_RELEASE])
+    owner = {WORKLOAD_PRODUCT: after[WORKLOAD_PRODUCT]} if WORKLOAD_PRODUCT in changed and WORKLOAD_PRODUCT not in new else {}
     return Restated(owner, frozenset(outdated))
 
 
@@ -87,13 +87,13 @@ def restate(old: Stated, new: Stated) -> Restated:
 def list_details(field: str) -> tuple[str, ...]:
     """Return the fields that do not carry over to another product. For a release or update, those that depend on it."""
     extra_fields: list[str] = []
-    if field == PRODUCT:
+    if field == WORKLOAD_PRODUCT:
         extra_fields += ON_NODE.values()
     elif field == SERVICE:
         extra_fields.append("nodes.cluster_stack_version")
-    elif field == SYSTEM:
+    elif field == OS_RELEASE:
         # The architecture is that of the machine.
-        extra_fields += [name for name in FIELDS if name.startswith(OF_THE_SYSTEM) and name not in (SYSTEM, "nodes.os.architecture")]
+        extra_fields += [name for name in FIELDS if name.startswith(OS_PREFIX) and name not in (OS_RELEASE, "nodes.os.architecture")]
     elif field == HYPERVISOR:
         # The version of a suite that contains the hypervisor would bring the old version back.
         for rule in rules_by_field().get(HYPERVISOR_VERSION, ()):
@@ -103,20 +103,20 @@ def list_details(field: str) -> tuple[str, ...]:
 
 def with_product(values: Stated) -> Stated:
     """Return the values with the application's product, where only a release names it."""
-    product = product_of(values.get(RELEASE)) or product_of(values.get(NODE_RELEASE))
-    return {PRODUCT: product, **values} if product else values
+    product = product_of(values.get(WORKLOAD_RELEASE)) or product_of(values.get(NODE_WORKLOAD_RELEASE))
+    return {WORKLOAD_PRODUCT: product, **values} if product else values
 
 
 def with_product_of_nodes(deployment: Deployment) -> Deployment:
     """Return the deployment with the application's product, where only the releases of some nodes name it."""
-    if PRODUCT in deployment.facts:
+    if WORKLOAD_PRODUCT in deployment.facts:
         return deployment
     by_release = deployment.nodes_by_release()
     products = {product_of(release) for release in by_release}
     if len(products) != 1 or (product := products.pop()) is None:
         return deployment
     first_node = next(iter(by_release.values()))[0]
-    return deployment.with_facts({PRODUCT: Known(product, first_node.fact(NODE_RELEASE).sources)})
+    return deployment.with_facts({WORKLOAD_PRODUCT: Known(product, first_node.fact(NODE_WORKLOAD_RELEASE).sources)})
 
 
 def product_of(release: object) -> str | None:
@@ -127,16 +127,16 @@ def product_of(release: object) -> str | None:
     """
     if not isinstance(release, str):
         return None
-    family = family_of(release, RELEASE)
+    family = family_of(release, WORKLOAD_RELEASE)
     if not family:
         return None
-    return family if family in FIELDS[PRODUCT].values else _map_implied_products().get(release)
+    return family if family in FIELDS[WORKLOAD_PRODUCT].values else _map_implied_products().get(release)
 
 
 @per_catalogue
 def _map_implied_products() -> dict[str, str | None]:
     """Return the product that each release's name implies. A value such as `5.0-or-earlier` is in no family of a product."""
-    return {name.value: dict(name.implies).get(PRODUCT) for name in all_names() if name.field == RELEASE}
+    return {name.value: dict(name.implies).get(WORKLOAD_PRODUCT) for name in all_names() if name.field == WORKLOAD_RELEASE}
 
 
 def make_room(old: Deployment, new: Deployment) -> Deployment:
@@ -150,7 +150,7 @@ def make_room(old: Deployment, new: Deployment) -> Deployment:
     outdated = set(of_cluster.outdated)
 
     new_nodes = {item_key(NODES, node.name): node.values for node in new.nodes}
-    new_product = {field: value for field, value in with_product(new.node_views()[0]).items() if field == PRODUCT}
+    new_product = {field: value for field, value in with_product(new.node_views()[0]).items() if field == WORKLOAD_PRODUCT}
     nodes = []
     for node in old.nodes:
         newer = {**new_product, **new.values, **new_nodes.get(item_key(NODES, node.name), {})}
@@ -163,7 +163,9 @@ def make_room(old: Deployment, new: Deployment) -> Deployment:
     kept = {field: fact for field, fact in old.facts.items() if field not in outdated}
     cleared = old.with_own_facts(kept).with_nodes(nodes).keeping(lambda field, fact: not is_derived(field, fact))
     # The release is named for the cluster, or else on the first node.
-    sources = (new.fact(RELEASE) if RELEASE in new.values or not new.nodes else new.nodes[0].fact(NODE_RELEASE)).sources
+    sources = (
+        new.fact(WORKLOAD_RELEASE) if WORKLOAD_RELEASE in new.values or not new.nodes else new.nodes[0].fact(NODE_WORKLOAD_RELEASE)
+    ).sources
     return cleared.with_facts({field: Known(str(product), sources) for field, product in of_cluster.owner.items()})
 
 
@@ -176,8 +178,8 @@ def _list_owners(deployment: Deployment, values: Stated, node: Item | None = Non
 
 def find_foreign_releases(deployment: Deployment) -> set[Value | Absence]:
     """Return the releases, of the cluster or of a node, that belong to another application than the deployment has."""
-    product = deployment.values.get(PRODUCT)
+    product = deployment.values.get(WORKLOAD_PRODUCT)
     if not isinstance(product, str) or product == "other":  # These name no product.
         return set()
-    releases = {view[field] for view in deployment.node_views() for field in (RELEASE, NODE_RELEASE) if field in view}
+    releases = {view[field] for view in deployment.node_views() for field in (WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE) if field in view}
     return {release for release in releases if product_of(release) not in (None, product)}

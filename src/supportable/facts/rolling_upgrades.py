@@ -14,20 +14,20 @@ from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Fact, Known, Sou
 from supportable.facts.field_names import (
     BOTH_LAYERS,
     IN_PROGRESS,
-    LAYER_OF_APPLICATION,
-    LAYER_OF_SYSTEM,
     LEVELS_ON_NODE,
-    MINOR,
     OF_CLUSTER,
-    ROLLING,
-    SYSTEM,
-    SYSTEM_SERVICE_PACK,
+    OS_LAYER,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
+    OS_SERVICE_PACK,
+    ROLLING_UPGRADE,
+    WORKLOAD_LAYER,
 )
 from supportable.facts.topic_fields import with_reason
 
 FIELDS_OF_LAYER = {
-    LAYER_OF_SYSTEM: (SYSTEM, SYSTEM_SERVICE_PACK, MINOR),
-    LAYER_OF_APPLICATION: (*LEVELS_ON_NODE.values(), NODE_BUILD),
+    OS_LAYER: (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE),
+    WORKLOAD_LAYER: (*LEVELS_ON_NODE.values(), NODE_BUILD),
 }
 """The fields of a node that an upgrade of each layer changes, the coarsest first."""
 FOLLOWING_NODES = (IN_PROGRESS, BOTH_LAYERS)
@@ -78,9 +78,9 @@ def _has_reason(fact: Known) -> bool:
 
 def name_layers(whole: dict[str, Fact], layers: Iterable[object]) -> bool:
     """Give the stated upgrade the value for these layers, in place. Return whether that changed it."""
-    fact, value = whole[ROLLING], choose_value(layers)
+    fact, value = whole[ROLLING_UPGRADE], choose_value(layers)
     if not isinstance(fact, Known) or fact.value == value:
         return False
     sources = fact.sources if _has_reason(fact) else with_reason(fact.sources or (Source(USER_INPUT),), _BY_THE_NODES)
-    whole[ROLLING] = Known(value, sources)
+    whole[ROLLING_UPGRADE] = Known(value, sources)
     return True

@@ -17,7 +17,7 @@ from supportable.facts.renaming import rename_fields
 NEVER_DISPLACED = frozenset(
     {
         *field_names.WITH_LIFE_CYCLES,
-        field_names.PRODUCT,
+        field_names.WORKLOAD_PRODUCT,
         field_names.EDITION,
         field_names.TOPOLOGY,
         field_names.SERVICE,

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import table
 
@@ -29,7 +29,7 @@ class SystemRole(NamedTuple):
 
     def is_part_of(self, system: object) -> bool:
         """Return whether a release of an operating system includes this software."""
-        return not self.families or any(system in FIELDS[SYSTEM].family(family) for family in self.families)
+        return not self.families or any(system in FIELDS[OS_RELEASE].family(family) for family in self.families)
 
 
 def find_roles(text: str) -> list[SystemRole]:

@@ -11,10 +11,10 @@ from collections.abc import Collection
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import INFERRED, Absent, Fact, Known, Obstacle, Source, Unknown, Unsettled
-from supportable.facts.field_names import HYPERVISOR, NODES, PRODUCT, RELEASE, SERVICE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import HYPERVISOR, NODES, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 
-_PRODUCTS = (PRODUCT, RELEASE, SERVICE, SYSTEM, HYPERVISOR, "nodes.cloud")
+_PRODUCTS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE, OS_RELEASE, HYPERVISOR, "nodes.cloud")
 
 
 def list_unsettled(deployment: Deployment) -> list[Unsettled]:

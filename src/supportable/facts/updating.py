@@ -18,7 +18,7 @@ from supportable.facts.fact import (
     Unknown,
     Unsettled,
 )
-from supportable.facts.field_names import NODE_RELEASE, RELEASE, VERSION_ON_NODE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, VERSION_ON_NODE, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
 from supportable.facts.health import forget_faults
 from supportable.facts.item_names import item_key
@@ -97,8 +97,8 @@ def without_foreign_release(deployment: Deployment) -> Deployment:
     foreign = find_foreign_releases(deployment)
     if not foreign:
         return deployment
-    fields = (RELEASE, NODE_RELEASE, *list_details(RELEASE), *list_details(NODE_RELEASE))
-    naming_phrases = [phrase for phrase in deployment.words if dict(phrase.fields).get(RELEASE) in foreign]
+    fields = (WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE, *list_details(WORKLOAD_RELEASE), *list_details(NODE_WORKLOAD_RELEASE))
+    naming_phrases = [phrase for phrase in deployment.words if dict(phrase.fields).get(WORKLOAD_RELEASE) in foreign]
     programs = [Program(phrase.words, phrase.source, Presence.MENTIONED) for phrase in naming_phrases]
     rest = deployment.without(fields).with_words(phrase for phrase in deployment.words if phrase not in naming_phrases)
     return derive_again(rest.with_programs((*deployment.programs, *programs)), newer=(), before=deployment)

@@ -24,7 +24,7 @@ from supportable.answer.groups import Group
 from supportable.answer.problem import Problem
 from supportable.answer.problems.comparing import find_new_or_worse, find_same, has_spread, not_among
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.fleet.answered import KEYS_MAX, AnswerChange
 from supportable.fleet.known_fields import describe_loss
 from supportable.report.row_causes import worst_finding
@@ -162,11 +162,11 @@ def has_only_older_doubts(before: Answer, after: Answer) -> bool:
     # If two cells name different ended releases, there is a problem but no fact. Emptying both loses no fact; only a question shows it.
     fields_in_doubt: set[str] = set()
     for question in after.questions:
-        fields_in_doubt.update(field for field in question.fields if field in (SYSTEM, RELEASE))
+        fields_in_doubt.update(field for field in question.fields if field in (OS_RELEASE, WORKLOAD_RELEASE))
     if after.certainty.may_lack_fixes and not before.certainty.may_lack_fixes:
         if not vanished_problems:
             return False  # The end of its updates was near, and has come.
-        fields_in_doubt.add(MINOR)
+        fields_in_doubt.add(OS_MINOR_RELEASE)
     return all(fields_in_doubt.isdisjoint(problem.fields) for problem in vanished_problems)
 
 

@@ -19,7 +19,7 @@ from supportable.answer.groups import Group
 from supportable.answer.programs.main_instance import list_instances
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.impact import Change
 from supportable.fleet.plan_tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step
@@ -48,7 +48,7 @@ ENDS_EARLY = "ends early"  # There is no task, yet support ends before the targe
 NOT_COVERED_OUTCOME = "nobody speaks"  # No vendor's document applies.
 
 _OUTCOMES_WITHOUT_STEPS = (_NOT_KNOWN, _NOT_FOUND, NOT_SEARCHED, NOT_COVERED_OUTCOME)
-_SOFTWARE_FIELDS = frozenset({"nodes", PRODUCT, RELEASE, SYSTEM})
+_SOFTWARE_FIELDS = frozenset({"nodes", WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE})
 _CHECK_APPLICATION = "First check that an application that was not recognised is supported on the new release."
 
 
@@ -129,8 +129,8 @@ def plan_configuration(planning: Planning, deployment: Deployment, before: Answe
 
 def _plan_without_application(planning: Planning, deployment: Deployment, before: Answer | None) -> ConfigurationPlan | None:
     """Plan as if the application were not given, and remind the user to check it. Return `None` if that gives no task."""
-    other_facts = deployment.keeping(lambda field, _: field != PRODUCT)
-    other_cells = (cell for cell in deployment.words if cell.field != PRODUCT)
+    other_facts = deployment.keeping(lambda field, _: field != WORKLOAD_PRODUCT)
+    other_cells = (cell for cell in deployment.words if cell.field != WORKLOAD_PRODUCT)
     planned = planning.plan(derive(other_facts.with_words(other_cells)), among_many=True, before=before)
     plan = summarise_plan(planned)
     if not plan.tasks:
@@ -148,8 +148,8 @@ def _has_unknown_application(deployment: Deployment) -> bool:
     """Whether the inventory says something about the application, and yet its product is not known."""
     if list_instances(deployment):
         return False  # The inventory names several instances, and each was recognised.
-    is_mentioned = PRODUCT in deployment.facts or any(cell.field == PRODUCT for cell in deployment.words)
-    return is_mentioned and PRODUCT not in deployment.values
+    is_mentioned = WORKLOAD_PRODUCT in deployment.facts or any(cell.field == WORKLOAD_PRODUCT for cell in deployment.words)
+    return is_mentioned and WORKLOAD_PRODUCT not in deployment.values
 
 
 def with_urgent_work(plan: ConfigurationPlan, answer: Answer | None, until: str) -> ConfigurationPlan:
@@ -243,7 +243,7 @@ def _make_task_for_old_release(planned: Planned) -> Task | None:
 def _runs_unlisted_release(deployment: Deployment) -> bool:
     """Whether a node has a value for all early releases, such as `rhel-4-or-earlier`. Alone in its family, it has no upgrade path."""
     for node in deployment.node_views():
-        for field in (SYSTEM, RELEASE):
+        for field in (OS_RELEASE, WORKLOAD_RELEASE):
             if field in node and (node[field],) in FIELDS[field].families:
                 return True
     return False

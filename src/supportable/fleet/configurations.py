@@ -13,7 +13,7 @@ from collections.abc import Collection, Hashable, Iterable
 from supportable.facts.conditions import Is, Order, Present, Same, holds
 from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import ABSENT, Absence, Unknown, Value
-from supportable.facts.field_names import MINOR
+from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, in_order
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.scopes import atoms_of
@@ -38,7 +38,7 @@ def _fields_read_outside_clauses() -> set[str]:
         for step in entry.steps:
             conditions += step.when
     tested_fields = {atom.field for condition in conditions for atom in atoms_of(condition)}
-    return {MINOR, *fields_of_assumptions(), *tested_fields} & FIELDS.keys()
+    return {OS_MINOR_RELEASE, *fields_of_assumptions(), *tested_fields} & FIELDS.keys()
 
 
 class FactCodes:

@@ -15,7 +15,7 @@ from supportable.answer.answer import Answer
 from supportable.errors import SupportableError
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.fleet.answered import Steps
 from supportable.fleet.configuration_plans import ConfigurationPlan, plan_configuration
 from supportable.fleet.engines.answer_processes import in_workers
@@ -69,7 +69,7 @@ def plan_on_all_cores(
 
 def _name_stack(deployment: Deployment) -> list[str]:
     """Return the application, its release and the operating system of the first node."""
-    return [str(node.get(field)) for node in deployment.node_views()[:1] for field in (PRODUCT, RELEASE, SYSTEM)]
+    return [str(node.get(field)) for node in deployment.node_views()[:1] for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE)]
 
 
 class Planner(NamedTuple):

@@ -25,7 +25,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, RELEASE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.fleet.answered import OnHosts
 from supportable.pages.html import sentence
@@ -41,7 +41,7 @@ from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import name_major_release
 
 _CHECK_HOST = "First check that the host supports a virtual machine's new operating system: the host's release is not known."
-_RELEASE_FIELDS = (SYSTEM, RELEASE, HYPERVISOR_VERSION)
+_RELEASE_FIELDS = (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR_VERSION)
 _NEEDED_BY_GUEST = "The new release of a guest needs it."
 
 
@@ -172,7 +172,7 @@ def _split_off_hosts(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, .
 
 def _must_wait_for(host_task: Task, step: _Step, phase: Phase) -> bool:
     """Whether a guest's step waits for its hosts: it is a new operating system or a validation, and the hosts are due now or with it."""
-    return step.scheduled.step.field in (SYSTEM, VALIDATION) and host_task.by in (None, phase.by)
+    return step.scheduled.step.field in (OS_RELEASE, VALIDATION) and host_task.by in (None, phase.by)
 
 
 def _mark_as_awaited(host_task: Task) -> Task:
@@ -303,7 +303,7 @@ def _join_urgent(tasks: Sequence[Task]) -> tuple[Task, ...]:
 def _needs_host_check(steps: Sequence[_Step], start: Deployment) -> bool:
     """Whether a guest gets a new operating system while the release of its host is not known."""
     guests = {node.name for node in start.nodes if _has_unknown_host(node.values)}
-    upgrades = [step.scheduled.step for step in steps if step.scheduled.step.field == SYSTEM]
+    upgrades = [step.scheduled.step for step in steps if step.scheduled.step.field == OS_RELEASE]
     # A step that names no nodes (`items`) is for all of them.
     return any(guests.intersection(step.items or guests) for step in upgrades)
 

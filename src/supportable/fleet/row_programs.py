@@ -13,7 +13,7 @@ from supportable.evidence.names.release_names import read_release_name
 from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import Interpretation, Unknown, fact_for
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, RELEASE, SERVICE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence, Program
 
@@ -29,7 +29,7 @@ def with_row_programs(deployment: Deployment, programs: Sequence[Program]) -> De
     machine_programs = [program for program in programs if is_about_machine(program)]
     applications = [program for program in programs if program not in machine_programs and not _is_vaguer(program, programs)]
     deployment = with_likeliest_main(_name_unknown_application(deployment.with_programs(applications)))
-    if PRODUCT not in deployment.facts and (SERVICE in deployment.values or len(deployment.nodes) > 1):
+    if WORKLOAD_PRODUCT not in deployment.facts and (SERVICE in deployment.values or len(deployment.nodes) > 1):
         deployment = _choose_installed_application(deployment)
     for program in machine_programs:
         deployment = _add_to_machines(program, machine_programs, deployment)
@@ -49,18 +49,18 @@ def _is_vaguer(program: Program, programs: Sequence[Program]) -> bool:
 
 def _name_unknown_application(deployment: Deployment) -> Deployment:
     """If the application cell was not recognised, quote the first unknown program as the application, unless a known one runs."""
-    is_quoted = any(phrase.field == PRODUCT for phrase in deployment.words)
-    if not isinstance(deployment.facts.get(PRODUCT), Unknown) or is_quoted:
+    is_quoted = any(phrase.field == WORKLOAD_PRODUCT for phrase in deployment.words)
+    if not isinstance(deployment.facts.get(WORKLOAD_PRODUCT), Unknown) or is_quoted:
         return deployment
     running = deployment.list_running_programs()
     unknown = [program for program in running if not read_program(program)]
-    if not unknown or deployment.is_disputed(RELEASE):
+    if not unknown or deployment.is_disputed(WORKLOAD_RELEASE):
         return deployment
-    if RELEASE in deployment.values or any(read_program(program) and not program.node for program in running):
-        return deployment.without([PRODUCT])
+    if WORKLOAD_RELEASE in deployment.values or any(read_program(program) and not program.node for program in running):
+        return deployment.without([WORKLOAD_PRODUCT])
     main = unknown[0]
-    phrase = Interpretation(main.full_name, "", (), main.source, field=PRODUCT)
-    with_unknown_product = deployment.with_own_facts({**deployment.facts, PRODUCT: Unknown(UNRECOGNISED, (main.source,))})
+    phrase = Interpretation(main.full_name, "", (), main.source, field=WORKLOAD_PRODUCT)
+    with_unknown_product = deployment.with_own_facts({**deployment.facts, WORKLOAD_PRODUCT: Unknown(UNRECOGNISED, (main.source,))})
     return with_unknown_product.with_words((*deployment.words, phrase)).with_programs(
         program for program in deployment.programs if program != main
     )
@@ -93,12 +93,12 @@ def _read_for_machines(program: Program, deployment: Deployment) -> Facts:
     if len(releases) != 1 or not all(FIELDS[field].listing for field in releases[0]):
         return {}
     facts = dict(releases[0])
-    if HYPERVISOR in facts and any(SYSTEM in node.facts for node in deployment.nodes):
+    if HYPERVISOR in facts and any(OS_RELEASE in node.facts for node in deployment.nodes):
         # A machine with an operating system is not the hypervisor, but a virtual machine on it.
         facts.pop(_IS_HOST, None)
         facts[VIRTUAL] = True
     for node in deployment.nodes:
         for field in facts.keys() & node.facts.keys():
-            if field in (SYSTEM, HYPERVISOR_VERSION) or node.values.get(field) != facts[field]:
+            if field in (OS_RELEASE, HYPERVISOR_VERSION) or node.values.get(field) != facts[field]:
                 return {}
     return facts

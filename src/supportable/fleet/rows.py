@@ -54,12 +54,12 @@ from supportable.facts.field_names import (
     EDITION,
     HYPERVISOR,
     HYPERVISOR_VERSION,
-    PRODUCT,
-    RELEASE,
+    OS_RELEASE,
     SERVICE,
-    SYSTEM,
     VERSION_ON_NODE,
     VIRTUAL,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, in_order
 from supportable.facts.item_names import placeholder_name
@@ -73,16 +73,16 @@ KEY = "key"
 DOUBTS = "|doubts"
 LABEL_SUFFIX = "|label"
 """Ends the name of a column that is only passed on, such as the customer. The first such column is the owner."""
-CONFIGURED_MARK = f"{SYSTEM}!configured"
+CONFIGURED_MARK = f"{OS_RELEASE}!configured"
 INFERRED_MARK = f"{SERVICE}!inferred"
-_ASSUMED_PREFIX = f"{SYSTEM}!assumed:"
+_ASSUMED_PREFIX = f"{OS_RELEASE}!assumed:"
 _PROGRAM_PREFIX = "program:"
-_OLD_INSTANCE_PREFIX = f"{RELEASE}!instance:"
-_OLD_MENTION_PREFIX = f"{RELEASE}!mentioned:"
+_OLD_INSTANCE_PREFIX = f"{WORKLOAD_RELEASE}!instance:"
+_OLD_MENTION_PREFIX = f"{WORKLOAD_RELEASE}!mentioned:"
 INVENTORY = Source("inventory")
 """The source of what a row says, until its file and line are known."""
 _PRESENCES = {presence.value: presence for presence in Presence}
-INSTANCE_FIELDS = (PRODUCT, *VERSION_ON_NODE, EDITION)
+INSTANCE_FIELDS = (WORKLOAD_PRODUCT, *VERSION_ON_NODE, EDITION)
 _PLATFORM_FIELDS = (VIRTUAL, HYPERVISOR, HYPERVISOR_VERSION, CLOUD)
 _CONFIGURED_WARNING = "the release comes only from the virtual machine's settings"
 
@@ -99,7 +99,7 @@ def complete_column(listing: str) -> str:
 
 def uncovered_mark(system: str) -> str:
     """Return the `|doubts` entry for an operating system that no pack covers."""
-    return f"{SYSTEM}={system.replace(' ', '_')}"
+    return f"{OS_RELEASE}={system.replace(' ', '_')}"
 
 
 def unread_mark(field: str, text: str, choices: str = "") -> str:
@@ -154,7 +154,9 @@ def _parse_program(mark: str) -> Program | None:
         field, name, _ = map(unquote, mark.split("?"))
         program = Program(name, INVENTORY)
         # A cell that gave the row's own release, and has other words too, is no further program.
-        if field in (PRODUCT, RELEASE) and (read_program(program) or (field == PRODUCT and is_unknown_software(name))):
+        if field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) and (
+            read_program(program) or (field == WORKLOAD_PRODUCT and is_unknown_software(name))
+        ):
             return program
     return None
 
@@ -162,7 +164,7 @@ def _parse_program(mark: str) -> Program | None:
 def list_releases(doubts: str) -> list[Facts]:
     """Return the facts of each application's release that runs or is installed, according to `|doubts`."""
     release_facts = [read_program(program) for program in list_programs(doubts) if program.presence is not Presence.MENTIONED]
-    return [facts for facts in release_facts if RELEASE in facts]
+    return [facts for facts in release_facts if WORKLOAD_RELEASE in facts]
 
 
 def disputed_mark(field: str, value: Value) -> str:
@@ -178,23 +180,23 @@ def mark_versions(by_machine: Iterable[Iterable[Mapping[str, Any]]], column: str
     """
     machines = []
     for rows in by_machine:
-        machines.append([row for row in rows if row.get(RELEASE)])
+        machines.append([row for row in rows if row.get(WORKLOAD_RELEASE)])
     every_row = list(chain.from_iterable(machines))
-    for product in {row.get(PRODUCT) for row in every_row}:
+    for product in {row.get(WORKLOAD_PRODUCT) for row in every_row}:
         release_sets = set()
         for machine in machines:
-            releases = frozenset(row[RELEASE] for row in machine if row.get(PRODUCT) == product)
+            releases = frozenset(row[WORKLOAD_RELEASE] for row in machine if row.get(WORKLOAD_PRODUCT) == product)
             if releases:
                 release_sets.add(releases)
         if len(release_sets) > 1:
-            return {disputed_mark(RELEASE, row[RELEASE]) for row in every_row}
+            return {disputed_mark(WORKLOAD_RELEASE, row[WORKLOAD_RELEASE]) for row in every_row}
     instances = (write_program(row, INVENTORY) for row in every_row)
     return {program_mark(instance.name, version=instance.version, column=column) for instance in instances}
 
 
 def has_instances(doubts: str) -> bool:
     """Return whether `|doubts` has several releases side by side, and none on which rows disagree."""
-    return len(list_releases(doubts)) > 1 and disputed_mark(RELEASE, "") not in doubts
+    return len(list_releases(doubts)) > 1 and disputed_mark(WORKLOAD_RELEASE, "") not in doubts
 
 
 def columns_read(packs: Iterable[Pack]) -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -257,12 +259,12 @@ def _with_unknown_facts(deployment: Deployment, marks: Sequence[str], origin: So
     unknowns: dict[str | None, dict[str, Fact]] = {}
     for field in sorted(mark for mark in marks if mark in FIELDS):
         unknowns.setdefault(FIELDS[field].listing, {})[field] = Unknown(_reason_for_doubt(field, marks, origin), (origin,))
-    if RELEASE in deployment.values and any(mark.startswith(f"{PRODUCT}?") for mark in marks):
+    if WORKLOAD_RELEASE in deployment.values and any(mark.startswith(f"{WORKLOAD_PRODUCT}?") for mark in marks):
         # The release shows the product, whatever name stands beside it.
-        unknowns.get(None, {}).pop(PRODUCT, None)
+        unknowns.get(None, {}).pop(WORKLOAD_PRODUCT, None)
     uncovered_systems = [mark.partition("=")[2].replace("_", " ") for mark in marks if "=" in mark]
     if uncovered_systems:
-        unknowns.setdefault("nodes", {})[SYSTEM] = Unknown(f"the inventory names {', '.join(uncovered_systems)}", (origin,))
+        unknowns.setdefault("nodes", {})[OS_RELEASE] = Unknown(f"the inventory names {', '.join(uncovered_systems)}", (origin,))
     if not unknowns:
         return deployment
 
@@ -289,7 +291,7 @@ def marks_of_release_sets(doubts: str) -> list[str]:
     """Return the marks of the cells that can mean several operating systems: `nodes.os.release?TEXT?CHOICES`, with some CHOICES."""
     marks = []
     for mark in doubts.split():
-        is_unread_system = mark.startswith(f"{SYSTEM}?") and mark.count("?") == 2
+        is_unread_system = mark.startswith(f"{OS_RELEASE}?") and mark.count("?") == 2
         if is_unread_system and not mark.endswith("?"):
             marks.append(mark)
     return marks
@@ -297,7 +299,7 @@ def marks_of_release_sets(doubts: str) -> list[str]:
 
 def list_unread_systems(doubts: str) -> list[str]:
     """Return the cells that name no operating system of the packs. An appliance's is among them."""
-    marks = (mark.split("?") for mark in doubts.split() if mark.startswith(f"{SYSTEM}?"))
+    marks = (mark.split("?") for mark in doubts.split() if mark.startswith(f"{OS_RELEASE}?"))
     return [unquote(parts[1]) for parts in marks if parts[2:] == [""]]
 
 
@@ -316,9 +318,9 @@ def _list_interpretations(marks: Sequence[str], deployment: Deployment, source: 
 
 
 def _warn_of_releases(deployment: Deployment, warning: str, source: Source) -> Iterator[Interpretation]:
-    for release in dict.fromkeys(node.values[SYSTEM] for node in deployment.nodes if SYSTEM in node.values):
-        name = name_of(SYSTEM, release)
-        yield Interpretation(name, name, ((SYSTEM, release),), source, field=SYSTEM, warning=warning)
+    for release in dict.fromkeys(node.values[OS_RELEASE] for node in deployment.nodes if OS_RELEASE in node.values):
+        name = name_of(OS_RELEASE, release)
+        yield Interpretation(name, name, ((OS_RELEASE, release),), source, field=OS_RELEASE, warning=warning)
 
 
 def _read_item(item: Mapping[str, Any], number: int, sources: tuple[Source, ...]) -> Item:

@@ -18,7 +18,7 @@ from supportable.checking import check_reading
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.dates import years_after as years_after
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.instances import rank_instances
@@ -99,9 +99,9 @@ def _plan_worst_instance(reading: Reading, request: Request, question: PolicyQue
     unfit = _find_unfit_systems(others.values(), question)
     limits = request.limits
     # Avoid the operating systems on which the other instances do not run. If the user has chosen one, the plan only warns.
-    if unfit and SYSTEM not in (*request.keep, *request.want, *request.allow):
-        fitting = tuple(release for release in long_term_only(SYSTEM, FIELDS[SYSTEM].values) if release not in unfit)
-        request = request._replace(allow={**request.allow, SYSTEM: fitting})
+    if unfit and OS_RELEASE not in (*request.keep, *request.want, *request.allow):
+        fitting = tuple(release for release in long_term_only(OS_RELEASE, FIELDS[OS_RELEASE].values) if release not in unfit)
+        request = request._replace(allow={**request.allow, OS_RELEASE: fitting})
     planned = _plan_reading(worst, request, question, on_progress)
     return planned._replace(instance=name, other_instances=tuple(others), unfit_systems=tuple(unfit), limits=limits)
 
@@ -111,12 +111,12 @@ def _find_unfit_systems(others: Iterable[Reading], question: PolicyQuery) -> lis
     unfit: dict[str, None] = {}
     for reading in others:
         deployment = reading.deployment
-        installed = {node.values.get(SYSTEM) for node in deployment.nodes}
+        installed = {node.values.get(OS_RELEASE) for node in deployment.nodes}
         failed = _list_failed_rules(reading, question)
-        for family in FIELDS[SYSTEM].families:
+        for family in FIELDS[OS_RELEASE].families:
             newest = max((position for position, release in enumerate(family) if release in installed), default=len(family))
-            for release in long_term_only(SYSTEM, family[newest + 1 :]):
-                upgraded = moved(deployment, {SYSTEM: release})
+            for release in long_term_only(OS_RELEASE, family[newest + 1 :]):
+                upgraded = moved(deployment, {OS_RELEASE: release})
                 if _list_failed_rules(reading._replace(deployment=upgraded), question) - failed:
                     unfit[release] = None
     return list(unfit)
@@ -128,7 +128,7 @@ def _list_failed_rules(reading: Reading, question: PolicyQuery) -> set[str]:
     for verdict in check_reading(reading, question).verdicts:
         for finding in verdict.opened_findings:
             is_failure = finding.clause.kind == "requirement" and finding.outcome == "false"
-            if is_failure and {RELEASE, SYSTEM} <= set(fields_read(finding.clause, finding.pack.matrices)):
+            if is_failure and {WORKLOAD_RELEASE, OS_RELEASE} <= set(fields_read(finding.clause, finding.pack.matrices)):
                 failed.add(finding.clause.id)
     return failed
 

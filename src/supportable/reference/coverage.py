@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is, Order, Present, walk
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.policy.engine.documents import LookedFor
 from supportable.reference.fields import stems_in
@@ -98,13 +98,13 @@ def _summarise_pack(rules: Sequence[CatalogueEntry]) -> Subject:
 
 def _describe_releases(rules: Sequence[CatalogueEntry], product: Product) -> str:
     """Return the first and last release that the rules name, for each series of releases of an application or operating system."""
-    field = RELEASE if PRODUCT in product.values else SYSTEM
+    field = WORKLOAD_RELEASE if WORKLOAD_PRODUCT in product.values else OS_RELEASE
     named_releases: set[str] = set()
     for rule in rules:
         releases = rule.entry.scope.get(field, ())
         if releases and is_specific(field, releases):
             named_releases.update(releases)
-    if field == SYSTEM or field in product.values:
+    if field == OS_RELEASE or field in product.values:
         named_releases &= set(product.names.get(field, ()))
     ranges = []
     for family in FIELDS[field].families:

@@ -20,7 +20,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import All, Row, holds
 from supportable.facts.dates import NO_DATE, next_date
 from supportable.facts.fact import Value
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.facts.versions import version_key
@@ -193,7 +193,7 @@ def table_roles(pack: Pack) -> dict[str, tuple[str, str]]:
             roles |= dict.fromkeys(matrices_read(clause), (PAID, clause.offer.name))
         elif UNRELEASED in clause.answers:
             roles |= dict.fromkeys(matrices_read(clause), (NOT_RELEASED, ""))
-    for family in FIELDS[SYSTEM].family_names:
+    for family in FIELDS[OS_RELEASE].family_names:
         if (minor := minor_releases(family)) is not None:
             roles |= {f"{minor.document}.{offer}": (PAID, name_of("nodes.os.extended_support", offer)) for offer in minor.offers}
             roles[f"{minor.document}.{minor.table}"] = (SUPPORTED, "")
@@ -230,20 +230,20 @@ def _release_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_
 
 def _minor_ends(pack: Pack, tables: Mapping[str, Sequence[Row]]) -> Iterator[_EndRow]:
     """Yield the ends of the minor releases of operating systems, which are listed as products of their own."""
-    for family in FIELDS[SYSTEM].family_names:
+    for family in FIELDS[OS_RELEASE].family_names:
         minor = minor_releases(family)
         if minor is not None and (table := f"{minor.document}.{minor.table}") in tables:
             clause = next(clause for clause in pack.clauses if table in matrices_read(clause))
             # The end of fixes for a minor release does not start a support phase.
             tier = pack.tiers[-1]._replace(level=Level.UNSUPPORTED)
             for row in tables[table]:
-                product = f"{family_name(SYSTEM, family)}, minor releases"
+                product = f"{family_name(OS_RELEASE, family)}, minor releases"
                 yield _EndRow(product, f"{minor.name} {row.id}", lowest_values(row.cells), row.planned_end or row.dates.until, tier, clause)
 
 
 def _release_key(end: _EndRow) -> tuple[str, Value]:
     """Return the product and its release, without updates such as a service pack."""
-    return end.product, end.facts.get(SYSTEM) or end.facts.get(RELEASE) or end.name
+    return end.product, end.facts.get(OS_RELEASE) or end.facts.get(WORKLOAD_RELEASE) or end.name
 
 
 def _fits(row: Row, release: _EndRow | Release) -> bool:

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.facts.conditions import Matrix, Same, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known, Value
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
@@ -47,14 +47,14 @@ def are_one_product(products: Sequence[Product]) -> bool:
     """Return whether two names mean the same product, in two releases or in two updates of one release."""
     if len(products) != 2:
         return False
-    first, second = ({field: product.values.get(field) for field in (RELEASE, SYSTEM)} for product in products)
+    first, second = ({field: product.values.get(field) for field in (WORKLOAD_RELEASE, OS_RELEASE)} for product in products)
     is_same_release = first == second and any(first.values())
     return is_same_release or pair_of(products) is not None
 
 
 def pair_of(products: Sequence[Product]) -> ReleasePair | None:
     """Return the two products as a pair, if they name two releases of one series."""
-    for field in (RELEASE, SYSTEM):
+    for field in (WORKLOAD_RELEASE, OS_RELEASE):
         releases = [product.values[field][0] for product in products if len(product.values.get(field, ())) == 1]
         for family in FIELDS[field].families:
             if len(set(releases).intersection(family)) == 2:

@@ -16,7 +16,7 @@ from supportable.answer.problems.sentences import cell_in_words
 from supportable.evidence.names import full_name_of, name_of
 from supportable.facts.conditions import All, Condition, Every, Is, Matrix, Order, Present, Row, Some
 from supportable.facts.fact import ABSENT, Value
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.tables.products import release_fields
 
@@ -35,7 +35,7 @@ class RowRelease(NamedTuple):
 def releases_of_row(row: Row, matrix: Matrix, fixed: Mapping[str, Value]) -> Iterator[RowRelease]:
     """Yield each release of a row. `fixed` are the values to which the table's clause applies: see `fixed_values`."""
     edition_fields = [field for field in fixed if field.endswith(".edition")]
-    facts = {field: value for field, value in fixed.items() if field in (*_PRODUCT_FIELDS, SYSTEM, RELEASE, *edition_fields)}
+    facts = {field: value for field, value in fixed.items() if field in (*_PRODUCT_FIELDS, OS_RELEASE, WORKLOAD_RELEASE, *edition_fields)}
     facts |= lowest_values(row.cells)
     field = release_field(facts)
     if field is None:
@@ -79,12 +79,12 @@ def lowest_values(cells: Sequence[Is | Order | Present | None]) -> dict[str, Val
 
 def release_field(fields: Collection[str]) -> str | None:
     """Return the one among these fields that holds a named release: the operating system's, or else the application's."""
-    return next((field for field in (SYSTEM, RELEASE) if field in fields), None)
+    return next((field for field in (OS_RELEASE, WORKLOAD_RELEASE) if field in fields), None)
 
 
 def family_name(field: str, family: str) -> str:
     """Return the name of a series of releases. For an operating system, it is what precedes the number in most of their names."""
-    if field == RELEASE:
+    if field == WORKLOAD_RELEASE:
         return name_of("workload.product", family)
     full_names = [full_name_of(field, release) for release in FIELDS[field].family(family)]
     beginnings = Counter(re.split(r"\s+\d", name)[0] for name in full_names)

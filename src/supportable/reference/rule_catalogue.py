@@ -14,7 +14,7 @@ from supportable.errors import UsageError, nearest
 from supportable.evidence.names import issuer_called, name_of, understand
 from supportable.facts.conditions import Is, Order, Present, holds
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.policy.engine.clauses import Clause, Pack, TopicRule, fields_read
@@ -88,7 +88,7 @@ def product_called(text: str, catalogue: RuleCatalogue) -> Product:
     for question in parsed.questions:
         meanings += question.meanings
     # Of the facts that a release implies, only the product counts. The others would match the rules of other products.
-    meanings.append({field: value for field, value in parsed.fields.items() if field in (PRODUCT, "nodes.hypervisor")})
+    meanings.append({field: value for field, value in parsed.fields.items() if field in (WORKLOAD_PRODUCT, "nodes.hypervisor")})
     values = _values_by_field(meanings)
     issuer = issuer_called(text)
     has_unknown_words = bool(parsed.left)
@@ -108,10 +108,10 @@ def _values_by_field(meanings: Sequence[Mapping[str, Value | Absence]]) -> dict[
             if not isinstance(value, Absence | bool):
                 values.setdefault(field, []).append(value)
     all_releases: list[Value] = []
-    for product in values.get(PRODUCT, ()):
-        all_releases += FIELDS[RELEASE].family(str(product))
+    for product in values.get(WORKLOAD_PRODUCT, ()):
+        all_releases += FIELDS[WORKLOAD_RELEASE].family(str(product))
     if all_releases:
-        values.setdefault(RELEASE, all_releases)
+        values.setdefault(WORKLOAD_RELEASE, all_releases)
     return {field: tuple(dict.fromkeys(field_values)) for field, field_values in values.items()}
 
 

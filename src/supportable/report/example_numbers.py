@@ -13,7 +13,7 @@ from supportable.answer.problems.trying import supposing
 from supportable.facts.builds import builds_by_release
 from supportable.facts.conditions import Is, Order
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known
 from supportable.facts.versions import version_key
@@ -26,7 +26,7 @@ from supportable.upgrades.releases import releases_for
 
 def find_example_number(field: str, known: Known, day: str) -> Value | None:
     """Return a value of a field that is current on a day; `None` if the packs list none for this system."""
-    table = builds_by_release().get(str(known.get(RELEASE)))
+    table = builds_by_release().get(str(known.get(WORKLOAD_RELEASE)))
     if table is not None and field in table.levels:
         levels = [table.level(field, build) for build in table.released_by(day)]
         return next((level for level in reversed(levels) if level is not None), None)

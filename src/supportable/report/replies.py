@@ -18,7 +18,15 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.written import PRODUCT_FIELDS, absent_text
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import IN_PROGRESS, NODE_RELEASE, NODES, RELEASE, REPLICATION, ROLLING, SYSTEM
+from supportable.facts.field_names import (
+    IN_PROGRESS,
+    NODE_WORKLOAD_RELEASE,
+    NODES,
+    OS_RELEASE,
+    REPLICATION,
+    ROLLING_UPGRADE,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import UNNAMED_MACHINE
 from supportable.facts.unsettled import list_unread_values
@@ -107,8 +115,8 @@ def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[
     deployment = judgement.deployment
     if point.fields == (NODES,) and point.assumption is not None:
         # An example of what the other nodes run.
-        systems = [node.values[SYSTEM] for node in deployment.nodes if SYSTEM in node.values]
-        line = _spell_line(Stated(SYSTEM, systems[0], is_example=True), deployment, file) if systems else None
+        systems = [node.values[OS_RELEASE] for node in deployment.nodes if OS_RELEASE in node.values]
+        line = _spell_line(Stated(OS_RELEASE, systems[0], is_example=True), deployment, file) if systems else None
         return [line] if line else []
     if not file and (command := _find_command(point)):
         return [Addition(command, is_command=True)]
@@ -118,7 +126,7 @@ def _spell_lines(judgement: Judgement, file: str, point: OpenPoint) -> Sequence[
 
 def _find_command(point: OpenPoint) -> str:
     """Return the commands whose output shows a missing release; empty for other points. An example line would invent that release."""
-    asks_for_release = bool(point.fields) and point.fields[0] in (SYSTEM, RELEASE, NODE_RELEASE)
+    asks_for_release = bool(point.fields) and point.fields[0] in (OS_RELEASE, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
     if point.value or point.assumption or not asks_for_release:
         return ""
     # Imported lazily for fast startup: most evidence shows its releases.
@@ -170,7 +178,7 @@ def _spell_value(field: str, value: Value | Absence) -> str:
         return (field in FIELDS and absent_text(field)) or "none"
     if isinstance(value, bool):
         return "yes" if value else "no"
-    if (field, value) == (ROLLING, IN_PROGRESS):
+    if (field, value) == (ROLLING_UPGRADE, IN_PROGRESS):
         return "true"
     # The id of a mechanism does not say that it is the only one.
     return name_of(field, value) if field in (*PRODUCT_FIELDS, REPLICATION) and value != "other" else str(value)

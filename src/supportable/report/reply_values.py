@@ -15,7 +15,16 @@ from supportable.answer.output.follow_up import Addition, OpenPoint
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import HYPERVISOR_VERSION, IN_PROGRESS, NODE_RELEASE, NODES, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import (
+    HYPERVISOR_VERSION,
+    IN_PROGRESS,
+    NODE_WORKLOAD_RELEASE,
+    NODES,
+    OS_RELEASE,
+    SERVICE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS
 from supportable.policy.tables.release_dates import dated_releases
 
@@ -28,8 +37,8 @@ PLACEHOLDERS: dict[str, tuple[str, Value]] = {
 """For each kind of field without choices: what is printed, and a value that may stand in its place."""
 _SUBJECTS = {
     NODES: "number of nodes",
-    PRODUCT: "application",
-    RELEASE: "application's release",
+    WORKLOAD_PRODUCT: "application",
+    WORKLOAD_RELEASE: "application's release",
     SERVICE: "cluster software",
     HYPERVISOR_VERSION: "hosts' version",
     "workload.service_pack": "application's service pack",
@@ -110,17 +119,17 @@ def _choose_example(field: str, judgement: Judgement) -> Stated:
     from supportable.report.example_numbers import find_allowed_number, find_example_number
 
     deployment, as_of = judgement.deployment, judgement.as_of
-    if field == NODE_RELEASE and RELEASE in deployment.values:
-        return Stated(field, deployment.values[RELEASE], is_example=True)
+    if field == NODE_WORKLOAD_RELEASE and WORKLOAD_RELEASE in deployment.values:
+        return Stated(field, deployment.values[WORKLOAD_RELEASE], is_example=True)
     # A report that names no machine still shows which operating system the example must fit.
     known = {observation.field: observation.value for observation in deployment.unattributed}
     for view in reversed(deployment.node_views()):
         known.update(view)
     kind = FIELDS[field].kind
     if kind in PLACEHOLDERS:
-        if PRODUCT in known and RELEASE not in known:
+        if WORKLOAD_PRODUCT in known and WORKLOAD_RELEASE not in known:
             # Where the release is not asked for, the newest was assumed.
-            known[RELEASE] = _choose_example(RELEASE, judgement).value
+            known[WORKLOAD_RELEASE] = _choose_example(WORKLOAD_RELEASE, judgement).value
         number = find_example_number(field, known, as_of)
         if number is None and kind in ("integer", "version"):
             number = find_allowed_number(field, judgement)
@@ -129,9 +138,9 @@ def _choose_example(field: str, judgement: Judgement) -> Stated:
         placeholder, value = PLACEHOLDERS[kind]
         return Stated(field, value, is_example=True, placeholder=placeholder)
     values = [choice.facts[field] for choice in choices_for(field, known) if field in choice.facts]
-    if field == SYSTEM and find_system_without_release(deployment):
+    if field == OS_RELEASE and find_system_without_release(deployment):
         # For `AIX 7.2`, one of its levels.
-        values = list(list_possible_releases(SYSTEM, deployment)) or values
+        values = list(list_possible_releases(OS_RELEASE, deployment)) or values
     unreleased = _list_unreleased(field, as_of)
     released_first = sorted(values, key=lambda value: value in unreleased)
     example = next((value for value in released_first if value != "none"), ABSENT)

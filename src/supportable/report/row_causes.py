@@ -17,7 +17,7 @@ from supportable.answer.output.mix_words import say_supported_meanwhile
 from supportable.answer.output.notes import describe_undated
 from supportable.answer.problem import Problem
 from supportable.answer.status import OPEN, SUPPORTED
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.html import sentence
 from supportable.pages.status import LABELS
 from supportable.pages.words import day_in_words, joined
@@ -148,7 +148,7 @@ def _list_ends(answer: Answer) -> tuple[ComingEnd, ...]:
             ends.append(deadline)
     if answer.until and all(answer.until < end.day for end in ends):
         return (ComingEnd(answer.until, f"On {day_in_words(answer.until)}, {answer.ends}"),)
-    of_hosts = host_fields() if any(end.field == SYSTEM for end in ends) else frozenset()
+    of_hosts = host_fields() if any(end.field == OS_RELEASE for end in ends) else frozenset()
     return tuple(dict.fromkeys(ComingEnd(end.day, _describe_end(end, answer), end.soon_days, end.field in of_hosts) for end in ends))
 
 

@@ -11,7 +11,7 @@ from supportable.evidence.names.applications import is_unknown_software
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import NODES, PRODUCT
+from supportable.facts.field_names import NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LOOSE_VERSION, TOPICS
 from supportable.pages.words import counted, joined
 
@@ -48,7 +48,7 @@ def advise_on_values(unknown: Sequence[str], deployment: Deployment) -> Iterator
 
 
 def _advise(field: str, deployment: Deployment) -> str:
-    if field == PRODUCT and PRODUCT not in deployment.values:
+    if field == WORKLOAD_PRODUCT and WORKLOAD_PRODUCT not in deployment.values:
         return _OR_OTHER
     if field in PRODUCT_FIELDS:
         return _CHECK_THE_NAME

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from supportable.evidence.names import full_name_of
 from supportable.evidence.names.parsing import ParsedText, read_text
 from supportable.evidence.names.table import lines
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import per_catalogue, table
 from supportable.search.scope import SCOPE_FIELDS
@@ -135,7 +135,7 @@ def query_of(text: str, without: Collection[str] = ()) -> Query:
         pairs=tuple(dict.fromkeys(pairs)),
         named=named_values,
         names=tuple(name_terms),
-        release_words=_words_naming((RELEASE, SYSTEM), names),
+        release_words=_words_naming((WORKLOAD_RELEASE, OS_RELEASE), names),
         aliases=frozenset(synonyms) - subject_synonyms,
         subject=subject,
     )

@@ -15,14 +15,14 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Present, Some, holds
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
 from supportable.pages.words import joined
 
-SUBJECTS = (PRODUCT, "nodes.hypervisor", "nodes.cloud")
+SUBJECTS = (WORKLOAD_PRODUCT, "nodes.hypervisor", "nodes.cloud")
 """A rule for one of these is of little use unless the query names it."""
-SCOPE_FIELDS = (PRODUCT, RELEASE, "workload.topology", "cluster.service", SYSTEM, "nodes.hypervisor", "nodes.cloud")
+SCOPE_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, "workload.topology", "cluster.service", OS_RELEASE, "nodes.hypervisor", "nodes.cloud")
 NONE = "none"
 
 Values = Mapping[str, Collection[str]]
@@ -52,7 +52,7 @@ class Fit(NamedTuple):
 def scope_of(condition: Condition, matrices: Mapping[str, Matrix]) -> dict[str, list[str]]:
     """Return the values that a condition leaves possible, for each field that it narrows.
 
-    >>> scope_of(All((Is(PRODUCT, ("mariadb", "mysql")), Not(Is(PRODUCT, ("mysql",))))), {})
+    >>> scope_of(All((Is(WORKLOAD_PRODUCT, ("mariadb", "mysql")), Not(Is(WORKLOAD_PRODUCT, ("mysql",))))), {})
     {'workload.product': ['mariadb']}
     """
     possible = _find_possible_values(condition, matrices, wanted=True)
@@ -169,14 +169,14 @@ def features_of(condition: Condition) -> list[str]:
 def scope_in_words(scope: Values) -> str:
     """Describe the products that a rule is for.
 
-    >>> scope_in_words({PRODUCT: ["sql-server"], SYSTEM: ["rhel-8", "rhel-9", "rhel-10"]})
+    >>> scope_in_words({WORKLOAD_PRODUCT: ["sql-server"], OS_RELEASE: ["rhel-8", "rhel-9", "rhel-10"]})
     'SQL Server; RHEL 8 or later'
     """
     specific = {field: values for field, values in scope.items() if is_specific(field, values)}
-    if RELEASE in specific:
-        specific.pop(PRODUCT, None)
+    if WORKLOAD_RELEASE in specific:
+        specific.pop(WORKLOAD_PRODUCT, None)
     has_topology_and_service = "workload.topology" in specific and "cluster.service" in specific
-    if has_topology_and_service and PRODUCT in scope and SYSTEM not in specific:
+    if has_topology_and_service and WORKLOAD_PRODUCT in scope and OS_RELEASE not in specific:
         del specific["cluster.service"]
     return "; ".join(values_in_words(field, values) for field, values in specific.items())
 

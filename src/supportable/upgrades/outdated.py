@@ -7,7 +7,15 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from supportable.facts.field_names import HYPERVISOR, NODE_RELEASE, RELEASE, SERVICE, SYSTEM, SYSTEM_EXTENDED_SUPPORT, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import (
+    HYPERVISOR,
+    NODE_WORKLOAD_RELEASE,
+    OS_EXTENDED_SUPPORT,
+    OS_RELEASE,
+    OS_SERVICE_PACK,
+    SERVICE,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, truth_for
 from supportable.facts.truth import FALSE
@@ -35,23 +43,23 @@ def installed_separately(node: Known) -> tuple[str, ...]:
 
 def carries_over(reset: str, changed: str) -> bool:
     """Return whether a fact may be chosen anew with a release, and otherwise stays, as the edition does."""
-    return changed in (RELEASE, SYSTEM) and FIELDS[reset].kind == "name" and reset != NODE_RELEASE
+    return changed in (WORKLOAD_RELEASE, OS_RELEASE) and FIELDS[reset].kind == "name" and reset != NODE_WORKLOAD_RELEASE
 
 
 @per_catalogue
 def _belonging_to(field: str) -> frozenset[str]:
     belonging = set(DEPENDENT_FIELDS.get(field, ()))
-    if RELEASE in belonging:
-        belonging.update(_belonging_to(RELEASE))
+    if WORKLOAD_RELEASE in belonging:
+        belonging.update(_belonging_to(WORKLOAD_RELEASE))
     # A plan may choose the settings of other software or storage anew, but only a release or update outdates facts.
-    if field in (RELEASE, SYSTEM, HYPERVISOR) or FIELDS[field].kind in ("integer", "version"):
+    if field in (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR) or FIELDS[field].kind in ("integer", "version"):
         belonging.update(reset for reset in fields_reset_by(field) if not carries_over(reset, field))
-    if field == SYSTEM_SERVICE_PACK:
+    if field == OS_SERVICE_PACK:
         # A service pack has its own life cycle, and the purchase was stated for the old one.
-        belonging.add(SYSTEM_EXTENDED_SUPPORT)
-    if field == SYSTEM:
+        belonging.add(OS_EXTENDED_SUPPORT)
+    if field == OS_RELEASE:
         # A functional level holds a release of the operating system.
-        belonging.update(name for name, other in FIELDS.items() if other.like == SYSTEM and name.startswith("cluster."))
+        belonging.update(name for name, other in FIELDS.items() if other.like == OS_RELEASE and name.startswith("cluster."))
     return frozenset(belonging)
 
 

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 from enum import Enum, auto
 
 from supportable.facts.conditions import Condition, Matrix, Row
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, truth_for
 from supportable.facts.truth import FALSE, TRUE
@@ -28,16 +28,16 @@ class Pair(Enum):
 
 def look_up_pair(node: Known, packs: Iterable[Compiled]) -> Pair | None:
     """Return what the tables say about the two releases of a node; `None` if it lacks one."""
-    release, os_release = node.get(RELEASE), node.get(SYSTEM)
+    release, os_release = node.get(WORKLOAD_RELEASE), node.get(OS_RELEASE)
     if not isinstance(release, str) or not isinstance(os_release, str):
         return None
-    rows = [row for row in _rows_for(node, packs) if _admits(row, {RELEASE: release})]
-    if any(_admits(row, {SYSTEM: os_release}) for row in rows):
+    rows = [row for row in _rows_for(node, packs) if _admits(row, {WORKLOAD_RELEASE: release})]
+    if any(_admits(row, {OS_RELEASE: os_release}) for row in rows):
         return Pair.LISTED
     # Vendors drop a release from their tables when it ends, so expired rows are no complete list.
     current = [row for row in rows if not row.over]
-    family = next((family for family in FIELDS[SYSTEM].families if os_release in family), ())
-    has_table = any(_admits(row, {SYSTEM: other}) for row in current for other in family)
+    family = next((family for family in FIELDS[OS_RELEASE].families if os_release in family), ())
+    has_table = any(_admits(row, {OS_RELEASE: other}) for row in current for other in family)
     return Pair.OMITTED if has_table else Pair.NO_TABLE
 
 
@@ -54,12 +54,12 @@ def _admits(row: Row, values: Known) -> bool:
 
 def _list_os_tables(pack: Pack) -> list[tuple[Condition, Matrix]]:
     """Return the tables that list operating systems for an application, each with the scope of its rule."""
-    os_tables = {table.id: table for table in pack.matrices if SYSTEM in table.columns and table.unlisted is not TRUE}
+    os_tables = {table.id: table for table in pack.matrices if OS_RELEASE in table.columns and table.unlisted is not TRUE}
     tables = []
     for clause in pack.clauses if os_tables else ():
         if clause.kind != "requirement" or clause.life_cycle:
             continue
         for name in matrices_read(clause):
-            if name in os_tables and (RELEASE in os_tables[name].columns or "product-on-system" in clause.answers):
+            if name in os_tables and (WORKLOAD_RELEASE in os_tables[name].columns or "product-on-system" in clause.answers):
                 tables.append((clause.applies, os_tables[name]))
     return tables

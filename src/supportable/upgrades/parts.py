@@ -3,7 +3,7 @@
 from enum import StrEnum
 from typing import NamedTuple
 
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.scopes import Known
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import NoteKind, Part, Procedure, Source, UpgradePath
@@ -105,7 +105,7 @@ class Hop(NamedTuple):
     def is_in_place(self) -> bool:
         """Whether it is made on the present machines. An operating system is upgraded there only by a known procedure."""
         if self.procedure is None:
-            return SYSTEM not in self.change
+            return OS_RELEASE not in self.change
         return not self.procedure.beside
 
 

@@ -12,7 +12,7 @@ from functools import partial
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Order, holds
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, fits
 from supportable.facts.short_term import short_term_releases
@@ -20,7 +20,12 @@ from supportable.facts.truth import TRUE
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.procedures import NumberedReleases, Release, numbered_releases
 
-UPDATES_OF = {"workload.service_pack": RELEASE, "workload.cumulative_update": RELEASE, "nodes.os.service_pack": SYSTEM, MINOR: SYSTEM}
+UPDATES_OF = {
+    "workload.service_pack": WORKLOAD_RELEASE,
+    "workload.cumulative_update": WORKLOAD_RELEASE,
+    "nodes.os.service_pack": OS_RELEASE,
+    OS_MINOR_RELEASE: OS_RELEASE,
+}
 """Maps each update field to its release field."""
 
 RELEASE_SPECIFIC = frozenset(
@@ -139,4 +144,4 @@ def release_name(field: str, known: Known) -> str:
     if not isinstance(release, str):
         return ""
     name = name_of(UPDATES_OF[field], release)
-    return f"{name}.{value}" if field == MINOR else f"{name} {name_of(field, value)}"
+    return f"{name}.{value}" if field == OS_MINOR_RELEASE else f"{name} {name_of(field, value)}"

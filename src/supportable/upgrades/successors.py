@@ -13,7 +13,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is, holds
 from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.scopes import Known, atoms_of
 from supportable.facts.short_term import short_term_releases
@@ -24,7 +24,7 @@ from supportable.policy.tables.procedures import NumberedReleases, numbered_rele
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import is_later, is_update, release_name, releases_for
 
-SERVICE_PACK_OF = {RELEASE: "workload.service_pack", SYSTEM: "nodes.os.service_pack"}
+SERVICE_PACK_OF = {WORKLOAD_RELEASE: "workload.service_pack", OS_RELEASE: "nodes.os.service_pack"}
 _SUPPORT, _EXTENDED = "support", "extended"
 
 
@@ -136,7 +136,7 @@ def _numbered_successors(numbered: NumberedReleases, node: Known) -> Iterator[Su
 
 def _entry_of_os(os_release: str) -> DatedRelease | None:
     """Return the dates of an operating system with its last service pack."""
-    for entry in reversed(_entries(SYSTEM)):
+    for entry in reversed(_entries(OS_RELEASE)):
         if entry.value == os_release and _SUPPORT in entry.ends:
             return entry
     return None

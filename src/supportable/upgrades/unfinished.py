@@ -7,7 +7,7 @@ from typing import NamedTuple
 from supportable.facts.builds import NODE_BUILD
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import OF_CLUSTER, ROLLING
+from supportable.facts.field_names import OF_CLUSTER, ROLLING_UPGRADE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_differing_layers, list_stated_layers
 from supportable.upgrades.parts import Method
 from supportable.upgrades.releases import is_later
@@ -29,7 +29,7 @@ def is_upgrade_shown(deployment: Deployment) -> bool:
 
     The statement then needs no rule of its own, because the differences between the nodes are checked anyway.
     """
-    upgrade = deployment.values.get(ROLLING, ABSENT)
+    upgrade = deployment.values.get(ROLLING_UPGRADE, ABSENT)
     if upgrade is ABSENT:
         return False
     differing = list_differing_layers(deployment.values, [node.values for node in deployment.nodes])
@@ -38,7 +38,7 @@ def is_upgrade_shown(deployment: Deployment) -> bool:
 
 def find_unfinished_upgrade(deployment: Deployment) -> UnfinishedUpgrade | None:
     """Return the rolling upgrade that is stated, if the nodes still differ in what it changes."""
-    layers = list_stated_layers(deployment.values.get(ROLLING))
+    layers = list_stated_layers(deployment.values.get(ROLLING_UPGRADE))
     # Vendors only advise against different builds of one release.
     fields = [field for layer in layers for field in FIELDS_OF_LAYER[layer] if field != NODE_BUILD]
     field = next((field for field in fields if differ_in(deployment, field)), None)

@@ -14,7 +14,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.procedures import Procedure, procedures, upgrade_paths
@@ -108,13 +108,13 @@ def can_skip_short_term(stop: Known, nodes: Iterable[Known], target: Known) -> b
 
 def _is_documented_only_on_new_cluster(node: Known, change: Known, goal: Known) -> bool:
     """Return whether we have the vendor's document on a new cluster with another operating system, but not that on the upgrade."""
-    if changed_field(change) != SYSTEM:
+    if changed_field(change) != OS_RELEASE:
         return False
     after = {**node, **goal, **change}
-    usual = _find_procedure(SYSTEM, node, after, new_cluster=False)
+    usual = _find_procedure(OS_RELEASE, node, after, new_cluster=False)
     if usual is None or usual.source.vendor:
         return False
-    beside = _find_procedure(SYSTEM, node, after, new_cluster=True)
+    beside = _find_procedure(OS_RELEASE, node, after, new_cluster=True)
     return beside is not None and beside.source.vendor
 
 
@@ -132,16 +132,18 @@ def _route_for_all(nodes: Sequence[Known], change: Known, goal: Known, *, new_cl
     update, provided that the first can reach it in place.
     """
     first = nodes[0]
-    others = nodes[1:] if changed_field(change) == RELEASE else ()
+    others = nodes[1:] if changed_field(change) == WORKLOAD_RELEASE else ()
     for node in others:
-        release = node.get(RELEASE, ABSENT)
-        is_between = is_later(RELEASE, first.get(RELEASE), release) and is_later(RELEASE, release, change[RELEASE])
+        release = node.get(WORKLOAD_RELEASE, ABSENT)
+        is_between = is_later(WORKLOAD_RELEASE, first.get(WORKLOAD_RELEASE), release) and is_later(
+            WORKLOAD_RELEASE, release, change[WORKLOAD_RELEASE]
+        )
         if not is_between:
             continue
         next_hop, *later_hops = find_route(node, change, goal, new_cluster=new_cluster)
-        begins_with_update = later_hops and UPDATES_OF.get(changed_field(next_hop.change)) == RELEASE
+        begins_with_update = later_hops and UPDATES_OF.get(changed_field(next_hop.change)) == WORKLOAD_RELEASE
         if begins_with_update:
-            *earlier_hops, meeting = find_route(first, {RELEASE: release, **next_hop.change}, goal={})
+            *earlier_hops, meeting = find_route(first, {WORKLOAD_RELEASE: release, **next_hop.change}, goal={})
             if _describe_hop(meeting, [first], goal={}, new_cluster=False, node_count=0).is_in_place:
                 return [*earlier_hops, meeting._replace(path=next_hop.path), *later_hops]
     return find_route(first, change, goal, new_cluster=new_cluster)

@@ -11,14 +11,24 @@ from supportable.answer.parts import Assumption
 from supportable.answer.steps.decide import decide_status
 from supportable.answer.steps.open_points import list_assumptions, list_questions
 from supportable.facts.fact import INFERRED, THIS_MACHINE, Interpretation, Known, Observation, Obstacle, Source, Unsettled
-from supportable.facts.field_names import FENCED, FENCING_OBSTACLE, HYPERVISOR, HYPERVISOR_VERSION, MINOR, NODES, PRODUCT, SERVICE, SYSTEM
+from supportable.facts.field_names import (
+    CAN_BE_FENCED,
+    FENCING_OBSTACLE,
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    NODES,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
+    SERVICE,
+    WORKLOAD_PRODUCT,
+)
 from supportable.facts.unsettled import list_unsettled, list_withheld
 
 pytestmark = pytest.mark.quick
 
 VIRTUAL, SITES, LINKS = "nodes.virtual", "cluster.geographically_dispersed", "cluster.links"
 PACEMAKER = {SERVICE: "pacemaker"}
-RHEL = {SYSTEM: "rhel-9"}
+RHEL = {OS_RELEASE: "rhel-9"}
 GUEST = RHEL | {HYPERVISOR: "vmware", HYPERVISOR_VERSION: "8.0"}
 OTHER_FILE = Source("other.txt", 7)
 
@@ -38,17 +48,17 @@ def with_unnamed_machine(deployment, *values):
 
 LAST_NODES = {
     "a bare name gets all facts": ([GUEST, {}], GUEST),
-    "only those on which the others agree": ([RHEL | {MINOR: 4}, RHEL | {MINOR: 6}, {}], RHEL),
+    "only those on which the others agree": ([RHEL | {OS_MINOR_RELEASE: 4}, RHEL | {OS_MINOR_RELEASE: 6}, {}], RHEL),
     "not those that only one of them has": ([GUEST, RHEL, {}], RHEL),
-    "nothing if the systems differ": ([GUEST, GUEST | {SYSTEM: "rhel-8"}, {}], {}),
+    "nothing if the systems differ": ([GUEST, GUEST | {OS_RELEASE: "rhel-8"}, {}], {}),
     "nothing if no system is known": ([{VIRTUAL: True}, {}], {}),
     "a described node gets nothing": ([GUEST, RHEL], RHEL),
-    "nor does one with a disputed system": ([GUEST, {SYSTEM: DISPUTED}], {}),
-    "nor one with another minor release": ([RHEL | {MINOR: 6}, {MINOR: 4}], {MINOR: 4}),
+    "nor does one with a disputed system": ([GUEST, {OS_RELEASE: DISPUTED}], {}),
+    "nor one with another minor release": ([RHEL | {OS_MINOR_RELEASE: 6}, {OS_MINOR_RELEASE: 4}], {OS_MINOR_RELEASE: 4}),
     "another platform gets only the system": ([GUEST, {HYPERVISOR: "kvm"}], RHEL | {HYPERVISOR: "kvm"}),
     "so does a disputed platform": ([GUEST, {HYPERVISOR: DISPUTED}], RHEL),
-    "its own fact outranks a copied doubt": ([RHEL | {MINOR: DISPUTED}, {MINOR: 4}], RHEL | {MINOR: 4}),
-    "fencing is decided for each node": ([RHEL | {FENCED: False, FENCING_OBSTACLE: "not-listed"}, {}], RHEL),
+    "its own fact outranks a copied doubt": ([RHEL | {OS_MINOR_RELEASE: DISPUTED}, {OS_MINOR_RELEASE: 4}], RHEL | {OS_MINOR_RELEASE: 4}),
+    "fencing is decided for each node": ([RHEL | {CAN_BE_FENCED: False, FENCING_OBSTACLE: "not-listed"}, {}], RHEL),
 }
 
 
@@ -70,13 +80,13 @@ def test_a_doubt_about_any_node_is_copied():
 
 
 def test_what_the_configuration_says_of_one_node_is_not_copied():
-    stated = cluster({}, RHEL | {FENCED: Known(True, (OTHER_FILE,))}, {})
+    stated = cluster({}, RHEL | {CAN_BE_FENCED: Known(True, (OTHER_FILE,))}, {})
     stated = stated.with_listing(NODES, stated.node_list._replace(sources=(OTHER_FILE, SOURCE)))
 
     assert fill_missing_nodes(stated).deployment.nodes[-1].values == RHEL
 
 
-@pytest.mark.parametrize(("field", "values"), [(SYSTEM, {}), (HYPERVISOR, RHEL), (FENCING, GUEST)])
+@pytest.mark.parametrize(("field", "values"), [(OS_RELEASE, {}), (HYPERVISOR, RHEL), (FENCING, GUEST)])
 def test_nothing_is_copied_over_a_value_that_was_not_recognised(field, values):
     stated = with_unread_value(cluster({}, GUEST, {}), field)
 
@@ -85,8 +95,8 @@ def test_nothing_is_copied_over_a_value_that_was_not_recognised(field, values):
 
 UNNAMED_MACHINES = {
     "it counts for every node": ({}, RHEL.items(), RHEL),
-    "unless one node differs": ({SYSTEM: "rhel-8"}, RHEL.items(), {}),
-    "or the files differ": ({}, [*RHEL.items(), (MINOR, 4), (MINOR, 6)], {}),
+    "unless one node differs": ({OS_RELEASE: "rhel-8"}, RHEL.items(), {}),
+    "or the files differ": ({}, [*RHEL.items(), (OS_MINOR_RELEASE, 4), (OS_MINOR_RELEASE, 6)], {}),
 }
 
 
@@ -99,10 +109,10 @@ def test_a_file_that_names_no_machine(first, shown, second):
 
 
 def test_a_dispute_between_such_files_leaves_a_nodes_own_system():
-    stated = with_unnamed_machine(cluster({}, RHEL, {}), (SYSTEM, "rhel-8"), (SYSTEM, "rhel-7"))
+    stated = with_unnamed_machine(cluster({}, RHEL, {}), (OS_RELEASE, "rhel-8"), (OS_RELEASE, "rhel-7"))
     a, b = fill_missing_nodes(stated).deployment.nodes
 
-    assert a.values == RHEL and b.fact(SYSTEM).disputed
+    assert a.values == RHEL and b.fact(OS_RELEASE).disputed
 
 
 @pytest.mark.parametrize(
@@ -119,9 +129,11 @@ def test_each_node_gets_its_own_defaults():
 
 
 def test_a_required_value_leaves_a_nodes_own():
-    filled = with_values(cluster({}, {MINOR: REQUIRED}, {MINOR: 4}, {MINOR: DISPUTED}), {MINOR: 6})
+    filled = with_values(
+        cluster({}, {OS_MINOR_RELEASE: REQUIRED}, {OS_MINOR_RELEASE: 4}, {OS_MINOR_RELEASE: DISPUTED}), {OS_MINOR_RELEASE: 6}
+    )
 
-    assert [node.values.get(MINOR) for node in filled.nodes] == [6, 4, None]
+    assert [node.values.get(OS_MINOR_RELEASE) for node in filled.nodes] == [6, 4, None]
 
 
 def test_the_named_nodes_stand_for_all_unless_their_list_is_in_doubt():
@@ -164,24 +176,24 @@ def test_a_withdrawn_default_is_asked_for():
 
 
 LISTED = {
-    "what a rule needs, and who is involved": (pair(), {FENCING, VIRTUAL, PRODUCT}),
-    "nothing that was stated": (pair({FENCING: True, PRODUCT: "other"}, {VIRTUAL: False}, {VIRTUAL: False}), set()),
-    "what only one node states": (pair({FENCING: True}, {VIRTUAL: False}), {VIRTUAL, PRODUCT}),
-    "a limit can still get worse": (pair({LINKS: 3}), {FENCING, VIRTUAL, PRODUCT}),
+    "what a rule needs, and who is involved": (pair(), {FENCING, VIRTUAL, WORKLOAD_PRODUCT}),
+    "nothing that was stated": (pair({FENCING: True, WORKLOAD_PRODUCT: "other"}, {VIRTUAL: False}, {VIRTUAL: False}), set()),
+    "what only one node states": (pair({FENCING: True}, {VIRTUAL: False}), {VIRTUAL, WORKLOAD_PRODUCT}),
+    "a limit can still get worse": (pair({LINKS: 3}), {FENCING, VIRTUAL, WORKLOAD_PRODUCT}),
     "lost support cannot": (cluster(PACEMAKER | {FENCING: False}, RHEL, {}), set()),
     "nothing before the system is known": (cluster(PACEMAKER, {}, {}), set()),
-    "a node without evidence": (cluster(PACEMAKER, RHEL, {}), {FENCING, VIRTUAL, PRODUCT, NODES}),
-    "a partial list of nodes": (cluster(PACEMAKER, RHEL, complete=False), {FENCING, VIRTUAL, PRODUCT, NODES}),
-    "no application in place of an unknown one": (with_unread_value(pair(), PRODUCT), {FENCING, VIRTUAL}),
+    "a node without evidence": (cluster(PACEMAKER, RHEL, {}), {FENCING, VIRTUAL, WORKLOAD_PRODUCT, NODES}),
+    "a partial list of nodes": (cluster(PACEMAKER, RHEL, complete=False), {FENCING, VIRTUAL, WORKLOAD_PRODUCT, NODES}),
+    "no application in place of an unknown one": (with_unread_value(pair(), WORKLOAD_PRODUCT), {FENCING, VIRTUAL}),
 }
 
 
 @table("stated, fields", LISTED)
 def test_the_assumptions_that_can_change_the_status_are_listed(stated, fields):
-    assessment = assess_by([NEEDS_FENCING, rule(LINKS, 1, 2, caps="some"), rule(SYSTEM, "rhel-9")], stated)
+    assessment = assess_by([NEEDS_FENCING, rule(LINKS, 1, 2, caps="some"), rule(OS_RELEASE, "rhel-9")], stated)
     listed = {field for entry in list_assumptions(assessment, decide_status(assessment), ()) for field in entry.fields}
 
-    assert listed & {FENCING, VIRTUAL, PRODUCT, NODES} == fields
+    assert listed & {FENCING, VIRTUAL, WORKLOAD_PRODUCT, NODES} == fields
 
 
 def test_an_assumption_that_one_node_denies_is_still_asked_for_the_other():
@@ -191,13 +203,13 @@ def test_an_assumption_that_one_node_denies_is_still_asked_for_the_other():
     assert entry.ask and entry.text.endswith("(except as stated)")
 
 
-ASKED = Assumption("it is up to date", (MINOR,), None, ask=True, why="")
+ASKED = Assumption("it is up to date", (OS_MINOR_RELEASE,), None, ask=True, why="")
 TRAPS = {
     "silence": (pair(), [ASKED._replace(ask=False)], True),
-    "one node settles nothing": (pair(a={MINOR: 8}), [], True),
-    "all nodes do": (pair(a={MINOR: 8}, b={MINOR: 8}), [], False),
+    "one node settles nothing": (pair(a={OS_MINOR_RELEASE: 8}), [], True),
+    "all nodes do": (pair(a={OS_MINOR_RELEASE: 8}, b={OS_MINOR_RELEASE: 8}), [], False),
     "it is asked instead": (pair(), [ASKED], False),
-    "one node in its scope is enough": (pair(a={SYSTEM: "sles-15"}), [], True),
+    "one node in its scope is enough": (pair(a={OS_RELEASE: "sles-15"}), [], True),
 }
 
 
@@ -218,7 +230,7 @@ SETTLED = {
     "not by silence": (unread(FENCING), pair(), False),
     "by any of its fields": (unread(LINKS, FENCING), pair({FENCING: True}), True),
     "by a dispute, which is asked about itself": (unread(FENCING), pair({FENCING: DISPUTED}), True),
-    "not by one node of two": (unread(MINOR), pair(a={MINOR: 8}), False),
+    "not by one node of two": (unread(OS_MINOR_RELEASE), pair(a={OS_MINOR_RELEASE: 8}), False),
     "by a complete list": (unread(NODES), pair(), True),
     "not by a partial list": (unread(NODES), cluster({}, RHEL, complete=False), False),
     "by other cluster software": (unread(FENCING, service="mscs"), pair(), True),
@@ -227,8 +239,8 @@ SETTLED = {
     "words by a plain statement": (half_read(FENCING, False), pair({FENCING: Known(True, (SOURCE, OTHER_FILE))}), True),
     "not by themselves": (half_read(FENCING, False), pair({FENCING: Known(True, (OTHER_FILE,))}), False),
     "not by an inference": (half_read(FENCING, False), pair({FENCING: Known(True, (INFERRED,))}), False),
-    "not by a statement on one node": (half_read(MINOR, 4), pair(a={MINOR: 8}), False),
-    "an exception by no general statement": (half_read(SYSTEM, "rhel-8", item="b"), pair(), False),
+    "not by a statement on one node": (half_read(OS_MINOR_RELEASE, 4), pair(a={OS_MINOR_RELEASE: 8}), False),
+    "an exception by no general statement": (half_read(OS_RELEASE, "rhel-8", item="b"), pair(), False),
 }
 
 
@@ -238,9 +250,9 @@ def test_what_settles_unread_input(record, stated, is_settled):
 
 
 def test_unread_input_gets_no_default_but_half_read_words_keep_theirs():
-    stated = with_unread_value(pair(), MINOR)._replace(unsettled=(unread(FENCING, LINKS), half_read(SITES, True)))
+    stated = with_unread_value(pair(), OS_MINOR_RELEASE)._replace(unsettled=(unread(FENCING, LINKS), half_read(SITES, True)))
 
-    assert list_withheld(stated) == {MINOR, FENCING, LINKS}
+    assert list_withheld(stated) == {OS_MINOR_RELEASE, FENCING, LINKS}
 
 
 DOUBTS = {
@@ -250,13 +262,13 @@ DOUBTS = {
     "a lost configuration always counts": (unread("cluster.name", obstacle=Obstacle.LOST), pair(), True),
     "even beside a failure": (unread(FENCING, obstacle=Obstacle.LOST), pair({SITES: True}), True),
     "nothing else can make lost support worse": (unread(FENCING), pair({SITES: True}), False),
-    "a limit can get worse": (half_read(SITES, True), pair(a={SYSTEM: "rhel-8"}), True),
-    "a rule that fails already is no doubt": (half_read(SITES, False), pair(a={SYSTEM: "rhel-8"}), False),
+    "a limit can get worse": (half_read(SITES, True), pair(a={OS_RELEASE: "rhel-8"}), True),
+    "a rule that fails already is no doubt": (half_read(SITES, False), pair(a={OS_RELEASE: "rhel-8"}), False),
     "words that would fail a rule": (half_read(SITES, True), pair(), True),
     "or one that applies by a default": (half_read(LINKS, 3), pair(), True),
     "or bring a warning": (half_read(FENCING, False), pair(), True),
     "a warning that is given already is no doubt": (half_read(SITES, False), pair({FENCING: False}), False),
-    "words about one node": (half_read(SYSTEM, "rhel-8", item="a"), pair(), True),
+    "words about one node": (half_read(OS_RELEASE, "rhel-8", item="a"), pair(), True),
     "what words imply counts": (unread(LINKS, might=((LINKS, 2), (SITES, True))), pair(), True),
     "but gives way to a fact": (unread(LINKS, might=((LINKS, 2), (SITES, True))), pair({SITES: False}), False),
     "an unopened file may show the system": (unread(FENCING, obstacle=Obstacle.UNOPENED), cluster(PACEMAKER, {}), True),
@@ -267,7 +279,7 @@ DOUBTS = {
 @table("record, stated, is_doubt", DOUBTS)
 def test_a_doubt_is_what_could_make_the_status_worse(record, stated, is_doubt):
     """It withholds a yes, and never makes or removes a finding."""
-    rules = [rule(SITES, False), rule(SYSTEM, "rhel-9", caps="some"), rule(LINKS, 1, 2, applies=having(SITES, False))]
+    rules = [rule(SITES, False), rule(OS_RELEASE, "rhel-9", caps="some"), rule(LINKS, 1, 2, applies=having(SITES, False))]
     plain = assess_by(rules, stated)
     doubted = assess_by(rules, stated._replace(unsettled=(record,)))
 

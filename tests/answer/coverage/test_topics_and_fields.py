@@ -20,7 +20,7 @@ from supportable.evidence.plain_values import deployment_from
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, values_of
 from supportable.facts.derived import is_derived, topics_from
 from supportable.facts.fact import ABSENT, Absent, Known, Source
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.topic_fields import Own, definitions
 from supportable.facts.updating import with_newer
@@ -93,8 +93,8 @@ def spellings(seed):
         for number, system in enumerate(random.choices(within, k=4)):
             varied = {name: random.random() < 0.5 for name in random.sample(switches, 2 * (number % 2)) if name != field}
             base = stating(system, varied | dict(scope))
-            if number == 3 and SYSTEM not in (field, *dict(scope)):
-                base = base.without([SYSTEM])
+            if number == 3 and OS_RELEASE not in (field, *dict(scope)):
+                base = base.without([OS_RELEASE])
             amount = random.choice([1, 30, 60])
             pairs = [(amount, amount) if isinstance(value, Own) else (True, value)]
             pairs += [(False, opposite) for _, opposite in definition.denies if number < 2]

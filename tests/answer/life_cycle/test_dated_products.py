@@ -17,7 +17,7 @@ from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.linux import machine_value
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.dates import next_date
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import use_only
 from supportable.fleet.rows import DOUBTS, doubted_deployment, uncovered_mark
@@ -67,7 +67,7 @@ def check_rows(command, tmp_path):
 def test_every_release_in_a_file_ends_after_its_last_day(check):
     wrong = []
     for last_day, field, name in list_releases():
-        text = f"{'os' if field == SYSTEM else 'application'}: {name}\nnodes: [a]\n"
+        text = f"{'os' if field == OS_RELEASE else 'application'}: {name}\nnodes: [a]\n"
         before, after = check(text, last_day), check(text, next_date(last_day))
         if (before.group, before.until, after.group) != (Group.ENDS_SOON, last_day, ACT_NOW):
             wrong.append((name, before.headline, after.headline))
@@ -79,7 +79,7 @@ def test_every_release_in_a_file_ends_after_its_last_day(check):
 def test_every_release_in_an_inventory_ends_after_its_last_day(check_rows, sweep):
     """Each run has all releases. The runs are on both sides of each last day."""
     releases = list_releases()
-    rows = [f"s{at},{name}," if field == SYSTEM else f"s{at},,{name}" for at, (_, field, name) in enumerate(releases)]
+    rows = [f"s{at},{name}," if field == OS_RELEASE else f"s{at},,{name}" for at, (_, field, name) in enumerate(releases)]
     wrong = []
     for last_day in sweep.of(sorted({day for day, _, _ in releases}), sample=1, key=str):
         for day in (last_day, next_date(last_day)):
@@ -412,17 +412,17 @@ def test_a_later_release_follows_the_newest_one(product, release, next_release):
     family, later = PRODUCTS[product].family, PRODUCTS[product].release.format(cycle=next_release)
     entry = f'{{id: {later}, row: "{next_release}", out: "2030-01-01", ends: {{support: "2033-01-01"}}}}'
     head = f'dates_from: {{product: {product}, as_of: "2030-01-01"}}\n'
-    text = f"{head}values:\n  {SYSTEM}:\n    - {{family: {family}, document: endoflife-{product}, releases: [{entry}]}}\n"
+    text = f"{head}values:\n  {OS_RELEASE}:\n    - {{family: {family}, document: endoflife-{product}, releases: [{entry}]}}\n"
 
     with use_only(tuple(parse_vocabularies([[("later/vocabulary.yaml", text.encode())]]))):
-        releases = FIELDS[SYSTEM].family(family)
+        releases = FIELDS[OS_RELEASE].family(family)
 
     assert releases.index(later) > releases.index(release)
 
 
 def test_a_pack_that_defined_such_a_product_first_still_loads():
 
-    text = f'values:\n  {SYSTEM}:\n    - {{family: amazon-linux, name: "Amazon Linux {{release}}", releases: ["2", "2023"]}}\n'
+    text = f'values:\n  {OS_RELEASE}:\n    - {{family: amazon-linux, name: "Amazon Linux {{release}}", releases: ["2", "2023"]}}\n'
 
     [vocabulary] = parse_vocabularies([[("own/vocabulary.yaml", text.encode())]])
 
@@ -433,9 +433,9 @@ def test_a_pack_with_its_own_aix_keeps_the_names_with_a_technology_level():
     text = (Path(__file__).parents[3] / "examples/powerha/vocabulary.yaml").read_bytes()
 
     with use_only(tuple(parse_vocabularies([[("powerha/vocabulary.yaml", text)]]))):
-        releases = [read_value(name, SYSTEM).stated for name in ("AIX 7.2 TL5", "IBM AIX 7.2 TL5", "AIX 7.3 TL1")]
+        releases = [read_value(name, OS_RELEASE).stated for name in ("AIX 7.2 TL5", "IBM AIX 7.2 TL5", "AIX 7.3 TL1")]
 
-    assert releases == [{SYSTEM: "aix-7.2"}, {SYSTEM: "aix-7.2"}, {SYSTEM: "aix-7.3"}]
+    assert releases == [{OS_RELEASE: "aix-7.2"}, {OS_RELEASE: "aix-7.2"}, {OS_RELEASE: "aix-7.3"}]
 
 
 def test_a_second_source_with_such_an_application_hides_no_end():

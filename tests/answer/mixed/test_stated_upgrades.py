@@ -15,7 +15,7 @@ from supportable.facts import snapshot
 from supportable.facts.conditions import InMatrix, Is, Matrix, Not, Row
 from supportable.facts.deployment import deployment_of, derive
 from supportable.facts.fact import ABSENT, Known
-from supportable.facts.field_names import BOTH_LAYERS, IN_PROGRESS, RELEASE, ROLLING, SYSTEM
+from supportable.facts.field_names import BOTH_LAYERS, IN_PROGRESS, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.scopes import fits
 from supportable.facts.truth import FALSE, TRUE
 from supportable.fleet.engines.arrow import schema_of
@@ -34,7 +34,7 @@ advisor = cache(Advisor)
 
 
 def cluster(new, upgrade=True, **more):
-    stated = {} if upgrade is None else {ROLLING: upgrade}
+    stated = {} if upgrade is None else {ROLLING_UPGRADE: upgrade}
     return {"type": "failover cluster instance", "cluster": "WSFC", "nodes": [OLD, OLD | {"name": "new"} | new], **stated, **more}
 
 
@@ -55,36 +55,41 @@ def test_it_counts_as_what_differs(new, value):
     as_json = read_files({"cluster.json": json.dumps(cluster(new))}).deployment
     as_yaml = read_files({"cluster.yaml": json.dumps(cluster(new, "yes"))}).deployment
 
-    assert {read.values[ROLLING] for read in (deployment_from(cluster(new)), as_json, as_yaml)} == {value}
+    assert {read.values[ROLLING_UPGRADE] for read in (deployment_from(cluster(new)), as_json, as_yaml)} == {value}
 
 
 def test_false_is_no_upgrade():
-    assert deployment_from(cluster(NEWER, False)).values[ROLLING] is ABSENT
+    assert deployment_from(cluster(NEWER, False)).values[ROLLING_UPGRADE] is ABSENT
 
 
 def test_a_fleet_has_the_same_values():
     systems = [cluster(new, upgrade) for (new, _), upgrade in product(LAYERS, (True, "workload", None))]
     systems.append(cluster(NEWER_SYSTEM, uses=["different-sql-releases"]))
-    systems.append({"app": "SQL Server 2019", "nodes": [{"name": "a"}, {"name": "b", **NEWER_APPLICATION}], ROLLING: True})
+    systems.append({"app": "SQL Server 2019", "nodes": [{"name": "a"}, {"name": "b", **NEWER_APPLICATION}], ROLLING_UPGRADE: True})
     deployments = list(map(deployment_from, systems))
     rows = [row_of(deployment) for deployment in deployments]
-    as_written = [row | {ROLLING: IN_PROGRESS} if system.get(ROLLING) is True else row for row, system in zip(rows, systems, strict=True)]
+    as_written = [
+        row | {ROLLING_UPGRADE: IN_PROGRESS} if system.get(ROLLING_UPGRADE) is True else row
+        for row, system in zip(rows, systems, strict=True)
+    ]
 
     derived = (
-        with_derived(pa.RecordBatch.from_pylist(as_written, schema_of(topics=["uses.different-sql-releases"]))).column(ROLLING).to_pylist()
+        with_derived(pa.RecordBatch.from_pylist(as_written, schema_of(topics=["uses.different-sql-releases"])))
+        .column(ROLLING_UPGRADE)
+        .to_pylist()
     )
 
-    assert derived == [deployment.values.get(ROLLING) for deployment in deployments]
+    assert derived == [deployment.values.get(ROLLING_UPGRADE) for deployment in deployments]
     assert derived[-2:] == [BOTH_LAYERS, "workload"]
 
 
 def test_it_keeps_following_the_nodes_after_it_was_stored():
     stored = snapshot.deployment_from(snapshot.plain_of(deployment_from(cluster(NEWER_SYSTEM))))
-    finished = moved(stored, {SYSTEM: "windows-server-2022"})
+    finished = moved(stored, {OS_RELEASE: "windows-server-2022"})
     next_begun = derive(finished.with_facts({"nodes.workload_release": Known("sql-server-2022")}, on=["new"]))
 
-    assert (finished.values[ROLLING], next_begun.values[ROLLING]) == (IN_PROGRESS, "workload")
-    assert moved(next_begun, {RELEASE: "sql-server-2022"}).values[ROLLING] == IN_PROGRESS
+    assert (finished.values[ROLLING_UPGRADE], next_begun.values[ROLLING_UPGRADE]) == (IN_PROGRESS, "workload")
+    assert moved(next_begun, {WORKLOAD_RELEASE: "sql-server-2022"}).values[ROLLING_UPGRADE] == IN_PROGRESS
 
 
 @pytest.mark.parametrize(
@@ -92,9 +97,9 @@ def test_it_keeps_following_the_nodes_after_it_was_stored():
     [(("workload",), True), (("operating-system",), True), ((ABSENT,), False), ((ABSENT, "workload"), False)],
 )
 def test_every_kind_of_condition_takes_both_layers_for_each(values, expected):
-    test, both = Is(ROLLING, values), deployment_of("", {ROLLING: Known(BOTH_LAYERS)})
-    tables = {"table": Matrix("table", (ROLLING,), (Row("row", (test,)),), FALSE)}
-    classes = classes_of(ROLLING, [test])
+    test, both = Is(ROLLING_UPGRADE, values), deployment_of("", {ROLLING_UPGRADE: Known(BOTH_LAYERS)})
+    tables = {"table": Matrix("table", (ROLLING_UPGRADE,), (Row("row", (test,)),), FALSE)}
+    classes = classes_of(ROLLING_UPGRADE, [test])
 
     assert fits(test, both.values) is expected
     assert (evaluate(InMatrix("table"), both, tables).truth is TRUE) is expected
@@ -128,7 +133,12 @@ def test_a_fix_names_the_other_ways_out():
 
 @pytest.mark.parametrize(
     ("line", "status"),
-    [("", "open"), (f"{ROLLING}: true", "supported"), (f"{ROLLING}: workload", "supported"), (f"{ROLLING}: none", "not-covered")],
+    [
+        ("", "open"),
+        (f"{ROLLING_UPGRADE}: true", "supported"),
+        (f"{ROLLING_UPGRADE}: workload", "supported"),
+        (f"{ROLLING_UPGRADE}: none", "not-covered"),
+    ],
 )
 def test_a_rolling_procedure_allows_its_mix_meanwhile(line, status):
     checked = check_file("galera-first-node.yaml", line)
@@ -138,7 +148,7 @@ def test_a_rolling_procedure_allows_its_mix_meanwhile(line, status):
 
 
 def test_a_rolling_procedure_allows_no_third_release():
-    more = f"  - {{name: db4, app: MariaDB 11.8}}\n{ROLLING}: true"
+    more = f"  - {{name: db4, app: MariaDB 11.8}}\n{ROLLING_UPGRADE}: true"
 
     assert check_file("galera-first-node.yaml", more).answer.status == "not-covered"
 

@@ -9,7 +9,7 @@ from shipped import shipped_packs
 from supportable import Advisor
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.pages.words import day_in_words
 from supportable.policy.tables.procedures import numbered_releases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
@@ -22,14 +22,14 @@ EDITIONS = {"sql-server": "Standard", "windows-server": "Datacenter"}
 
 
 def name_entry(entry: DatedRelease) -> str:
-    if entry.field not in (RELEASE, SYSTEM):
+    if entry.field not in (WORKLOAD_RELEASE, OS_RELEASE):
         releases = [release for product in numbered_releases(entry.field) for release in product.releases]
         return next(release.name for release in releases if (release.value, release.out) == (entry.value, entry.out))
     if not entry.narrowed_by:
         return name_of(entry.field, entry.value)
     cell = entry.narrowed_by[-1]
     update = cell.values[0] if isinstance(cell, Is) else cell.bound
-    if update == 0 and cell.field != MINOR:
+    if update == 0 and cell.field != OS_MINOR_RELEASE:
         return f"{name_of(entry.field, entry.value)} RTM"
     return release_name(cell.field, {entry.field: entry.value, cell.field: update})
 
@@ -37,10 +37,10 @@ def name_entry(entry: DatedRelease) -> str:
 def list_ends() -> Iterator[tuple[str, str | None]]:
     """Yield each release, update, minor release and paid stream of the packs with its last day, and some editions."""
     shipped_packs()
-    whole = {entry.value: entry.ends for entry in dated_releases() if not entry.narrowed_by and entry.field == RELEASE}
+    whole = {entry.value: entry.ends for entry in dated_releases() if not entry.narrowed_by and entry.field == WORKLOAD_RELEASE}
     for entry in dated_releases():
         # An update without an end of its own has that of its release.
-        ends = entry.ends or (whole.get(entry.value, {}) if entry.field == RELEASE else {})
+        ends = entry.ends or (whole.get(entry.value, {}) if entry.field == WORKLOAD_RELEASE else {})
         days = {phase: history[-1].until for phase, history in ends.items() if phase not in ("mainstream", "full-support")}
         if not days or entry.out > DAY["as_of"]:
             continue
@@ -50,9 +50,9 @@ def list_ends() -> Iterator[tuple[str, str | None]]:
             if str(entry.value).startswith(family):
                 release = name_of(entry.field, entry.value)
                 yield name.replace(release, f"{release} {edition}"), days[regular]
-        for stream in others if MINOR in entry.cells else ():
+        for stream in others if OS_MINOR_RELEASE in entry.cells else ():
             # Before the word "supported", the full name would read as that of another offer, Extended Life Cycle Support.
-            offer = name_of(SYSTEM_EXTENDED_SUPPORT, stream).replace("Extended Life Cycle", "ELC")
+            offer = name_of(OS_EXTENDED_SUPPORT, stream).replace("Extended Life Cycle", "ELC")
             yield f"{name} {offer}", days[stream]
 
 

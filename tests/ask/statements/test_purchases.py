@@ -8,7 +8,7 @@ import pytest
 from supportable import Advisor, read_files
 from supportable.ask.deployments.reading import parse
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EXTENDED_RELEASES, SYSTEM, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EXTENDED_RELEASES, OS_EXTENDED_SUPPORT, OS_RELEASE
 from supportable.facts.scopes import fits
 from supportable.policy.tables.choices import choices_of
 from supportable.policy.tables.release_dates import dated_releases
@@ -47,7 +47,7 @@ def list_sold(field):
 def list_offers(field, release):
     if field == APPLICATION_EXTENDED_SUPPORT:
         return frozenset({ESU if release.startswith("sql-server") else EXTENDED})
-    entries = [entry for entry in choices_of(field) if fits(entry.when, {SYSTEM: release})]
+    entries = [entry for entry in choices_of(field) if fits(entry.when, {OS_RELEASE: release})]
     return frozenset(offer for entry in entries for offer in entry.values) - {"none"}
 
 
@@ -62,7 +62,7 @@ def read_file(application, system, line):
 
 def list_cases():
     """Yield each pair of releases with the words for an offer, and the purchases that those may mean."""
-    for application, system in product(list_sold(APPLICATION_EXTENDED_SUPPORT), list_sold(SYSTEM_EXTENDED_SUPPORT)):
+    for application, system in product(list_sold(APPLICATION_EXTENDED_SUPPORT), list_sold(OS_EXTENDED_SUPPORT)):
         for offer in sorted(application.offers | system.offers):
             sellers = [sold for sold in (application, system) if offer in sold.offers]
             in_need = [sold for sold in sellers if sold.is_needed]
@@ -116,7 +116,7 @@ def test_each_offer_goes_to_one_product_that_sells_and_needs_it(part, sweep):
 )
 def test_the_words_around_an_offer_say_what_it_is_for(words, of_application, of_system):
     bought = list_purchases(parse(words, DAY).deployment)
-    assert (bought.get(APPLICATION_EXTENDED_SUPPORT), bought.get(SYSTEM_EXTENDED_SUPPORT)) == (of_application, of_system)
+    assert (bought.get(APPLICATION_EXTENDED_SUPPORT), bought.get(OS_EXTENDED_SUPPORT)) == (of_application, of_system)
 
 
 @pytest.mark.parametrize("offer", ["ELS", "EUS", "LTSS", "ESU", "Oracle Extended Support", "[ELS, Oracle Extended Support]"])
@@ -136,7 +136,7 @@ def test_only_oracles_offer_extends_its_database(offer):
     ],
 )
 def test_a_file_may_name_the_system_without_its_release(application, system, words):
-    assert list(list_purchases(read_file(application, system, f"extended_support: {words}"))) == [SYSTEM_EXTENDED_SUPPORT]
+    assert list(list_purchases(read_file(application, system, f"extended_support: {words}"))) == [OS_EXTENDED_SUPPORT]
     assert list_purchases(read_file(application, system, f"extended_support: no {words}")) == {}
 
 
@@ -148,5 +148,5 @@ def test_esu_goes_to_the_only_product_that_needs_it():
 def test_one_purchase_does_not_cover_two_products():
     words = "SQL Server 2016 SP3 availability group on Windows Server 2016, we bought ESU"
     answer = ADVISOR.ask(words, as_of="2027-02-01").answer
-    assert (answer.status, answer.questions[0].fields) == ("open", (SYSTEM_EXTENDED_SUPPORT,))
+    assert (answer.status, answer.questions[0].fields) == ("open", (OS_EXTENDED_SUPPORT,))
     assert ADVISOR.ask(f"{words} for both", as_of="2027-02-01").answer.status == "supported"

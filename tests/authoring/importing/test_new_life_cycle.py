@@ -14,7 +14,7 @@ from supportable.authoring.imports import import_dates
 from supportable.errors import SupportableError
 from supportable.evidence.names.secondary import is_secondary
 from supportable.facts.catalogue import Scope
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.policy.folders.pack_files import read_files
 from supportable.policy.packs import load_pack, own_releases
 
@@ -57,7 +57,7 @@ def test_the_recipe_gives_a_pack(tmp_path, monkeypatch):
         files = read_files(pack)
         clauses = [(name, data.decode()) for name, data in files if "/clauses/" in name]
         assert list(copies_in(clauses, own_releases(files))) == []
-        assert is_secondary({SYSTEM: "freebsd-14"})
+        assert is_secondary({OS_RELEASE: "freebsd-14"})
 
 
 @pytest.mark.parametrize(

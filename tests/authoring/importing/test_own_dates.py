@@ -15,7 +15,7 @@ from supportable.evidence.names import issuer_name, name_of, understand
 from supportable.evidence.names.newer import newer_releases_in
 from supportable.evidence.names.secondary import is_secondary
 from supportable.facts.catalogue import Scope
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.yaml_checks import Problems
 from supportable.policy.vocabularies import open_scope
 
@@ -155,10 +155,10 @@ def test_names_match_as_inventories_write_them(pack):
         "SQL Server 2016 for Quillbook 8": "SQL Server 2016",
     }
     with scope_with(pack).activate():
-        releases = {text: understand(text, field=PRODUCT).fields.get(RELEASE) for text in expected}
+        releases = {text: understand(text, field=WORKLOAD_PRODUCT).fields.get(WORKLOAD_RELEASE) for text in expected}
 
-        assert {text: release and name_of(RELEASE, release) for text, release in releases.items()} == expected
-        assert is_secondary({PRODUCT: "quillbook"}) and is_secondary({RELEASE: "quillbook-7"})
+        assert {text: release and name_of(WORKLOAD_RELEASE, release) for text, release in releases.items()} == expected
+        assert is_secondary({WORKLOAD_PRODUCT: "quillbook"}) and is_secondary({WORKLOAD_RELEASE: "quillbook-7"})
         assert issuer_name("application-vendor") == "the application's vendor"
 
 
@@ -194,8 +194,8 @@ def test_names_stay_text(tmp_path):
 
     with scope_with(tmp_path / "own").activate():
         for name in (" ".join(name.split()) for name in names):
-            release = understand(f"{name} 7 {{beta}}", field=PRODUCT).fields[RELEASE]
-            assert name_of(RELEASE, release) == f"{name} 7 {{beta}}"
+            release = understand(f"{name} 7 {{beta}}", field=WORKLOAD_PRODUCT).fields[WORKLOAD_RELEASE]
+            assert name_of(WORKLOAD_RELEASE, release) == f"{name} 7 {{beta}}"
 
 
 @pytest.mark.parametrize(

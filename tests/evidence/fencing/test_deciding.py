@@ -19,7 +19,7 @@ from supportable.evidence.fencing.records import (
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import FencingShown
 from supportable.facts.fact import ABSENT, Observation, Source, Unsettled
-from supportable.facts.field_names import FENCED, FENCING_OBSTACLE
+from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE
 
 pytestmark = pytest.mark.quick
 
@@ -235,7 +235,7 @@ def test_the_facts_and_doubts_that_follow(found, fenced, obstacle, doubted):
     results = with_fenced_members(Findings(found))
     of_member = [entry for entry in results if entry.item == "b"]
 
-    assert [entry.value for entry in of_member if entry.field == FENCED] == fenced
+    assert [entry.value for entry in of_member if entry.field == CAN_BE_FENCED] == fenced
     assert [entry.value for entry in of_member if entry.field == FENCING_OBSTACLE] == obstacle
     assert [entry.field for entry in results if isinstance(entry, Unsettled)] == doubted
 
@@ -244,4 +244,4 @@ def test_a_watchdog_that_misses_one_member_does_not_fence_the_cluster():
     results = with_fenced_members(Findings([shown(WATCHDOG), seen(BY_WATCHDOG, True)]))
 
     assert [entry.value for entry in results if entry.field == BY_WATCHDOG] == [False]
-    assert [entry.value for entry in results if entry.field == FENCED] == [True, False, True]
+    assert [entry.value for entry in results if entry.field == CAN_BE_FENCED] == [True, False, True]

@@ -6,7 +6,7 @@ from supportable.errors import DeploymentFileError
 from supportable.evidence.names import understand
 from supportable.evidence.names.written import read_value
 from supportable.evidence.read import read_files
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 
 pytestmark = pytest.mark.quick
 
@@ -16,21 +16,21 @@ FENCING = "cluster.fencing_enabled"
 @pytest.mark.parametrize(
     ("text", "field", "value"),
     [
-        ("Windows XP Professionnel SP3", SYSTEM, "windows-desktop-xp"),
-        ("Microsoft Windows 7 Édition Intégrale", SYSTEM, "windows-desktop-7"),
-        ("Microsoft Windows Server 2008 R2 Entreprise", SYSTEM, "windows-server-2008-r2"),
-        ("Microsoft Windows Server 2016 Standard Evaluierung", SYSTEM, "windows-server-2016"),
-        ("SQL Server 2014 Édition Entreprise", RELEASE, "sql-server-2014"),
-        ("ubuntu bionic", SYSTEM, "ubuntu-18.04"),
-        ("Ubuntu Server Jammy Jellyfish", SYSTEM, "ubuntu-22.04"),
-        ("Ubuntu 24.04.1 LTS noble", SYSTEM, "ubuntu-24.04"),
-        ("Ubuntu mantic 23.10", SYSTEM, "ubuntu-23.10"),
-        ("ubuntu trusty", SYSTEM, "ubuntu-15.10-or-earlier"),
-        ("Debian 10.13 buster", SYSTEM, "debian-10"),
-        ("Debian GNU/Linux bullseye", SYSTEM, "debian-11"),
-        ("PG13", RELEASE, "postgresql-13"),
-        ("pg 9.6", RELEASE, "postgresql-9.6"),
-        ("Oracle Database 12c Enterprise Edition Release 12.1.0.2.0", RELEASE, "oracle-database-12.1"),
+        ("Windows XP Professionnel SP3", OS_RELEASE, "windows-desktop-xp"),
+        ("Microsoft Windows 7 Édition Intégrale", OS_RELEASE, "windows-desktop-7"),
+        ("Microsoft Windows Server 2008 R2 Entreprise", OS_RELEASE, "windows-server-2008-r2"),
+        ("Microsoft Windows Server 2016 Standard Evaluierung", OS_RELEASE, "windows-server-2016"),
+        ("SQL Server 2014 Édition Entreprise", WORKLOAD_RELEASE, "sql-server-2014"),
+        ("ubuntu bionic", OS_RELEASE, "ubuntu-18.04"),
+        ("Ubuntu Server Jammy Jellyfish", OS_RELEASE, "ubuntu-22.04"),
+        ("Ubuntu 24.04.1 LTS noble", OS_RELEASE, "ubuntu-24.04"),
+        ("Ubuntu mantic 23.10", OS_RELEASE, "ubuntu-23.10"),
+        ("ubuntu trusty", OS_RELEASE, "ubuntu-15.10-or-earlier"),
+        ("Debian 10.13 buster", OS_RELEASE, "debian-10"),
+        ("Debian GNU/Linux bullseye", OS_RELEASE, "debian-11"),
+        ("PG13", WORKLOAD_RELEASE, "postgresql-13"),
+        ("pg 9.6", WORKLOAD_RELEASE, "postgresql-9.6"),
+        ("Oracle Database 12c Enterprise Edition Release 12.1.0.2.0", WORKLOAD_RELEASE, "oracle-database-12.1"),
         ("stonith-enabled=false", FENCING, False),
         ('stonith-enabled="false"', FENCING, False),
         ("STONITH enabled: no", FENCING, False),
@@ -40,7 +40,7 @@ FENCING = "cluster.fencing_enabled"
     ],
 )
 def test_all_of_a_spelling_is_read(text, field, value):
-    read = read_value(text, PRODUCT if field == RELEASE else field)
+    read = read_value(text, WORKLOAD_PRODUCT if field == WORKLOAD_RELEASE else field)
 
     assert (read.stated[field], read.unread, read.has_typo, read.assumption) == (value, (), False, "")
 
@@ -62,20 +62,20 @@ def test_other_settings_stay_unread():
     ],
 )
 def test_the_newest_release_stands_for_a_name_if_all_have_ended(text, release):
-    read = read_value(text, PRODUCT)
+    read = read_value(text, WORKLOAD_PRODUCT)
 
-    assert (read.stated[RELEASE], read.unread) == (release, ())
+    assert (read.stated[WORKLOAD_RELEASE], read.unread) == (release, ())
     assert text in read.assumption
 
 
 @pytest.mark.parametrize("text", ["MySQL 8", "MariaDB 10", "Oracle 9", "PG", "PG 99"])
 def test_a_name_that_may_be_a_supported_release_stays_open(text):
-    assert RELEASE not in read_value(text, PRODUCT).facts
+    assert WORKLOAD_RELEASE not in read_value(text, WORKLOAD_PRODUCT).facts
 
 
 @pytest.mark.parametrize(("text", "release"), [("Debian 12 stretch cluster", "debian-12"), ("Ubuntu 24.04, focal point", "ubuntu-24.04")])
 def test_a_code_name_counts_only_after_its_product(text, release):
-    assert understand(text).fields[SYSTEM] == release
+    assert understand(text).fields[OS_RELEASE] == release
 
 
 @pytest.mark.parametrize("key", ["application", "os", "hypervisor"])

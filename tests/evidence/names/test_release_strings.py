@@ -11,7 +11,15 @@ from supportable.ask.deployments.reading import parse, stated_facts
 from supportable.evidence.readers.naming.linux_releases import release_in_words
 from supportable.evidence.readers.naming.windows_releases import release_in
 from supportable.facts.fact import Source
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, PRODUCT, RELEASE, SYSTEM, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import (
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
+    OS_SERVICE_PACK,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.mapping.cell_values import read_cell
 
@@ -36,9 +44,9 @@ def list_differences(text, field, meant):
 
 def read_as_evidence(text):
     if windows := release_in(text):
-        return {SYSTEM: windows}
+        return {OS_RELEASE: windows}
     observed = release_in_words(text, Source("release", 1), "a", with_pack=True)
-    return {fact.field: fact.value for fact in observed if fact.field in (SYSTEM, MINOR, SYSTEM_SERVICE_PACK)}
+    return {fact.field: fact.value for fact in observed if fact.field in (OS_RELEASE, OS_MINOR_RELEASE, OS_SERVICE_PACK)}
 
 
 def test_each_system_in_the_readers_tests_means_the_same_everywhere():
@@ -48,20 +56,24 @@ def test_each_system_in_the_readers_tests_means_the_same_everywhere():
     releases = {text: meant for text in sorted(set(SYSTEM_NAME.findall(code.replace(" or ", "\n")))) if (meant := read_as_evidence(text))}
 
     assert len(releases) >= 25
-    assert [fault for text, meant in releases.items() for fault in list_differences(text, SYSTEM, meant)] == []
+    assert [fault for text, meant in releases.items() for fault in list_differences(text, OS_RELEASE, meant)] == []
 
 
 @pytest.mark.parametrize(
     ("text", "field", "meant"),
     [
-        ("CentOS Linux 7 (Core)", SYSTEM, {SYSTEM: "centos-7"}),
-        ("Windows 2019 Server", SYSTEM, {SYSTEM: "windows-server-2019"}),
-        ("Ubuntu 22.04 Server", SYSTEM, {SYSTEM: "ubuntu-22.04"}),
-        ("RHEL 7 Server", SYSTEM, {SYSTEM: "rhel-7"}),
-        ("SAP HANA 2.00.070", PRODUCT, {"workload.version": "2.00.070"}),
-        ("SAP HANA 2.00.059.04.1655794895", PRODUCT, {"workload.version": "2.00.059.04.1655794895"}),
-        ("PostgreSQL 13.9 server", PRODUCT, {RELEASE: "postgresql-13"}),
-        ("Microsoft SQL Server 2019 (RTM) - 15.0.2000.5 (X64)", PRODUCT, {RELEASE: "sql-server-2019", "workload.version": "15.0.2000.5"}),
+        ("CentOS Linux 7 (Core)", OS_RELEASE, {OS_RELEASE: "centos-7"}),
+        ("Windows 2019 Server", OS_RELEASE, {OS_RELEASE: "windows-server-2019"}),
+        ("Ubuntu 22.04 Server", OS_RELEASE, {OS_RELEASE: "ubuntu-22.04"}),
+        ("RHEL 7 Server", OS_RELEASE, {OS_RELEASE: "rhel-7"}),
+        ("SAP HANA 2.00.070", WORKLOAD_PRODUCT, {"workload.version": "2.00.070"}),
+        ("SAP HANA 2.00.059.04.1655794895", WORKLOAD_PRODUCT, {"workload.version": "2.00.059.04.1655794895"}),
+        ("PostgreSQL 13.9 server", WORKLOAD_PRODUCT, {WORKLOAD_RELEASE: "postgresql-13"}),
+        (
+            "Microsoft SQL Server 2019 (RTM) - 15.0.2000.5 (X64)",
+            WORKLOAD_PRODUCT,
+            {WORKLOAD_RELEASE: "sql-server-2019", "workload.version": "15.0.2000.5"},
+        ),
         ("VMware ESXi 7.0 Update 3", HYPERVISOR, {HYPERVISOR_VERSION: "7.0.3"}),
         ("ESXi 6.7 Server", HYPERVISOR, {HYPERVISOR_VERSION: "6.7"}),
     ],

@@ -7,7 +7,7 @@ from itertools import product
 import pytest
 
 from supportable.errors import DeploymentFileError
-from supportable.facts.field_names import HYPERVISOR_VERSION, MINOR, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.plan.rewrite.deployment import opened
 from supportable.plan.rewrite.spelling import with_values
 from supportable.plan.rewrite.statements import contents_of
@@ -25,7 +25,7 @@ def test_a_value_for_all_nodes_can_be_changed_for_some_or_all(nodes, changed_nod
     for system, hosts in product(SYSTEMS, HOSTS):
         text = f"cluster: Pacemaker  # ours\n{system}\n{hosts}\n{nodes}\n"
         before = contents_of(opened(text, "d.yaml"))
-        values = {SYSTEM: "rhel-9", MINOR: None, HYPERVISOR_VERSION: "8.0"}
+        values = {OS_RELEASE: "rhel-9", OS_MINOR_RELEASE: None, HYPERVISOR_VERSION: "8.0"}
         new = {(field, node): value for field, value in values.items() for node in before.nodes[:changed_nodes]}
 
         changed = with_values(text, "d.yaml", new)
@@ -38,4 +38,4 @@ def test_a_value_for_all_nodes_can_be_changed_for_some_or_all(nodes, changed_nod
 def test_a_comment_inside_a_value_is_not_dropped():
     """The user is asked to make that change by hand."""
     with pytest.raises(DeploymentFileError, match="without altering other parts"):
-        with_values("os:\n  name: RHEL  # ours\n  release: 8.4\nnodes: [a]\n", "d.yaml", {(SYSTEM, "a"): "rhel-9"})
+        with_values("os:\n  name: RHEL  # ours\n  release: 8.4\nnodes: [a]\n", "d.yaml", {(OS_RELEASE, "a"): "rhel-9"})

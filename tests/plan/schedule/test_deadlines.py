@@ -12,14 +12,14 @@ from supportable.facts.dates import Dates
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.field_names import (
     EDITION,
-    MINOR,
     NODES,
-    PRODUCT,
-    RELEASE,
+    OS_EXTENDED_SUPPORT,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
+    OS_SERVICE_PACK,
     SERVICE,
-    SYSTEM,
-    SYSTEM_EXTENDED_SUPPORT,
-    SYSTEM_SERVICE_PACK,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.truth import UNKNOWN
 from supportable.plan.make import Planning, Request
@@ -37,19 +37,19 @@ from supportable.verdict.pack_history import PackDays
 pytestmark = pytest.mark.quick
 
 ENDS = {"rhel-6": "2026-12-30", "rhel-7": DAY, "rhel-8": "2028-06-30", "rhel-9": "2030-06-30", "rhel-10": None}
-ROWS = tuple(Row(release, (Is(SYSTEM, (release,)),), dates=Dates(until=day)) for release, day in ENDS.items())
+ROWS = tuple(Row(release, (Is(OS_RELEASE, (release,)),), dates=Dates(until=day)) for release, day in ENDS.items())
 LIFE_CYCLE = judgements.clause("life", requires=Every(NODES, InMatrix("ends")), caps="none")
 COMING_RULE = rule(FENCING, True, caps="some", dates=Dates(since="2029-01-01"))
 
 
 def finder(*rules, level=Level.FULL, documents=()):
-    pack = judgements.pack("acme", (LIFE_CYCLE, *rules), documents)._replace(matrices=(Matrix("ends", (SYSTEM,), ROWS, UNKNOWN),))
+    pack = judgements.pack("acme", (LIFE_CYCLE, *rules), documents)._replace(matrices=(Matrix("ends", (OS_RELEASE,), ROWS, UNKNOWN),))
     today = compile_pack(select(pack, (), DAY, DAY))
     return ExpiryFinder(Requirements([today], level), [PackDays(pack, today, None, DAY)], DAY)
 
 
 def running(*releases, **values):
-    return cluster({SERVICE: "pacemaker", **values}, *({SYSTEM: release} for release in releases))
+    return cluster({SERVICE: "pacemaker", **values}, *({OS_RELEASE: release} for release in releases))
 
 
 RELEASES = {
@@ -81,7 +81,7 @@ COMING_RULES = {
 
 @table("coming, values, options, counts", COMING_RULES)
 def test_a_result_holds_until_the_day_before_a_new_rule(coming, values, options, counts):
-    waiting_already = rule(MINOR, 4)
+    waiting_already = rule(OS_MINOR_RELEASE, 4)
     last = finder(coming, waiting_already, **options).last(running("rhel-9", **values))
 
     assert (last.day, [unmet.clause.id for unmet in last.then]) == (("2028-12-31", [FENCING]) if counts else ("2030-06-30", ["life"]))
@@ -91,7 +91,7 @@ def test_one_finder_keeps_different_questions_apart():
     days, system = finder(COMING_RULE), running("rhel-8", **{FENCING: False})
 
     assert days.last(system).day == "2028-06-30"
-    assert days.last(system, only=[FENCING]).day == days.last(system, unnamed=[SYSTEM]).day == "2028-12-31"
+    assert days.last(system, only=[FENCING]).day == days.last(system, unnamed=[OS_RELEASE]).day == "2028-12-31"
     assert days.last(system, only=[]).day is None
     assert days.last(running("rhel-9", **{FENCING: False})).day == "2028-12-31"
     assert days.last(running("rhel-9", **{FENCING: True})).day == "2030-06-30"
@@ -118,16 +118,16 @@ def test_postponed_work_comes_first_on_its_day():
 
 
 OUTDATED = {
-    "a purchase lapses with its system": (SYSTEM, SYSTEM_EXTENDED_SUPPORT, True),
-    "and with its service pack": (SYSTEM_SERVICE_PACK, SYSTEM_EXTENDED_SUPPORT, True),
-    "but not with the application": (RELEASE, SYSTEM_EXTENDED_SUPPORT, False),
-    "the application's lapses with its release": (RELEASE, "workload.extended_support", True),
-    "and with the product": (PRODUCT, "workload.extended_support", True),
-    "but not with the system": (SYSTEM, "workload.extended_support", False),
-    "a minor release goes": (SYSTEM, MINOR, True),
-    "a functional level goes": (SYSTEM, "cluster.functional_level", True),
-    "an update goes": (RELEASE, "workload.cumulative_update", True),
-    "the edition stays": (RELEASE, EDITION, False),
+    "a purchase lapses with its system": (OS_RELEASE, OS_EXTENDED_SUPPORT, True),
+    "and with its service pack": (OS_SERVICE_PACK, OS_EXTENDED_SUPPORT, True),
+    "but not with the application": (WORKLOAD_RELEASE, OS_EXTENDED_SUPPORT, False),
+    "the application's lapses with its release": (WORKLOAD_RELEASE, "workload.extended_support", True),
+    "and with the product": (WORKLOAD_PRODUCT, "workload.extended_support", True),
+    "but not with the system": (OS_RELEASE, "workload.extended_support", False),
+    "a minor release goes": (OS_RELEASE, OS_MINOR_RELEASE, True),
+    "a functional level goes": (OS_RELEASE, "cluster.functional_level", True),
+    "an update goes": (WORKLOAD_RELEASE, "workload.cumulative_update", True),
+    "the edition stays": (WORKLOAD_RELEASE, EDITION, False),
 }
 
 
@@ -138,7 +138,7 @@ def test_what_an_upgrade_replaces(changed, field, is_outdated):
 
 @pytest.mark.parametrize(("service", "ships_with_it"), [("pacemaker", True), ("lifekeeper", False)])
 def test_a_new_system_replaces_only_the_cluster_software_that_ships_with_it(service, ships_with_it):
-    assert ("nodes.cluster_stack_version" in outdated_by_upgrade({SERVICE: service}, [SYSTEM])) == ships_with_it
+    assert ("nodes.cluster_stack_version" in outdated_by_upgrade({SERVICE: service}, [OS_RELEASE])) == ships_with_it
 
 
 @pytest.fixture(scope="module")
@@ -187,7 +187,7 @@ def test_the_dates_of_a_plan_by_the_built_in_rules(advise, text, deadlines, unti
 def test_that_nothing_was_bought_stays_true(advise):
     result = advise(linux("RHEL 7.9", "none")).phases[-1].result
 
-    assert [node.values[SYSTEM_EXTENDED_SUPPORT] for node in result.nodes] == [ABSENT, ABSENT]
+    assert [node.values[OS_EXTENDED_SUPPORT] for node in result.nodes] == [ABSENT, ABSENT]
 
 
 def test_urgent_work_names_a_near_end_of_what_it_replaces(advise):

@@ -19,7 +19,7 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.parts import Assumption
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Known, Value
-from supportable.facts.field_names import EDITION, RELEASE
+from supportable.facts.field_names import EDITION, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import FALSE
 from supportable.policy.engine.clauses import Level
@@ -112,7 +112,7 @@ def _make_assumptions(
             if_so += FOR_OTHER_NODES
         is_asked = _is_asked(default, known)
         assumption = Assumption(text=text, fields=tuple(group_fields), value=value, ask=is_asked, why=default.why, if_so=if_so)  # type: ignore[arg-type]
-        yield assumption._replace(is_release_choice=is_asked and RELEASE in group_fields)
+        yield assumption._replace(is_release_choice=is_asked and WORKLOAD_RELEASE in group_fields)
 
 
 def _is_asked(default: Default, known: Deployment) -> bool:

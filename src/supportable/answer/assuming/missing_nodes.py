@@ -12,7 +12,7 @@ from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.facts.assembly import facts_by_field
 from supportable.facts.deployment import Deployment, Item, item_of
 from supportable.facts.fact import Fact, Unknown
-from supportable.facts.field_names import FENCING_OBSTACLE, FROM_ANY_MEMBER, NODES, OF_THE_SYSTEM, SYSTEM
+from supportable.facts.field_names import FENCING_OBSTACLE, FROM_ANY_MEMBER, NODES, OS_PREFIX, OS_RELEASE
 from supportable.facts.unsettled import list_unread_values
 from supportable.pages.words import joined, shortened
 
@@ -42,10 +42,10 @@ def fill_missing_nodes(deployment: Deployment) -> FilledNodes:
 
 def missing_nodes(deployment: Deployment) -> list[Item]:
     """Return the nodes of which the input says nothing about the operating system, if it does for another node."""
-    if SYSTEM in _find_unrecognised_fields(deployment):
+    if OS_RELEASE in _find_unrecognised_fields(deployment):
         return []
-    undescribed_nodes = [node for node in deployment.nodes if SYSTEM not in node.facts]
-    return undescribed_nodes if any(SYSTEM in node.facts for node in deployment.nodes) else []
+    undescribed_nodes = [node for node in deployment.nodes if OS_RELEASE not in node.facts]
+    return undescribed_nodes if any(OS_RELEASE in node.facts for node in deployment.nodes) else []
 
 
 def _find_unrecognised_fields(deployment: Deployment) -> set[str]:
@@ -55,11 +55,11 @@ def _find_unrecognised_fields(deployment: Deployment) -> set[str]:
 
 def _with_disputed_os(deployment: Deployment, machine: Item) -> Deployment:
     """If files without a host name show different operating systems, mark that of the nodes as disputed, naming the files."""
-    os_facts = machine.facts.get(SYSTEM)
+    os_facts = machine.facts.get(OS_RELEASE)
     if not isinstance(os_facts, Unknown):
         return deployment
     disputed_fact = os_facts._replace(reason=f"{os_facts.reason}. Put each node's files in a folder with its name")
-    return _copy_facts(deployment, item_of(machine.name, {SYSTEM: disputed_fact}), deployment.nodes)
+    return _copy_facts(deployment, item_of(machine.name, {OS_RELEASE: disputed_fact}), deployment.nodes)
 
 
 def _copy_from_unnamed_machine(deployment: Deployment, machine: Item) -> FilledNodes:
@@ -86,11 +86,11 @@ def _copy_from_other_nodes(filled: FilledNodes) -> FilledNodes:
     undescribed_nodes = missing_nodes(deployment)
     if not undescribed_nodes:
         return filled
-    described_nodes = [node for node in deployment.nodes if SYSTEM in node.facts]
+    described_nodes = [node for node in deployment.nodes if OS_RELEASE in node.facts]
     model = item_of(_name_nodes(described_nodes, "the others"), _common_facts(described_nodes, deployment))
-    os_facts = model.keeping(lambda field, _: field.startswith(OF_THE_SYSTEM))
+    os_facts = model.keeping(lambda field, _: field.startswith(OS_PREFIX))
     nodes = [node for node in undescribed_nodes if not _differs(node, os_facts)]
-    if SYSTEM not in model.values or not nodes:
+    if OS_RELEASE not in model.values or not nodes:
         return filled
     # Facts depend on each other: a node on another hypervisor must not get the version of this one.
     if not _find_unrecognised_fields(deployment):
@@ -107,7 +107,7 @@ def _common_facts(described_nodes: Sequence[Item], deployment: Deployment) -> Ma
     """Return the facts on which the described nodes agree. A doubt about one of them stays a doubt, so that no default replaces it."""
     first = described_nodes[0]
     # Where the cluster's configuration says something of some nodes only, that may be a real difference.
-    configuration_files = {source.file for source in deployment.node_list.sources} - _source_files(first.fact(SYSTEM))
+    configuration_files = {source.file for source in deployment.node_list.sources} - _source_files(first.fact(OS_RELEASE))
     common_facts = {}
     for field, fact in first.facts.items():
         is_shared = all(node.values.get(field) == first.values.get(field) for node in described_nodes)

@@ -16,7 +16,7 @@ from supportable.facts.builds import NODE_BUILD, VERSION
 from supportable.facts.deployment import Deployment, Item, Values, deployment_of, derive
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Fact, Known, Observation, Source, Unknown
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, LEVELS_ON_NODE, NODES, ON_NODE, PRODUCT, RELEASE
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, LEVELS_ON_NODE, NODES, ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.topic_fields import is_open
@@ -25,7 +25,7 @@ from supportable.upgrades.unfinished import differ_in
 
 def find_own_facts(node: Item) -> dict[str, Fact]:
     """Return what is stated of the application on a node, keyed by the corresponding fields of the cluster."""
-    if node.values.get(ON_NODE[RELEASE]) is ABSENT:
+    if node.values.get(ON_NODE[WORKLOAD_RELEASE]) is ABSENT:
         return {}  # A node without the application has no version of it.
     own_facts = {}
     for field, node_field in ON_NODE.items():
@@ -75,13 +75,13 @@ def _do_builds_tell_more(deployment: Deployment) -> bool:
 def _is_of_another_release(build: object, deployment: Deployment) -> bool:
     if not isinstance(build, str):
         return False
-    release = find_levels(str(deployment.values.get(PRODUCT)), build).get(RELEASE)
-    return release is not None and release != deployment.values.get(RELEASE)
+    release = find_levels(str(deployment.values.get(WORKLOAD_PRODUCT)), build).get(WORKLOAD_RELEASE)
+    return release is not None and release != deployment.values.get(WORKLOAD_RELEASE)
 
 
 def _copy_conflicting_build_to_nodes(deployment: Deployment) -> Deployment:
     """If the cluster's build contradicts its release, copy the build to the nodes that state none, so that both are judged."""
-    if RELEASE not in deployment.values or not _is_of_another_release(deployment.values.get(VERSION), deployment):
+    if WORKLOAD_RELEASE not in deployment.values or not _is_of_another_release(deployment.values.get(VERSION), deployment):
         return deployment
     build = {NODE_BUILD: deployment.facts[VERSION]}
     return deployment.map_nodes(lambda node: node.with_facts({**build, **node.facts}))
@@ -192,11 +192,11 @@ def _add_levels_of_builds(deployment: Deployment) -> Deployment:
     def add_levels(node: Item) -> Item:
         if NODE_BUILD not in node.values:
             return node
-        facts = {PRODUCT: deployment.fact(PRODUCT), **find_own_facts(node)}
+        facts = {WORKLOAD_PRODUCT: deployment.fact(WORKLOAD_PRODUCT), **find_own_facts(node)}
         node_deployment = derive(deployment_of("", facts))
-        if RELEASE not in node_deployment.facts:
+        if WORKLOAD_RELEASE not in node_deployment.facts:
             # Most open-source releases are only named after their version.
-            levels = find_levels(str(deployment.values.get(PRODUCT)), str(node.values[NODE_BUILD]))
+            levels = find_levels(str(deployment.values.get(WORKLOAD_PRODUCT)), str(node.values[NODE_BUILD]))
             node_deployment = node_deployment.with_facts(
                 {field: Known(value, node.fact(NODE_BUILD).sources) for field, value in levels.items()}
             )

@@ -35,7 +35,7 @@ from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.conditions import Condition, Is, is_for_later_releases, parts_of, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import BOTH_LAYERS, OF_CLUSTER, ROLLING, SERVICE, SYSTEM
+from supportable.facts.field_names import BOTH_LAYERS, OF_CLUSTER, OS_RELEASE, ROLLING_UPGRADE, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_stated_layers
 from supportable.facts.scopes import Known, atoms_of, fits, is_family_test
@@ -163,7 +163,7 @@ class _QuestionClassifier:
         """Return the vendor that would have to answer a question: that of the topmost product that it is about."""
         question_fields = fields_of(question)
         if not question.life_cycle:
-            question_fields.add(SYSTEM)  # Whether a guest is supported is for its own vendor to say, not for the platform's.
+            question_fields.add(OS_RELEASE)  # Whether a guest is supported is for its own vendor to say, not for the platform's.
         return next((product.issuer for product in self._products if question_fields.intersection(product.fields)), "")
 
     def _add_uncovered(self, question: RequiredQuestion, issuer: str) -> None:
@@ -193,7 +193,7 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict_
     accounted_for |= {name for advice in not_followed(with_defaults.judged, known) for name in advice.fields}
     accounted_for |= shipped_with_system(known) | questions.list_fields_left_out()
     if is_upgrade_shown(known):
-        accounted_for.add(ROLLING)
+        accounted_for.add(ROLLING_UPGRADE)
 
     uncovered = [*topics.not_covered, *questions.uncovered]
     uncovered += [(text, ()) for text in (*unreleased(strict_outcomes), *unknown_versions(known))]
@@ -205,9 +205,9 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict_
             continue
         if not _may_differ_during_upgrade(field, known):
             uncovered.append((text, [field]))
-        elif ROLLING not in known.values:
+        elif ROLLING_UPGRADE not in known.values:
             # The difference is fine during an upgrade, so ask whether one is in progress.
-            questions.lacking.append(ROLLING)
+            questions.lacking.append(ROLLING_UPGRADE)
     uncovered += [_ask_about_silent_rule(rule, known) for rule in questions.unclaimed]
     accepted, acceptable = _split_features([*topics.not_covered, *unusual_questions], known)
     gaps = _distinct_gaps((text, fields) for text, fields in uncovered if text not in accepted)
@@ -230,9 +230,9 @@ def check_completeness(context: Context, with_defaults: WithDefaults, *, strict_
 def _ask_about_short_term_os(known: Deployment) -> Iterator[tuple[str, Sequence[str]]]:
     """Yield a question for cluster software that ships with a short-term system. Vendors write its rules for their long-term releases."""
     for node in known.node_views():
-        if node.get(SYSTEM) in short_term_releases(SYSTEM) and SERVICE in shipped_with_system(known):
-            software, system = name_of(SERVICE, node[SERVICE]), name_of(SYSTEM, node[SYSTEM])
-            yield f"Is {software} supported on {system}, a short-term release?", (SYSTEM,)
+        if node.get(OS_RELEASE) in short_term_releases(OS_RELEASE) and SERVICE in shipped_with_system(known):
+            software, system = name_of(SERVICE, node[SERVICE]), name_of(OS_RELEASE, node[OS_RELEASE])
+            yield f"Is {software} supported on {system}, a short-term release?", (OS_RELEASE,)
 
 
 def _split_features(uncovered: Sequence[tuple[str, Sequence[str]]], known: Deployment) -> tuple[dict[str, str], list[str]]:
@@ -400,7 +400,7 @@ def _is_unusual(field: str, values: Known, *, usual: Sequence[object], when: Con
 
 def _may_differ_during_upgrade(field: str, known: Deployment) -> bool:
     """Return whether the vendor's own rolling procedure leads through a difference, and that upgrade may be in progress."""
-    upgrade = known.values.get(ROLLING, BOTH_LAYERS)
+    upgrade = known.values.get(ROLLING_UPGRADE, BOTH_LAYERS)
     is_upgraded = any(field in FIELDS_OF_LAYER[layer] for layer in list_stated_layers(upgrade))
     return is_upgraded and has_rolling_procedure(OF_CLUSTER.get(field, field), known)
 

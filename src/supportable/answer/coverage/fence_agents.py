@@ -3,7 +3,7 @@
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import is_derived
-from supportable.facts.field_names import FENCED, HYPERVISOR
+from supportable.facts.field_names import CAN_BE_FENCED, HYPERVISOR
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, truth_for
 from supportable.facts.truth import FALSE
@@ -17,14 +17,14 @@ def question_foreign_agent(known: Deployment) -> str:
     agent = known.values.get(FENCE_AGENT)
     if not isinstance(agent, str):
         return ""
-    if all(FENCED in node.values and not is_derived(FENCED, node.fact(FENCED)) for node in known.nodes):
+    if all(CAN_BE_FENCED in node.values and not is_derived(CAN_BE_FENCED, node.fact(CAN_BE_FENCED)) for node in known.nodes):
         return ""  # The input says of each node if it can be fenced, as it may be by an emulated or a second device.
     agent_platforms = [platform for platform in platform_values() if (platform.field, platform.value) == (FENCE_AGENT, agent)]
     if not agent_platforms or any(_may_work_on(platform, node) for platform in agent_platforms for node in known.node_views()):
         return ""
     return (
         f"Can the nodes be fenced? Their agent ({name_of(FENCE_AGENT, agent)}) is made for another platform. "
-        f"Replace it, or state `{FENCED}: yes` after a test."
+        f"Replace it, or state `{CAN_BE_FENCED}: yes` after a test."
     )
 
 

@@ -5,10 +5,10 @@ This cannot be done while the value is parsed, because the operating system may 
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Interpretation
-from supportable.facts.field_names import PRODUCT, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.system_roles import is_foreign_role
 
-_AS_ROLE = ((PRODUCT, "other"),)
+_AS_ROLE = ((WORKLOAD_PRODUCT, "other"),)
 
 
 def doubt_foreign_roles(deployment: Deployment) -> Deployment:
@@ -17,11 +17,11 @@ def doubt_foreign_roles(deployment: Deployment) -> Deployment:
     # In a sentence, a role may run on another machine.
     if not role_phrases or deployment.from_question:
         return deployment
-    os_releases = {node[SYSTEM] for node in deployment.node_views() if SYSTEM in node}
+    os_releases = {node[OS_RELEASE] for node in deployment.node_views() if OS_RELEASE in node}
     replacements = {}
     for phrase in role_phrases:
         # Under a key that names no field, the phrase includes the key: `role: RDS`.
         name = phrase.words.rpartition(": ")[2]
         if is_foreign_role(name, os_releases):
-            replacements[phrase] = Interpretation(name, "", (), phrase.source, field=PRODUCT)
+            replacements[phrase] = Interpretation(name, "", (), phrase.source, field=WORKLOAD_PRODUCT)
     return deployment.with_words([replacements.get(phrase, phrase) for phrase in deployment.words])

@@ -11,14 +11,14 @@ from collections.abc import Iterable
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Unknown
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.words import joined
 from supportable.policy.tables.products import OtherSystem, list_dated_systems, systems_without_policy
 
 
 def other_systems(deployment: Deployment) -> list[str]:
     """Return the names of the uncovered operating systems that evidence or typed words name, if a node has no known release."""
-    facts = [node.fact(SYSTEM) for node in deployment.nodes if SYSTEM not in node.values]
+    facts = [node.fact(OS_RELEASE) for node in deployment.nodes if OS_RELEASE not in node.values]
     if deployment.nodes and not facts:
         return []
     # If a file names a system that no pack knows, the release is unknown, and its reason has the name.
@@ -34,7 +34,7 @@ def other_systems(deployment: Deployment) -> list[str]:
     if names:
         return names
     # Readers now record the typed phrase too. So a reason without one comes from a deployment that an earlier release stored.
-    stored_reasons = "" if any(phrase.field == SYSTEM for phrase in unread_phrases) else "\n".join(reasons)
+    stored_reasons = "" if any(phrase.field == OS_RELEASE for phrase in unread_phrases) else "\n".join(reasons)
     return [system.name for system in list_dated_systems() if _has_any_word(stored_reasons, system.words)]
 
 

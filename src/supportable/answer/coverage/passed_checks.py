@@ -14,7 +14,7 @@ from supportable.answer.parts import PassedCheck
 from supportable.answer.problems.findings import matrices_of
 from supportable.answer.problems.sentences import Placeholders
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import LISTINGS
 from supportable.facts.truth import FALSE
 from supportable.policy.engine.evaluate import evaluate
@@ -35,7 +35,9 @@ def passed_checks(
         if not group_answers:
             continue
         # A sentence on the deployment's release must not take the date of a node that has another.
-        names = [node.name for node in group.nodes if RELEASE not in placeholders_of(question.fine) or not has_own_version(node, group)]
+        names = [
+            node.name for node in group.nodes if WORKLOAD_RELEASE not in placeholders_of(question.fine) or not has_own_version(node, group)
+        ]
         end = first_end(end_dates, group_answers, names) if "end" in placeholders_of(question.fine) else None
         source = end.rule if end else group_answers[0]
         text = Placeholders(source.pack.issuer, group, end=end.day if end else None).fill(question.fine)

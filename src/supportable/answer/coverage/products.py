@@ -17,7 +17,7 @@ from supportable.evidence.names import issuer_name, name_of, name_service_pack
 from supportable.facts.component_tables import component_kinds, products
 from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.fact import ABSENT, Source
-from supportable.facts.field_names import CLOUD, HYPERVISOR, RELEASE, SERVICE_PACK, SYSTEM, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import CLOUD, HYPERVISOR, OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.named_components import LOADED, listed
 from supportable.facts.node_releases import with_own_version
@@ -118,11 +118,11 @@ def _name_product(layer: LayerField, values: Values) -> str:
         return ""
     if value == OTHER:
         return layer.other
-    point_release = point_release_name(values) if layer.field == SYSTEM else ""
+    point_release = point_release_name(values) if layer.field == OS_RELEASE else ""
 
     def text_of(field: str) -> str | None:
-        if point_release and field in (SYSTEM, SYSTEM_SERVICE_PACK):
-            return point_release if field == SYSTEM else None
+        if point_release and field in (OS_RELEASE, OS_SERVICE_PACK):
+            return point_release if field == OS_RELEASE else None
         if field == SERVICE_PACK and (own_name := name_service_pack(values)):
             return own_name
         # Service pack 0 is no part of a name.
@@ -183,7 +183,7 @@ def _origin_by_maker(maker: Maker, view: Values) -> _Origin:
     if maker.with_system:
         # Its release is that of the operating system, so its name has no version.
         name = maker.name or name_of(maker.field, view[maker.field])
-        return _find_origin(SYSTEM, view)._replace(with_system=True, name=name)
+        return _find_origin(OS_RELEASE, view)._replace(with_system=True, name=name)
     if not maker.issuer:
         return _Origin(name=maker.name)
     # `_name_product` has filled in a template already.
@@ -217,7 +217,7 @@ def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
     unknown_phrases = [phrase for phrase in without_facts if not phrase.text]
     products = []
     for layer in layer_fields():
-        naming_fields = (layer.field, RELEASE) if RELEASE in layer.fields else (layer.field,)
+        naming_fields = (layer.field, WORKLOAD_RELEASE) if WORKLOAD_RELEASE in layer.fields else (layer.field,)
         phrases = [phrase for phrase in unknown_phrases if phrase.field in naming_fields]
         if phrases and _lacks_a_value(layer.field, known):
             # The words for a field of the whole system, such as a product and its release, are one name.
@@ -226,10 +226,10 @@ def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
                 name = " ".join(dict.fromkeys(word for phrase in parts for word in phrase.words.split()))  # Without repeating a word.
                 sources = tuple(phrase.source for phrase in parts)
                 products.append(Product(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
-        elif layer.field == SYSTEM:
+        elif layer.field == OS_RELEASE:
             for name in other_systems(stated):
-                nodes_without_os = [node for node in stated.nodes if SYSTEM not in node.values]
-                sources = tuple(source for node in nodes_without_os for source in node.fact(SYSTEM).sources)
+                nodes_without_os = [node for node in stated.nodes if OS_RELEASE not in node.values]
+                sources = tuple(source for node in nodes_without_os for source in node.fact(OS_RELEASE).sources)
                 products.append(Product(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
     distinct = {(product.layer, product.name): product for product in products}
     return list(distinct.values())

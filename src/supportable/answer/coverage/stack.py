@@ -28,7 +28,7 @@ from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Values
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, RELEASE, SERVICE
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
@@ -304,7 +304,7 @@ def _outcomes_on_its_nodes(
 ) -> EvaluatedRules:
     """Return the outcomes for the nodes that run a product, with their own release of it."""
     deployment = outcomes.evaluator.deployment
-    has_own_release = product.values.get(RELEASE) not in (None, deployment.values.get(RELEASE))
+    has_own_release = product.values.get(WORKLOAD_RELEASE) not in (None, deployment.values.get(WORKLOAD_RELEASE))
     if product.nodes is None and not has_own_release:
         return outcomes
     names = set(product.nodes or (node.name for node in deployment.nodes))
@@ -335,7 +335,7 @@ def _end_of(product: Product, life_cycle: Sequence[ClauseOutcome], end_dates: Se
     release_rules = []
     for rule in life_cycle:
         # A row names the major release, which outlasts the fixes of a minor one.
-        is_about_minor = rule.clause.part_of and MINOR in rule.required
+        is_about_minor = rule.clause.part_of and OS_MINOR_RELEASE in rule.required
         if not is_about_minor:
             release_rules.append(rule)
     return first_end(end_dates, release_rules, product.nodes)

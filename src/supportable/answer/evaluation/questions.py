@@ -8,7 +8,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, TOPOLOGY
+from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
@@ -57,19 +57,24 @@ def release_first(known: Deployment, lacking: Sequence[Identity], unknown_produc
     It should if only the operating system is `lacking`, and none ships the cluster software. It is also asked if nothing is lacking, but
     the cluster software belongs to an application that nobody named. `unknown_product_fields` have values that no pack knows.
     """
-    names_application = PRODUCT in known.facts or RELEASE in known.facts or PRODUCT in unknown_product_fields
+    names_application = WORKLOAD_PRODUCT in known.facts or WORKLOAD_RELEASE in known.facts or WORKLOAD_PRODUCT in unknown_product_fields
     # Only the application's vendor can support cluster software that follows from the topology alone.
     follows_from_topology = TOPOLOGY in known.values and known.values.get(SERVICE) == "other" and is_derived(SERVICE, known.fact(SERVICE))
     if not lacking and not names_application and follows_from_topology:
         topology = name_of(TOPOLOGY, known.values[TOPOLOGY])
-        return [Identity(RELEASE, f"Which database or other application runs this {topology}, and which release?")]
-    if list(lacking) != [IDENTITY[0]] or RELEASE in known.facts or SERVICE not in known.values or PRODUCT in unknown_product_fields:
+        return [Identity(WORKLOAD_RELEASE, f"Which database or other application runs this {topology}, and which release?")]
+    if (
+        list(lacking) != [IDENTITY[0]]
+        or WORKLOAD_RELEASE in known.facts
+        or SERVICE not in known.values
+        or WORKLOAD_PRODUCT in unknown_product_fields
+    ):
         return []
     shipping_conditions = (maker.when for maker in makers() if maker.field == SERVICE and maker.with_system)
     if known.values[SERVICE] is ABSENT or any(truth_for(when, known.values) is not FALSE for when in shipping_conditions):
         return []
-    product = known.values.get(PRODUCT)
-    if isinstance(product, str) and FIELDS[RELEASE].family(product):
-        return [Identity(RELEASE, f"Which release of {name_of(PRODUCT, product)} is installed?")]
+    product = known.values.get(WORKLOAD_PRODUCT)
+    if isinstance(product, str) and FIELDS[WORKLOAD_RELEASE].family(product):
+        return [Identity(WORKLOAD_RELEASE, f"Which release of {name_of(WORKLOAD_PRODUCT, product)} is installed?")]
     has_application = product is None and isinstance(known.values.get(TOPOLOGY), str)
-    return [Identity(RELEASE, "Which database or other application is it, and which release?")] if has_application else []
+    return [Identity(WORKLOAD_RELEASE, "Which database or other application is it, and which release?")] if has_application else []

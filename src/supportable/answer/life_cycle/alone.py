@@ -7,16 +7,16 @@ from supportable.answer.evaluation.context import Context
 from supportable.answer.evaluation.evaluator import EvaluatedRules
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
 from supportable.answer.problems.trying import supposing
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts
 
 
 def life_cycles_alone(context: Context) -> EvaluatedRules:
     """Return the outcomes of the life-cycle rules with defaults."""
     known = context.known
-    if PRODUCT not in known.values:
+    if WORKLOAD_PRODUCT not in known.values:
         # An operating system's life-cycle rules need the application, which may have its own rules.
-        known = supposing(known, {PRODUCT: ANY_APPLICATION})
+        known = supposing(known, {WORKLOAD_PRODUCT: ANY_APPLICATION})
     if known.nodes:
         known = known.with_all_nodes(known.nodes)
     with_defaults = apply_defaults(context._replace(known=known, packs=life_cycle_parts(context.packs)))

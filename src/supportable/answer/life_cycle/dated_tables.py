@@ -14,7 +14,7 @@ from supportable.evidence.names import name_service_pack
 from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Matrix, Row, Some, walk
 from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
@@ -135,7 +135,7 @@ def release_name(outcome: ClauseOutcome, deployment: Deployment, node_name: str 
 
 def _add_service_pack(name: str, field: str, service_pack_field: str, values: Values) -> str:
     """Return the name of a release with its service pack, in the vendor's own form if there is one."""
-    if field == SYSTEM:
+    if field == OS_RELEASE:
         if point_release := point_release_name(values):
             return point_release
     elif own_name := name_service_pack(values):

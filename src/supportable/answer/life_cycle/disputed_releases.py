@@ -18,7 +18,7 @@ from supportable.facts.field_names import (
     EXTENDED_RELEASES,
     OF_CLUSTER,
     ON_NODE,
-    SYSTEM,
+    OS_RELEASE,
     WITH_LIFE_CYCLES,
 )
 from supportable.facts.fields import FIELDS
@@ -44,7 +44,7 @@ def settle_ended_disputes(deployment: Deployment, context_for: ContextFor) -> De
 
 def name_disputed_systems(deployment: Deployment) -> tuple[str, ...]:
     """Return the names of the operating systems that sources give for the same machine."""
-    names = [name_of(SYSTEM, value) for values, _, _ in _list_disputes(SYSTEM, deployment) for value in values]
+    names = [name_of(OS_RELEASE, value) for values, _, _ in _list_disputes(OS_RELEASE, deployment) for value in values]
     return tuple(sorted(set(names)))
 
 

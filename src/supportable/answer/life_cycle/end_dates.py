@@ -26,7 +26,7 @@ from supportable.answer.problems.release_pages import find_release_page
 from supportable.evidence.waiver import Waiver
 from supportable.facts.dates import next_date
 from supportable.facts.deployment import Deployment, Item
-from supportable.facts.field_names import MINOR, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.truth import FALSE
 from supportable.policy.engine.clauses import Pack, fields_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
@@ -178,7 +178,7 @@ def _end_of(rule: ClauseOutcome, evaluator: Evaluator, known: Deployment) -> End
         return None  # The release was only assumed.
     assumed = tuple(name for name in evaluator.of(rule, _deciding_defaults) if not is_known(name, known))
     is_topic_rule = bool(rule.clause.part_of)  # It dates a feature, such as an update stream, and not the release as a whole.
-    dates_minor_release = is_topic_rule and field == SYSTEM and MINOR in rule.required
+    dates_minor_release = is_topic_rule and field == OS_RELEASE and OS_MINOR_RELEASE in rule.required
     if dates_minor_release:
         product += _minor_suffix(known, last_listed.item)
     if rule.clause.life_cycle and product:
@@ -195,8 +195,8 @@ def _end_of(rule: ClauseOutcome, evaluator: Evaluator, known: Deployment) -> End
 def _minor_suffix(known: Deployment, node_name: str | None) -> str:
     """Return ".4" for a node on RHEL 9.4; empty if its minor release is not known."""
     for node in known.nodes:
-        if node.name == node_name and MINOR in node.values:
-            return f".{node.values[MINOR]}"
+        if node.name == node_name and OS_MINOR_RELEASE in node.values:
+            return f".{node.values[OS_MINOR_RELEASE]}"
     return ""
 
 
@@ -290,8 +290,8 @@ def _ends_of_offers(failed: Sequence[Failure], known: Deployment) -> Iterator[En
 
 def _split_by_os(ends: Sequence[EndDate], failed: Sequence[Failure], groups: Sequence[list[str]], context: Context) -> Iterator[EndDate]:
     """Yield the ends of offers, with one for each group of nodes whose operating system rests on an offer."""
-    yield from (end for end in ends if end.field != SYSTEM)
-    lifted_rules = {end.rule for end in ends if end.field == SYSTEM}
+    yield from (end for end in ends if end.field != OS_RELEASE)
+    lifted_rules = {end.rule for end in ends if end.field == OS_RELEASE}
     if not lifted_rules:
         return
     os_failures = [failure for failure in failed if failure.judged in lifted_rules]

@@ -18,7 +18,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure, Found
 from supportable.answer.problems.trying import supposing
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import NODE_RELEASE, RELEASE, SYSTEM
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.tables.release_dates import dated_releases
@@ -99,14 +99,14 @@ def _is_accepted_by_rules(target: Successor, context: Context, strict_outcomes: 
     for rule in rules:
         if rule.code == CODE_FALSE or (rule.code == CODE_UNKNOWN and rule.clause.id in passed_before):
             return False
-    pair = {SYSTEM, RELEASE}
-    nodes_with_os = [node for node in upgraded.node_views() if SYSTEM in node]
-    has_both = any(RELEASE in node or NODE_RELEASE in node for node in nodes_with_os)
+    pair = {OS_RELEASE, WORKLOAD_RELEASE}
+    nodes_with_os = [node for node in upgraded.node_views() if OS_RELEASE in node]
+    has_both = any(WORKLOAD_RELEASE in node or NODE_WORKLOAD_RELEASE in node for node in nodes_with_os)
     if pair.isdisjoint(facts) or not has_both:
         return True
     # The rules on a new system often do not mention an old application at all, so one that reads both must pass.
     passing = (rule for rule in rules if rule.code == CODE_TRUE)
-    return any(pair.issubset(rule.fields) and SYSTEM in rule.required for rule in passing)
+    return any(pair.issubset(rule.fields) and OS_RELEASE in rule.required for rule in passing)
 
 
 def needs_only_an_update(field: str, node: Known, as_of: str) -> bool:

@@ -20,7 +20,7 @@ from supportable.answer.problems.findings import matrices_of
 from supportable.answer.status import NOT_COVERED, OPEN, Status
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Unknown
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster, is_machine, may_be_a_machine
 from supportable.policy.engine.compile import CODE_TRUE
@@ -36,12 +36,12 @@ def find_machine(context: Context, end_dates: Sequence[EndDate]) -> Machine | No
     """Return the life cycles of a machine, if its releases are all in support."""
     known = context.known
     releases = _list_first_ends(end_dates)
-    known_fields = {field for field in (SYSTEM, RELEASE) if is_known(field, known)}
+    known_fields = {field for field in (OS_RELEASE, WORKLOAD_RELEASE) if is_known(field, known)}
     undated_fields = known_fields - {end.field for end in releases}
     without_end = _name_releases_without_end(context, undated_fields) if undated_fields else {}
     if not known_fields or undated_fields - without_end.keys():
         return None
-    os_ends = [end for end in releases if end.field == SYSTEM]
+    os_ends = [end for end in releases if end.field == OS_RELEASE]
     needing_updates = [end.product for end in os_ends if needs_later_minor(context, nodes=None, day=end.day)]
     may_be_clustered = SERVICE not in known.values and is_machine(known) and not no_cluster_found(known)
     return Machine(
@@ -87,12 +87,12 @@ def _name_releases_without_end(context: Context, fields: Collection[str]) -> dic
 
 def _list_unknown_parts(known: Deployment) -> Iterator[str]:
     """Yield the fields of the unknown parts of the machine that have a life cycle of their own."""
-    if not is_known(SYSTEM, known):
-        yield SYSTEM
-    product = known.fact(PRODUCT)
+    if not is_known(OS_RELEASE, known):
+        yield OS_RELEASE
+    product = known.fact(WORKLOAD_PRODUCT)
     if isinstance(product, Unknown) and product.sources:
-        yield PRODUCT
-    elif RELEASE not in known.values and FIELDS[RELEASE].family(str(known.values.get(PRODUCT))):
-        yield RELEASE
+        yield WORKLOAD_PRODUCT
+    elif WORKLOAD_RELEASE not in known.values and FIELDS[WORKLOAD_RELEASE].family(str(known.values.get(WORKLOAD_PRODUCT))):
+        yield WORKLOAD_RELEASE
     if not is_machine(known):
         yield SERVICE

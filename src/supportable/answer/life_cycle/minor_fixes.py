@@ -19,7 +19,7 @@ from supportable.facts.conditions import Is
 from supportable.facts.dates import NO_DATE, add_days, next_date
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import Value
-from supportable.facts.field_names import MINOR, SYSTEM, SYSTEM_EDITION, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import OS_EDITION, OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.scopes import atoms_of
 from supportable.policy.engine.clauses import Pack
@@ -37,13 +37,13 @@ def find_newest_minors(minors: MinorReleases, *, as_of: str) -> dict[Value, int]
     successors_of_ended: dict[Value, int] = {}
     in_standard_support: dict[Value, int] = {}
     for release in releases_of([minors.document], own=()):
-        cell = release.cells.get(MINOR)
+        cell = release.cells.get(OS_MINOR_RELEASE)
         minor = cell.values[0] if isinstance(cell, Is) else None
         if not isinstance(minor, int) or minors.table not in release.ends:
             continue
         os_release, end = release.value, release.ends[minors.table][-1].until or NO_DATE
         # The last one ends with its major release, and has no successor.
-        if as_of <= end or not is_in_support(SYSTEM, os_release, next_date(end)):
+        if as_of <= end or not is_in_support(OS_RELEASE, os_release, next_date(end)):
             in_standard_support[os_release] = min(minor, in_standard_support.get(os_release, minor))
         else:
             successors_of_ended[os_release] = max(minor + 1, successors_of_ended.get(os_release, 0))
@@ -55,14 +55,14 @@ def minors_with_fixes(node: Values, packs: Iterable[Compiled], *, as_of: str, ou
 
     With `outlasting`, only those whose fixes go on after that day. If that day is within a year, the newest one qualifies anyway.
     """
-    minors, own_minor = minor_releases(family_of(node.get(SYSTEM))), node.get(MINOR)
+    minors, own_minor = minor_releases(family_of(node.get(OS_RELEASE))), node.get(OS_MINOR_RELEASE)
     if minors is None or not isinstance(own_minor, int) or roadmap_of(packs, minors) is None:
         return []
     last_days = {}
-    newest = find_newest_minors(minors, as_of=as_of).get(str(node[SYSTEM]), own_minor)
+    newest = find_newest_minors(minors, as_of=as_of).get(str(node[OS_RELEASE]), own_minor)
     is_due = outlasting <= add_days(as_of, NOTICE_DAYS)
     for minor in range(own_minor, newest + 1):
-        streams = find_streams({**node, MINOR: minor}, packs)
+        streams = find_streams({**node, OS_MINOR_RELEASE: minor}, packs)
         if streams is None and minor != newest:
             continue
         day = streams.last_day(streams.own or minors.table) if streams else NO_DATE
@@ -83,7 +83,7 @@ def _find_end_of_fixes(streams: Streams, context: Context, *, as_of: str) -> End
     node, minors = streams.node, streams.minors
     row = streams.rows[streams.own or minors.table]
     # Extended support for the major release is about its final minor release.
-    is_extended = streams.is_final and isinstance(node.get(SYSTEM_EXTENDED_SUPPORT), str)
+    is_extended = streams.is_final and isinstance(node.get(OS_EXTENDED_SUPPORT), str)
     if as_of <= stated_end(row) or streams.has_undated_offer or is_extended:
         return None
     offer_ends = {offer: stated_end(streams.rows[offer]) for offer in minors.offers if offer in streams.rows}
@@ -91,16 +91,16 @@ def _find_end_of_fixes(streams: Streams, context: Context, *, as_of: str) -> End
     if not running_offers:
         row = streams.rows[streams.longest]
     current = max(minors_with_fixes(node, context.packs, as_of=as_of), default=None)
-    current_name = "" if current is None else minor_of({**node, MINOR: current}, minors)
+    current_name = "" if current is None else minor_of({**node, OS_MINOR_RELEASE: current}, minors)
     current_fits = current is not None and _is_accepted_by_rules(current, context)
-    bought = name_of(SYSTEM_EXTENDED_SUPPORT, streams.own) if streams.has_offer else ""
+    bought = name_of(OS_EXTENDED_SUPPORT, streams.own) if streams.has_offer else ""
     some_offer_has_ended = running_offers != offer_ends
     return EndedFixes(
         product=minors.name,
         number=minor_of(node, minors),
         day=stated_end(row),
         bought=bought,
-        offers=tuple((name_of(SYSTEM_EXTENDED_SUPPORT, offer), day) for offer, day in running_offers.items()),
+        offers=tuple((name_of(OS_EXTENDED_SUPPORT, offer), day) for offer, day in running_offers.items()),
         current=current_name,
         current_fits=current_fits,
         is_planned=bool(row.planned_end),
@@ -111,9 +111,9 @@ def _find_end_of_fixes(streams: Streams, context: Context, *, as_of: str) -> End
 def assume_included_stream(context: Context, *, as_of: str) -> Iterator[Assumption]:
     """Yield the assumption behind a stream that the nodes have only through an edition that nobody stated."""
     for streams in streams_by_node(context).values():
-        is_stated = SYSTEM_EDITION in streams.node or streams.node.get(SYSTEM_EXTENDED_SUPPORT) == streams.own
+        is_stated = OS_EDITION in streams.node or streams.node.get(OS_EXTENDED_SUPPORT) == streams.own
         if streams.has_offer and not is_stated and streams.is_superseded(as_of):
-            text = f"your subscription includes {name_of(SYSTEM_EXTENDED_SUPPORT, streams.own)}"
+            text = f"your subscription includes {name_of(OS_EXTENDED_SUPPORT, streams.own)}"
             yield Assumption(text, (), value=None, ask=False, why="The usual subscription for this application does.")
             return
 
@@ -132,34 +132,34 @@ def choose_update(context: Context, *, as_of: str, outlasting: str = "") -> Targ
     """Return the minor release that fits the system and gets fixes for longest, if there is one."""
     for minor in _list_updates(context, as_of, outlasting):
         if _is_accepted_by_rules(minor, context):
-            node = next(node for node in context.known.node_views() if MINOR in node)
-            streams = find_streams({**node, MINOR: minor}, context.packs)
+            node = next(node for node in context.known.node_views() if OS_MINOR_RELEASE in node)
+            streams = find_streams({**node, OS_MINOR_RELEASE: minor}, context.packs)
             until = streams.last_day(streams.own) if streams and streams.has_offer else None
-            return Target(f"{name_of(SYSTEM, node[SYSTEM])}.{minor}", until, Method.ROLLING, ((MINOR, minor),))
+            return Target(f"{name_of(OS_RELEASE, node[OS_RELEASE])}.{minor}", until, Method.ROLLING, ((OS_MINOR_RELEASE, minor),))
     return None
 
 
 def _list_updates(context: Context, as_of: str, outlasting: str) -> list[int]:
     """Return the minor releases to which all nodes can go, the best first; none if the nodes differ in their system."""
-    nodes = [node for node in context.known.node_views() if MINOR in node]
-    if len({node.get(SYSTEM) for node in nodes}) != 1:
+    nodes = [node for node in context.known.node_views() if OS_MINOR_RELEASE in node]
+    if len({node.get(OS_RELEASE) for node in nodes}) != 1:
         return []
     # No node goes back to an earlier release.
     first, *others = (minors_with_fixes(node, context.packs, as_of=as_of, outlasting=outlasting) for node in nodes)
     updates = []
     for minor in reversed(first):
         suits_all = all(minor in other for other in others)
-        if suits_all and any(node[MINOR] != minor for node in nodes):
+        if suits_all and any(node[OS_MINOR_RELEASE] != minor for node in nodes):
             updates.append(minor)
     return updates
 
 
 def assume_updated(context: Context) -> Iterator[Assumption]:
     """Yield the assumption about a minor release that is not stated, and may have lost its updates."""
-    systems = {node.values.get(SYSTEM) for node in context.known.nodes if MINOR not in node.values}
+    systems = {node.values.get(OS_RELEASE) for node in context.known.nodes if OS_MINOR_RELEASE not in node.values}
     if any(_has_rule_on_minors(compiled.pack, systems) for compiled in context.packs):
         why = "A release without its minor release usually means a current one."
-        yield Assumption("the minor release still gets updates", (MINOR,), value=None, ask=False, why=why)
+        yield Assumption("the minor release still gets updates", (OS_MINOR_RELEASE,), value=None, ask=False, why=why)
 
 
 def _has_rule_on_minors(pack: Pack, systems: Set[object]) -> bool:
@@ -180,7 +180,7 @@ def _is_accepted_by_rules(minor: int, context: Context) -> bool:
     updated = _with_minor_on_all_nodes(context.known, minor)
     unmet_clauses = set()
     for rule in context.run(updated):
-        if rule.can_lower_status and MINOR in rule.required and rule.code != CODE_TRUE:
+        if rule.can_lower_status and OS_MINOR_RELEASE in rule.required and rule.code != CODE_TRUE:
             _, requires = Evaluator(updated).at(rule)
             if rule.code == CODE_FALSE or not requires.missing:
                 unmet_clauses.add(rule.clause.id)
@@ -190,7 +190,7 @@ def _is_accepted_by_rules(minor: int, context: Context) -> bool:
 
 def _with_minor_on_all_nodes(known: Deployment, minor: int) -> Deployment:
     """Return the known nodes on a minor release. They stand for all, or every table would wait for the missing ones."""
-    return supposing(known.with_all_nodes(known.nodes), {MINOR: minor})
+    return supposing(known.with_all_nodes(known.nodes), {OS_MINOR_RELEASE: minor})
 
 
 def _list_decided(minor: int, context: Context) -> set[str]:

@@ -16,7 +16,7 @@ from supportable.facts.builds import NODE_BUILD
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import USER_INPUT
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE_PACK, SYSTEM, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import fits
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.procedures import NumberedReleases, all_numbered_releases, numbered_releases
@@ -42,7 +42,7 @@ def _find_in_unread_words(known: Deployment) -> Iterator[NewerRelease]:
     for phrase in known.words:
         if phrase.fields:
             continue
-        if phrase.field in (SYSTEM, PRODUCT, RELEASE):
+        if phrase.field in (OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE):
             yield from newer_releases_in(phrase.words)
         elif phrase.source.file == USER_INPUT:
             # Of a question, only the number is left over.
@@ -52,32 +52,32 @@ def _find_in_unread_words(known: Deployment) -> Iterator[NewerRelease]:
 
 def _find_application_release(known: Deployment) -> Iterator[NewerRelease]:
     """Yield the release of a known application, of which only a number was read."""
-    if RELEASE in known.values or PRODUCT not in known.values:
+    if WORKLOAD_RELEASE in known.values or WORKLOAD_PRODUCT not in known.values:
         return
     unread_phrases = [phrase for phrase in known.words if not phrase.fields]
-    versions = [phrase.words for phrase in unread_phrases if phrase.field in (PRODUCT, RELEASE)]
+    versions = [phrase.words for phrase in unread_phrases if phrase.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)]
     if _VERSION in known.values:
         versions.append(str(known.values[_VERSION]))
     for version in versions:
-        yield from newer_releases_in(f"{name_of(PRODUCT, known.values[PRODUCT])} {version}")
+        yield from newer_releases_in(f"{name_of(WORKLOAD_PRODUCT, known.values[WORKLOAD_PRODUCT])} {version}")
 
 
 def _find_in_node_builds(known: Deployment) -> Iterator[NewerRelease]:
     """Yield the application's release on the nodes whose build is not that of the cluster, and is of no known release."""
-    product = known.values.get(PRODUCT)
+    product = known.values.get(WORKLOAD_PRODUCT)
     builds = {node.values.get(NODE_BUILD) for node in known.nodes} - {None, known.values.get(_VERSION)}
     for build in sorted(map(str, builds)):
-        if isinstance(product, str) and RELEASE not in find_levels(product, build):
-            yield from newer_releases_in(f"{name_of(PRODUCT, product)} {build}")
+        if isinstance(product, str) and WORKLOAD_RELEASE not in find_levels(product, build):
+            yield from newer_releases_in(f"{name_of(WORKLOAD_PRODUCT, product)} {build}")
 
 
 def _find_system_service_pack(values: Values) -> Iterator[NewerRelease]:
-    service_pack = values.get(SYSTEM_SERVICE_PACK)
+    service_pack = values.get(OS_SERVICE_PACK)
     if not isinstance(service_pack, int) or not service_pack:
         return
-    newest = _last_service_packs().get(values.get(SYSTEM))
+    newest = _last_service_packs().get(values.get(OS_RELEASE))
     if newest is not None and service_pack > newest:
-        yield NewerRelease(SYSTEM, _system_name(values), _system_name({**values, SYSTEM_SERVICE_PACK: newest}))
+        yield NewerRelease(OS_RELEASE, _system_name(values), _system_name({**values, OS_SERVICE_PACK: newest}))
 
 
 def _find_application_service_pack(values: Values) -> Iterator[NewerRelease]:
@@ -93,7 +93,7 @@ def _find_application_service_pack(values: Values) -> Iterator[NewerRelease]:
             # The number keeps the leading zero that the known ones have.
             prefix = newest.name.rstrip("0123456789")
             name = prefix + str(service_pack).zfill(len(newest.name) - len(prefix))
-            yield NewerRelease(RELEASE, name, newest.name, comes_with_dates=False)
+            yield NewerRelease(WORKLOAD_RELEASE, name, newest.name, comes_with_dates=False)
 
 
 @per_catalogue
@@ -102,7 +102,7 @@ def _list_dated() -> set[tuple[str, object]]:
 
 
 def _system_name(values: Values) -> str:
-    return point_release_name(values) or " ".join(name_of(field, values[field]) for field in (SYSTEM, SYSTEM_SERVICE_PACK))
+    return point_release_name(values) or " ".join(name_of(field, values[field]) for field in (OS_RELEASE, OS_SERVICE_PACK))
 
 
 @per_catalogue
@@ -114,7 +114,7 @@ def _last_service_packs() -> dict[object, int]:
         if not is_current:
             continue
         for cell in release.narrowed_by:
-            if not isinstance(cell, Is) or cell.field != SYSTEM_SERVICE_PACK:
+            if not isinstance(cell, Is) or cell.field != OS_SERVICE_PACK:
                 continue
             number = cell.values[0]
             if isinstance(number, int):

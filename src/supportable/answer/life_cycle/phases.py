@@ -14,7 +14,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import holds
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import MINOR, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE
 from supportable.facts.scopes import Known
 from supportable.facts.truth import FALSE
 from supportable.policy.tables.procedures import NumberedReleases
@@ -31,7 +31,7 @@ def find_entries(field: str, node: Known) -> list[DatedRelease]:
     numbered_product = releases_for(SERVICE_PACK_OF.get(field, field), node)
     entries = []
     for entry in dated_releases():
-        if not entry.ends or MINOR in entry.cells:
+        if not entry.ends or OS_MINOR_RELEASE in entry.cells:
             continue
         if numbered_product and entry.field == numbered_product.field:
             fits = _dates_numbered_release(entry, numbered_product, node)
@@ -83,5 +83,5 @@ def list_streams(streams: Streams) -> Iterator[Phase]:
     for stream in dict.fromkeys((streams.own, minors.table, *minors.offers)):
         if row := streams.rows.get(stream):
             is_paid = stream != minors.table
-            name = name_of(SYSTEM_EXTENDED_SUPPORT, stream) if is_paid else "standard updates"
+            name = name_of(OS_EXTENDED_SUPPORT, stream) if is_paid else "standard updates"
             yield Phase(name, stated_end(row), is_paid, is_planned=bool(row.planned_end))

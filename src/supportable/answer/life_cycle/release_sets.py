@@ -18,7 +18,7 @@ from supportable.answer.problems.trying import supposing, try_deployment
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Interpretation, Source, Value
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import fits
 from supportable.pages.words import joined
 from supportable.policy.tables.release_dates import numbers_in
@@ -70,7 +70,7 @@ def list_possible_releases(field: str, deployment: Deployment) -> dict[Value, st
 def _find_in_unread_words(deployment: Deployment) -> Iterator[_Candidates]:
     """Yield what the words for a system or an application can mean, if they were not read as one release."""
     all_unread = [phrase for phrase in deployment.words if not phrase.fields]
-    for field, phrase_fields in ((SYSTEM, (SYSTEM,)), (RELEASE, (PRODUCT, RELEASE))):
+    for field, phrase_fields in ((OS_RELEASE, (OS_RELEASE,)), (WORKLOAD_RELEASE, (WORKLOAD_PRODUCT, WORKLOAD_RELEASE))):
         unread = {phrase.words: phrase for phrase in all_unread if phrase.field in phrase_fields}
         # Words do not say which node they were written for.
         if len(unread) == 1 and not is_known(field, deployment):

@@ -16,7 +16,7 @@ from supportable.answer.next_step import NOTICE_DAYS
 from supportable.answer.problems.release_pages import find_release_page
 from supportable.evidence.names import name_of
 from supportable.facts.dates import add_days
-from supportable.facts.field_names import MINOR, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE
 from supportable.policy.engine.compile import CODE_TRUE
 
 
@@ -63,14 +63,16 @@ def make_stream_end(streams: Streams, stream: str, context: Context) -> EndDate 
     rule = ClauseOutcome(clause, streams.pack, CODE_TRUE)
     soon_days = GRACE_SOON_DAYS if stream == minors.table else SOON_DAYS
     page = find_release_page(rule, context.known, [None])
-    end = EndDate(day, EndKind.STREAM, rule, _describe_end(streams, stream), MINOR, streams.release, page=page, soon_days=soon_days)
+    end = EndDate(
+        day, EndKind.STREAM, rule, _describe_end(streams, stream), OS_MINOR_RELEASE, streams.release, page=page, soon_days=soon_days
+    )
     return end._replace(is_margin=bool(streams.rows[stream].planned_end))
 
 
 def _describe_end(streams: Streams, stream: str) -> str:
     if stream == streams.minors.table:
         return describe_margin(streams.release)
-    offer = name_of(SYSTEM_EXTENDED_SUPPORT, stream)
+    offer = name_of(OS_EXTENDED_SUPPORT, stream)
     if streams.rows[stream].planned_end:
         at_the_latest = "" if streams.own else " at the latest"
         return f"{describe_margin(streams.release)}{at_the_latest}, even with {offer}"

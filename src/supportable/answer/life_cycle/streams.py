@@ -16,7 +16,7 @@ from supportable.facts.conditions import Matrix, Row
 from supportable.facts.dates import NO_DATE, next_date
 from supportable.facts.deployment import Values
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
-from supportable.facts.field_names import MINOR, SYSTEM, SYSTEM_EDITION, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import OS_EDITION, OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.scopes import fits
 from supportable.policy.engine.clauses import Pack
@@ -50,23 +50,23 @@ class Streams(NamedTuple):
     @property
     def is_final(self) -> bool:
         """Whether it has no successor, and so ends with its major release."""
-        return not is_in_support(SYSTEM, self.node[SYSTEM], next_date(stated_end(self.standard)))
+        return not is_in_support(OS_RELEASE, self.node[OS_RELEASE], next_date(stated_end(self.standard)))
 
     @property
     def edition(self) -> Value | Absence:
         """The stated edition, or else the one that is assumed for the application."""
-        if SYSTEM_EDITION in self.node:
-            return self.node[SYSTEM_EDITION]
-        for default in defaults_of([SYSTEM_EDITION]):
+        if OS_EDITION in self.node:
+            return self.node[OS_EDITION]
+        for default in defaults_of([OS_EDITION]):
             for edition in self.minors.editions:
-                if default.values[SYSTEM_EDITION] == (edition,) and fits(default.when, self.node):
+                if default.values[OS_EDITION] == (edition,) and fits(default.when, self.node):
                     return edition
         return ABSENT
 
     @property
     def has_undated_offer(self) -> bool:
         """Whether the node has an offer for which the pack has no dates at all."""
-        stated_offer = self.node.get(SYSTEM_EXTENDED_SUPPORT)
+        stated_offer = self.node.get(OS_EXTENDED_SUPPORT)
         return stated_offer in self.minors.offers and stated_offer not in map(_name_table, self.pack.matrices)
 
     @property
@@ -76,7 +76,7 @@ class Streams(NamedTuple):
             return self.minors.table
         if self.has_undated_offer:
             return ""
-        stated_offer = self.node.get(SYSTEM_EXTENDED_SUPPORT)
+        stated_offer = self.node.get(OS_EXTENDED_SUPPORT)
         included = self.minors.editions.get(str(self.edition))
         node_streams = [name for name in self.rows if name in (stated_offer, included)]
         if node_streams:
@@ -118,7 +118,7 @@ def roadmap_of(packs: Iterable[Compiled], minors: MinorReleases) -> Pack | None:
 
 def minor_of(node: Values, minors: MinorReleases) -> str:
     """Return the minor release of a node as people write it: `9.4`."""
-    return f"{str(node.get(SYSTEM)).removeprefix(f'{minors.family}-')}.{node.get(MINOR)}"
+    return f"{str(node.get(OS_RELEASE)).removeprefix(f'{minors.family}-')}.{node.get(OS_MINOR_RELEASE)}"
 
 
 def _name_table(matrix: Matrix) -> str:
@@ -128,7 +128,7 @@ def _name_table(matrix: Matrix) -> str:
 
 def find_streams(node: Values, packs: Iterable[Compiled]) -> Streams | None:
     """Return the streams of a node whose minor release has dates. `node` includes the facts of its deployment."""
-    minors = minor_releases(family_of(node.get(SYSTEM))) if MINOR in node else None
+    minors = minor_releases(family_of(node.get(OS_RELEASE))) if OS_MINOR_RELEASE in node else None
     if minors is None or (pack := roadmap_of(packs, minors)) is None:
         return None
     number = minor_of(node, minors)
@@ -143,7 +143,7 @@ def streams_by_node(context: Context) -> dict[str, Streams]:
     """Return the streams of each kind of node that has any."""
     by_node = {}
     for node in context.known.nodes:
-        if MINOR in node.values and (streams := find_streams({**context.known.values, **node.values}, context.packs)):
+        if OS_MINOR_RELEASE in node.values and (streams := find_streams({**context.known.values, **node.values}, context.packs)):
             by_node[node.name] = streams
     return by_node
 
@@ -165,7 +165,7 @@ def find_ended_streams(context: Context, strict_outcomes: Sequence[ClauseOutcome
     supposed = context.known
     for name, streams in streams_by_node(context).items():
         if streams.own and streams.rows[streams.own].over and not streams.rows[streams.longest].over:
-            values = {SYSTEM_EDITION: streams.edition, SYSTEM_EXTENDED_SUPPORT: ABSENT}
+            values = {OS_EDITION: streams.edition, OS_EXTENDED_SUPPORT: ABSENT}
             assumed_facts = {field: fact_for(value, ASSUMED) for field, value in values.items() if field not in streams.node}
             supposed = supposed.with_facts(assumed_facts, on={name})
     if supposed is context.known:
@@ -185,7 +185,7 @@ def find_stream_waiver(context: Context) -> Waiver | None:
             if clause.id not in context.waived or _is_stream_rule(clause.id):
                 continue
             rule = ClauseOutcome(clause, compiled.pack, CODE_TRUE)
-            if rule.has_end_dates and MINOR in rule.required and not rule.can_lower_status:
+            if rule.has_end_dates and OS_MINOR_RELEASE in rule.required and not rule.can_lower_status:
                 waivers.append(context.waived[clause.id])
     return max(waivers, key=lambda waiver: waiver.ending.last_day, default=None)
 

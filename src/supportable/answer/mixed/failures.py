@@ -16,7 +16,7 @@ from supportable.answer.mixed.kinds import Kind
 from supportable.answer.problems.findings import Failure, Found
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import ON_NODE, RELEASE, ROLLING
+from supportable.facts.field_names import ON_NODE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.policy.engine.templates import placeholders_of
 
 _KindFailures = Sequence[tuple[Kind, Failure]]
@@ -59,7 +59,7 @@ def _stands_for(cluster_failure: Failure, kind_failure: Failure) -> bool:
 
 def _is_about_the_mix(failure: Failure) -> bool:
     """Return whether a rule compares nodes, or depends on an upgrade in progress, of which a single kind knows nothing."""
-    return failure.judged.compares_nodes or ROLLING in failure.judged.fields
+    return failure.judged.compares_nodes or ROLLING_UPGRADE in failure.judged.fields
 
 
 def _identify_purchase(failure: Failure) -> Hashable:
@@ -68,7 +68,7 @@ def _identify_purchase(failure: Failure) -> Hashable:
 
 def _list_version_fields(rule: ClauseOutcome) -> list[str]:
     """Return the fields of the application in which two failures of a rule can differ."""
-    if rule.clause.life_cycle and release_field(rule) != RELEASE:
+    if rule.clause.life_cycle and release_field(rule) != WORKLOAD_RELEASE:
         return []
     return [field for field in ON_NODE if field in (*rule.required, *placeholders_of(rule.clause.failed))]
 

@@ -14,12 +14,12 @@ from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
 from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import OF_CLUSTER, ROLLING
+from supportable.facts.field_names import OF_CLUSTER, ROLLING_UPGRADE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_stated_layers
 from supportable.policy.engine.fixes import Fix
 from supportable.upgrades.catching_up import describe_replacing, find_catch_up
 
-_STATE_BOTH = f"If this is part of the upgrade in progress, state `{ROLLING}: true`."
+_STATE_BOTH = f"If this is part of the upgrade in progress, state `{ROLLING_UPGRADE}: true`."
 
 
 def with_other_ways_out(problems: Sequence[Problem], failures: Sequence[Failure], cluster: Deployment) -> tuple[Problem, ...]:
@@ -35,7 +35,7 @@ def _extend_fix(problem: Problem, rule: ClauseOutcome | None, cluster: Deploymen
     compared_fields = {part.field for part in walk(condition) if isinstance(part, Same)}
     layers = [layer for layer, fields in FIELDS_OF_LAYER.items() if not compared_fields.isdisjoint(fields)]
     extended = problem
-    if ROLLING in rule.required and _is_other_layer_stated(layers, cluster):
+    if ROLLING_UPGRADE in rule.required and _is_other_layer_stated(layers, cluster):
         fix = problem.remedy or Fix(problem.fix)
         extended = problem.with_fix(fix._replace(text=f"{fix.text} {_STATE_BOTH}"))
     extended = extended.with_second_route(_describe_replacing(layers, cluster))
@@ -44,7 +44,7 @@ def _extend_fix(problem: Problem, rule: ClauseOutcome | None, cluster: Deploymen
 
 def _is_other_layer_stated(layers: Sequence[str], cluster: Deployment) -> bool:
     """Return whether a file states an upgrade that leaves out one of the layers which the rule compares."""
-    stated_layers = list_stated_layers(cluster.values.get(ROLLING))
+    stated_layers = list_stated_layers(cluster.values.get(ROLLING_UPGRADE))
     if not stated_layers or cluster.from_question:
         return False
     return any(layer not in stated_layers for layer in layers)

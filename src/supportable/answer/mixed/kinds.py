@@ -12,15 +12,15 @@ from supportable.facts import field_names
 from supportable.facts.builds import NODE_BUILD
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.field_names import ON_NODE, ROLLING
+from supportable.facts.field_names import ON_NODE, ROLLING_UPGRADE
 from supportable.upgrades.unfinished import differ_in
 
 _DISTINGUISHING_FIELDS = (
     NODE_BUILD,
-    field_names.SYSTEM,
-    field_names.MINOR,
-    field_names.SYSTEM_SERVICE_PACK,
-    field_names.SYSTEM_EXTENDED_SUPPORT,
+    field_names.OS_RELEASE,
+    field_names.OS_MINOR_RELEASE,
+    field_names.OS_SERVICE_PACK,
+    field_names.OS_EXTENDED_SUPPORT,
     field_names.VIRTUAL,
     field_names.HYPERVISOR,
     field_names.HYPERVISOR_VERSION,
@@ -52,7 +52,7 @@ def list_kinds(stated: Deployment, known: Deployment, context_for: ContextFor) -
     kinds = []
     for names in groups.values():
         # The rules on an upgrade in progress are about the mix.
-        subset = only_nodes(stated, set(names)).without([ROLLING])
+        subset = only_nodes(stated, set(names)).without([ROLLING_UPGRADE])
         uniform_cluster = derive(subset.with_nodes(CollapsedNodes(subset.nodes, len(stated.nodes))))
         kinds.append(Kind(tuple(names), uniform_cluster, context_for(uniform_cluster)))
     return tuple(kinds)

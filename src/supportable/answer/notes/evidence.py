@@ -14,7 +14,7 @@ from supportable.answer.decision import Decision
 from supportable.answer.parts import EvidenceNotes
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import PASTED_TEXT, SPARE_COPY, TYPED_TEXT, Collected, FileGap, FileProblem, ReportUse, Unknown, Unread
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 
 _TYPED_INPUTS = (PASTED_TEXT, TYPED_TEXT)
 """These are no files, and the pages that take them say what became of them."""
@@ -93,7 +93,7 @@ def _find_files_with_unknown_os(deployment: Deployment) -> set[str]:
     """Return the files that name an operating system without a policy. They were understood, and the answer is about it."""
     files: set[str] = set()
     for node in deployment.nodes:
-        release = node.fact(SYSTEM)
+        release = node.fact(OS_RELEASE)
         if isinstance(release, Unknown) and not release.disputed:
             files.update(source.file for source in release.sources)
     return files

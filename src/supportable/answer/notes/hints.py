@@ -13,7 +13,7 @@ from supportable.answer.parts import OpenQuestion
 from supportable.evidence.command_hints import reader_of_hint
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
-from supportable.facts.field_names import NODES, ON_NODE, SYSTEM
+from supportable.facts.field_names import NODES, ON_NODE, OS_RELEASE
 from supportable.facts.fields import FIELDS, collect_hint
 from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
@@ -35,7 +35,7 @@ def how_to_find(field: str, known: Deployment, *, read_by: Collection[str] = ())
 def open_question(text: str, fields: tuple[str, ...], known: Deployment, *, read_by: Collection[str] = ()) -> OpenQuestion:
     """Return a question with the hint for each field that its reply sets."""
     is_disputed = _find_dispute(fields[0], known) is not None
-    if fields == (SYSTEM,) and not is_disputed:
+    if fields == (OS_RELEASE,) and not is_disputed:
         os_entry = find_system_without_release(known)
         if os_entry:
             return OpenQuestion(
@@ -74,7 +74,7 @@ def _list_methods(field: str, known: Deployment, read_by: Collection[str]) -> li
     listed_methods = next((methods for name, methods in table("collect") if name == field), None)
     methods = listed_methods or (CollectionMethod(collect_hint(field)),)
     # A node whose system is unknown would keep the commands of every system.
-    nodes = [values for values in known.node_views() if SYSTEM in values]
+    nodes = [values for values in known.node_views() if OS_RELEASE in values]
     platforms = nodes or [known.values]
     is_any_possible = False
     untried = []

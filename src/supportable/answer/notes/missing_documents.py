@@ -13,7 +13,7 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.parts import Passage
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.truth import TRUE
 from supportable.policy.engine.documents import LookedFor
 from supportable.policy.engine.evaluate import evaluate
@@ -57,7 +57,7 @@ def _would_answer(document: LookedFor, fields: Collection[str], *, clauses: set[
     if document.differs:
         return document.differs in fields
     # Most documents are for one operating system, so that field does not indicate their subject.
-    subject_fields = {name for name, _ in document.about if name != SYSTEM}
+    subject_fields = {name for name, _ in document.about if name != OS_RELEASE}
     if not subject_fields:
-        return SYSTEM in fields
+        return OS_RELEASE in fields
     return not subject_fields.isdisjoint(fields)

@@ -20,7 +20,7 @@ from supportable.answer.problems.findings import Failure, purchase_fields
 from supportable.answer.problems.sentences import question_of
 from supportable.evidence.names import issuer_name
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import OF_THE_SYSTEM, PRODUCT, ROLLING, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import OS_PREFIX, OS_RELEASE, ROLLING_UPGRADE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.engine.evaluate import Read
 from supportable.policy.tables.defaults import Default
@@ -74,10 +74,10 @@ def _rank_missing_fields(
         dict.fromkeys((*lacking, *waiting_counts)),
         key=lambda name: (name not in doubtful_defaults, name not in lacking, -waiting_counts[name]),
     )
-    if SYSTEM not in fields:
+    if OS_RELEASE not in fields:
         return fields
     # Whether a system has service packs, minor releases or editions depends on which one it is.
-    os_details = {name for name in fields if name.startswith(OF_THE_SYSTEM)} - {SYSTEM}
+    os_details = {name for name in fields if name.startswith(OS_PREFIX)} - {OS_RELEASE}
     return [name for name in fields if name not in os_details]
 
 
@@ -94,7 +94,7 @@ def _add_rules(questions: Sequence[OpenQuestion], with_defaults: WithDefaults) -
 def _name_broken_rule(field: str, with_defaults: WithDefaults) -> str:
     rule = with_defaults.would_break.get(field)
     # The application only decides whether a rule on domain controllers applies. That rule would not explain the question.
-    if rule is None or field == PRODUCT:
+    if rule is None or field == WORKLOAD_PRODUCT:
         return ""
     return f"{issuer_name(rule.pack.issuer)}: {rule.clause.says}"
 
@@ -124,6 +124,6 @@ def purchases_to_ask(unless_bought: Sequence[Failure], known: Deployment) -> lis
 def _list_fields_to_ask(outcome: ClauseOutcome, missing: Sequence[Read]) -> list[str]:
     """Return the fields to ask for a clause. One that is only for some operating systems waits until the system is known."""
     fields = list(dict.fromkeys(read.field for read in missing))
-    if ROLLING in fields and outcome.compares_nodes:
-        return [ROLLING]  # What matters first is whether the nodes may differ.
-    return [SYSTEM] if SYSTEM in fields and SYSTEM in fields_in(outcome.clause.applies, outcome.pack.matrices) else fields
+    if ROLLING_UPGRADE in fields and outcome.compares_nodes:
+        return [ROLLING_UPGRADE]  # What matters first is whether the nodes may differ.
+    return [OS_RELEASE] if OS_RELEASE in fields and OS_RELEASE in fields_in(outcome.clause.applies, outcome.pack.matrices) else fields

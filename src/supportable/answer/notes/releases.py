@@ -11,7 +11,7 @@ from supportable.answer.life_cycle.newer_releases import numbered_life_cycles
 from supportable.answer.life_cycle.streams import roadmap_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR_VERSION, MINOR, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.scopes import fits
 from supportable.facts.vocabulary import per_catalogue
@@ -54,10 +54,10 @@ def _date_minor_releases(context: Context) -> str:
     """Return the day of the least current table of minor releases that a node was looked up in."""
     days = []
     for node in context.known.nodes:
-        if not isinstance(node.values.get(MINOR), int):
+        if not isinstance(node.values.get(OS_MINOR_RELEASE), int):
             continue
-        minors = minor_releases(family_of(node.values.get(SYSTEM)))
-        if minors is None or (minors.document, node.values[SYSTEM]) not in _list_dated_releases():
+        minors = minor_releases(family_of(node.values.get(OS_RELEASE)))
+        if minors is None or (minors.document, node.values[OS_RELEASE]) not in _list_dated_releases():
             continue
         if pack := roadmap_of(context.packs, minors):
             days.append(pack.document(minors.document).last_current)
@@ -77,9 +77,9 @@ def _date_life_cycles(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> t
         hosts = releases_for(HYPERVISOR_VERSION, values)
         if hosts and hosts.releases and (os_release := hosts.releases[-1].ships_with):
             # The rules on these hosts refer to the dates of that system, however old their documents are.
-            releases.append((SYSTEM, os_release))
+            releases.append((OS_RELEASE, os_release))
             outcomes = [outcome for outcome in outcomes if HYPERVISOR_VERSION not in outcome.required]
-        releases += [(field, values[field]) for field in (SYSTEM, RELEASE) if isinstance(values.get(field), str)]
+        releases += [(field, values[field]) for field in (OS_RELEASE, WORKLOAD_RELEASE) if isinstance(values.get(field), str)]
         numbered_products = [
             product for product in numbered_life_cycles() if values.get(product.field, ABSENT) is not ABSENT and fits(product.when, values)
         ]

@@ -12,7 +12,7 @@ from supportable.answer.problems.findings import describe_failure, matrices_of
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Listing
 from supportable.facts.fact import Absence, Value, fact_for
-from supportable.facts.field_names import NODES, SYSTEM_EDITION, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import NODES, OS_EDITION, OS_EXTENDED_SUPPORT
 from supportable.facts.scopes import atoms_of
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Offer, Pack
@@ -36,7 +36,7 @@ class _End(NamedTuple):
 
 def find_possible_editions(context: Context, problems: Sequence[Problem], bought: Sequence[str]) -> tuple[PossibleEdition, ...]:
     """Return the editions that the nodes may run, and whose offer is not among those `bought`."""
-    stated_editions = {node.values.get(SYSTEM_EDITION) for node in context.known.nodes}
+    stated_editions = {node.values.get(OS_EDITION) for node in context.known.nodes}
     possible_editions = []
     for compiled in context.packs:
         for edition in compiled.derived(_list_editions_with_offer):
@@ -58,14 +58,14 @@ def _list_editions_with_offer(pack: Pack) -> list[_Edition]:
     editions = []
     for offer in (clause.offer for clause in pack.clauses if clause.offer is not None):
         for atom in atoms_of(offer.bought):
-            if isinstance(atom, Is) and atom.field == SYSTEM_EDITION:
+            if isinstance(atom, Is) and atom.field == OS_EDITION:
                 editions += [_Edition(value, offer) for value in atom.values]
     return editions
 
 
 def _try_edition(edition: _Edition, context: Context, problems: Sequence[Problem]) -> PossibleEdition | None:
-    with_edition = context.known.with_facts({SYSTEM_EDITION: fact_for(edition.value)})
-    edition_rules = [(rule, node) for rule, node in _rules_by_node(with_edition, context) if rule.dated_edition == SYSTEM_EDITION]
+    with_edition = context.known.with_facts({OS_EDITION: fact_for(edition.value)})
+    edition_rules = [(rule, node) for rule, node in _rules_by_node(with_edition, context) if rule.dated_edition == OS_EDITION]
     for rule, node in edition_rules:
         if rule.code == CODE_FALSE:
             return PossibleEdition(ended=describe_failure(rule.clause, rule.pack, node))
@@ -75,7 +75,7 @@ def _try_edition(edition: _Edition, context: Context, problems: Sequence[Problem
     end, offer = ends[0], edition.offer
     lifted_clauses = tuple(problem.clause for problem in problems if problem.unless and problem.clause in offer.lifts)
     if lifted_clauses:
-        may_be_bought = any(SYSTEM_EXTENDED_SUPPORT not in node.values for node in context.known.nodes)
+        may_be_bought = any(OS_EXTENDED_SUPPORT not in node.values for node in context.known.nodes)
         return PossibleEdition(end.name, end.day, lifts=lifted_clauses, offer=offer.name if may_be_bought else "")
     release_rules = [(rule, node) for rule, node in _rules_by_node(context.known, context) if rule.clause.id in offer.lifts]
     regular_end = min(_list_ends(release_rules), default=_End(day="", name=""))

@@ -25,7 +25,7 @@ from supportable.facts.builds import (
     numbers_of,
 )
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.compile import CODE_TRUE
 
@@ -41,7 +41,7 @@ class _InstalledBuild(NamedTuple):
 
 def update_level(known: Deployment, as_of: str) -> UpdateLevel | None:
     """Return the oldest installed update and the newest of its branch on a date; `None` if the facts show no released update."""
-    table = builds_by_release().get(str(known.values[RELEASE])) if RELEASE in known.values else None
+    table = builds_by_release().get(str(known.values[WORKLOAD_RELEASE])) if WORKLOAD_RELEASE in known.values else None
     if table is None:
         return None
     builds = _list_stated_builds(known, table, NODE_BUILD, VERSION)
@@ -71,14 +71,14 @@ def find_superseded_update(known: Deployment, outcomes: Sequence[ClauseOutcome],
     rule = next((outcome for outcome in passed if _LATEST_TWO in outcome.clause.answers), None)
     if rule is None:
         return None
-    table = builds_by_release().get(str(known.values.get(RELEASE)))
+    table = builds_by_release().get(str(known.values.get(WORKLOAD_RELEASE)))
     if table is None:
         return None
     newest = max((build.named_level(CUMULATIVE_UPDATE) or 0 for build in table.released_by(as_of)), default=0)
     if newest < installed + 2:
         return None
     update = f"CU{installed}" if installed else ORIGINAL
-    return SupersededUpdate(f"{name_of(RELEASE, table.release)} {update}", f"CU{newest}", rule.document)
+    return SupersededUpdate(f"{name_of(WORKLOAD_RELEASE, table.release)} {update}", f"CU{newest}", rule.document)
 
 
 def _list_stated_builds(known: Deployment, table: ReleaseBuilds, *fields: str) -> list[Numbers]:

@@ -33,7 +33,7 @@ from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import LIMITED, OPEN, SUPPORTED
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import NODES, ROLLING, SERVICE
+from supportable.facts.field_names import NODES, ROLLING_UPGRADE, SERVICE
 from supportable.pages.words import counted, day_in_words, joined, pieces, printable, shortened
 
 ADVICE_MAX = 2
@@ -250,9 +250,9 @@ def _open_questions(answer: Answer) -> list[OpenQuestion]:
 
 def list_asked(answer: Answer) -> list[OpenQuestion]:
     """Return the questions to show to people. Whether an upgrade is in progress is not asked, but stated as a condition."""
-    if answer.half_upgraded is None or answer.in_headline.question == (ROLLING,):
+    if answer.half_upgraded is None or answer.in_headline.question == (ROLLING_UPGRADE,):
         return list(answer.questions)
-    return [question for question in answer.questions if question.fields != (ROLLING,)]
+    return [question for question in answer.questions if question.fields != (ROLLING_UPGRADE,)]
 
 
 def list_doubtful(answer: Answer) -> list[Assumption]:

@@ -36,7 +36,7 @@ from supportable.answer.stack_row import RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
-from supportable.facts.field_names import NODES, ROLLING, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE, ROLLING_UPGRADE
 from supportable.pages.status import LABELS, label_of
 from supportable.pages.words import capitalised, counted, day_in_words, joined, shortened
 from supportable.policy.engine.clauses import Basis
@@ -309,14 +309,14 @@ def _draft_open(decision: Decision) -> _Draft:
 def _ask_first_question(decision: Decision) -> _Draft:
     questions = word_questions(decision)
     # A note has the condition that an upgrade is in progress.
-    others = [question for question in questions if question.fields != (ROLLING,)]
+    others = [question for question in questions if question.fields != (ROLLING_UPGRADE,)]
     first = others[0] if others and decision.caveats.unfinished_upgrade else questions[0]
     says = InHeadline(question=first.fields)
     version_dependent = [release.words for release in decision.caveats.open_releases if release.in_support]
     if decision.findings:
         opening = f"A problem on every operating system with a rule for it: {as_sentence(decision.findings[0].text)}"
         says = says._replace(problem=decision.findings[0].clause)
-    elif version_dependent and first.fields == (SYSTEM,):
+    elif version_dependent and first.fields == (OS_RELEASE,):
         opening = f"{MORE_INFORMATION}: support for `{version_dependent[0]}` depends on the exact version."
     elif decision.words.not_understood:
         opening = f"{MORE_INFORMATION}: {_say_undated(decision) or _say_unrecognised(decision.words)}."

@@ -9,7 +9,7 @@ from supportable.answer.caveats import HalfUpgraded, Lag
 from supportable.answer.locations import nodes_named
 from supportable.answer.next_step import NextStep, describe_finishing
 from supportable.evidence.names import issuer_name
-from supportable.facts.field_names import ROLLING
+from supportable.facts.field_names import ROLLING_UPGRADE
 from supportable.pages.words import joined
 from supportable.upgrades.catching_up import describe_replacing
 
@@ -32,7 +32,7 @@ def say_who_runs_what(lag: Lag) -> str:
 def list_mix_notes(upgrade: HalfUpgraded, *, is_in_headline: bool) -> Iterator[str]:
     """Yield how long the nodes may differ."""
     if upgrade.is_level:
-        yield f"No node is behind. Do the last steps of the upgrade, by the vendor's guide, and then remove `{ROLLING}`."
+        yield f"No node is behind. Do the last steps of the upgrade, by the vendor's guide, and then remove `{ROLLING_UPGRADE}`."
     elif not is_in_headline and not upgrade.limits and not any(lag.stops_cluster for lag in upgrade.lags):
         yield f"The nodes may run different releases {'only ' if upgrade.allowed_by else ''}during a rolling upgrade."
     for limit in upgrade.limits:

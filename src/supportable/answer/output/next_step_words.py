@@ -17,7 +17,7 @@ from supportable.answer.output.mix_words import describe_lags, list_lags_to_fini
 from supportable.answer.output.route_words import Move, describe_move, describe_second_route, list_moves
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_SUPPORTED
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.pages.words import capitalised, day_in_words, joined
 from supportable.upgrades.parts import Method
 
@@ -191,7 +191,7 @@ def _list_other_extensions(answer: Answer) -> Iterator[tuple[NextStep, Extension
             continue
         release_field = step.extension.release_field
         problems, others = answer.findings, answer.next_steps
-        if release_field == RELEASE:
+        if release_field == WORKLOAD_RELEASE:
             # The release of another application is in the same field.
             problems = tuple(problem for problem in problems if problem.application == step.application)
             others = tuple(other for other in others if other.application == step.application)

@@ -19,7 +19,7 @@ from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, SUPPORTED
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.fact import Loss, Obstacle, Unsettled
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.pages.words import capitalised, day_in_words, end_in_words, joined, printable, shortened
 
 NO_FENCE_DEVICE = "no fence device is listed"
@@ -28,9 +28,9 @@ _OUTSIDERS_MAX = 5
 _UNDATED_MAX = 8
 _LOSSES_MAX = 3
 _PARTS_OF_A_MACHINE = {
-    SYSTEM: "its operating system",
-    PRODUCT: "its application",
-    RELEASE: "the release of its application",
+    OS_RELEASE: "its operating system",
+    WORKLOAD_PRODUCT: "its application",
+    WORKLOAD_RELEASE: "the release of its application",
     SERVICE: "its cluster software",
 }
 
@@ -252,8 +252,8 @@ def describe_machine(decision: Decision) -> str:
     if limits:
         text += f", but {', and '.join(limits)}"
     # An application that no pack knows was given, and so is no missing fact.
-    applications = decision.words.undated_software if PRODUCT in machine.unknown else ()
-    unknown = [_PARTS_OF_A_MACHINE[field] for field in machine.unknown if not (field == PRODUCT and applications)]
+    applications = decision.words.undated_software if WORKLOAD_PRODUCT in machine.unknown else ()
+    unknown = [_PARTS_OF_A_MACHINE[field] for field in machine.unknown if not (field == WORKLOAD_PRODUCT and applications)]
     if undated := list(applications) or list_undated_programs(decision):
         text += f"; {describe_undated(shortened(undated, _LOSSES_MAX))}"
     if machine.may_be_clustered:
@@ -266,10 +266,10 @@ def describe_machine_gap(decision: Decision) -> str:
     if decision.machine is None:
         return ""
     unread_items, software = decision.words.other_unread, decision.words.undated_software
-    if PRODUCT in decision.machine.unknown and unread_items:
+    if WORKLOAD_PRODUCT in decision.machine.unknown and unread_items:
         return f"not checked: {joined(unread_items)}"
     # An application that no pack knows was given, and so is no missing fact.
-    unknown = [field for field in decision.machine.unknown if not (field == PRODUCT and software)]
+    unknown = [field for field in decision.machine.unknown if not (field == WORKLOAD_PRODUCT and software)]
     if unknown:
         return _say_not_known([_PARTS_OF_A_MACHINE[field] for field in unknown])
     if unread_items:

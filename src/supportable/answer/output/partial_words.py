@@ -10,7 +10,7 @@ from supportable.answer.parts import Assumption, list_requirements
 from supportable.answer.problem import Problem
 from supportable.answer.status import NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.evidence.names import issuer_name
-from supportable.facts.field_names import NODES, REPLICATION, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE, REPLICATION
 from supportable.facts.truth import FALSE, TRUE
 from supportable.pages.words import joined
 
@@ -23,7 +23,7 @@ def describe_apart_from_end(result: PartialResult) -> str:
     if text := _describe_deciding_document(result):
         return f"{_APART} {text}"
     # Without the operating system there is no combination to speak of.
-    if (text := _describe_open_table(result)) and SYSTEM not in result.questions[0].fields:
+    if (text := _describe_open_table(result)) and OS_RELEASE not in result.questions[0].fields:
         return f"{_APART} {text}"
     if result.status != SUPPORTED:
         return ""

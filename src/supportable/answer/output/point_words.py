@@ -20,7 +20,7 @@ from supportable.answer.output.problem_order import order_problems
 from supportable.answer.parts import InHeadline
 from supportable.answer.points import DirectAnswer, LifeCycle, ListedRelease, NodeLimit, Opposite, Pairings, Worst
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.pages.status import label_of
 from supportable.pages.words import day_in_words, end_in_words, joined
 
@@ -146,7 +146,7 @@ def _name_release(release: ListedRelease) -> str:
 
 
 def _describe_comparison(comparison: Comparison, decision: Decision) -> Headline:
-    if comparison.field == SYSTEM:
+    if comparison.field == OS_RELEASE:
         return Headline(f"It depends on the operating system: {_list_by_status(comparison, 'on')}")
     if comparison.field:
         return Headline(f"It depends on the product's release: {_list_by_status(comparison, 'for')}")

@@ -13,12 +13,12 @@ from supportable.answer.output.next_step_words import list_extensions, list_purc
 from supportable.answer.parts import OpenQuestion
 from supportable.answer.status import NOT_COVERED, OPEN
 from supportable.facts.builds import LEVELS
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.pages.words import joined
 
 _COMES_AFTER = {
-    **dict.fromkeys(LEVELS, (PRODUCT, RELEASE)),
-    **dict.fromkeys((MINOR, "nodes.os.service_pack"), (SYSTEM,)),
+    **dict.fromkeys(LEVELS, (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)),
+    **dict.fromkeys((OS_MINOR_RELEASE, "nodes.os.service_pack"), (OS_RELEASE,)),
     HYPERVISOR_VERSION: (HYPERVISOR,),
 }
 """No reply asks for an update or version while it asks for the product, which may have no such thing."""

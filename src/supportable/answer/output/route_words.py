@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.answer.next_step import BY_EFFORT, Leg, NextStep, Target, describe_finishing
-from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.pages.words import day_in_words, joined
 from supportable.upgrades.catching_up import describe_replacing, find_lag, list_levels
 from supportable.upgrades.parts import Method
@@ -98,7 +98,7 @@ def _list_done_legs(moves: Sequence[Move], application: str) -> list[Leg]:
         if move.first.application == application:
             done_legs += legs
         else:
-            done_legs += [leg for leg in legs if leg.field != RELEASE]
+            done_legs += [leg for leg in legs if leg.field != WORKLOAD_RELEASE]
     return done_legs
 
 
@@ -120,7 +120,7 @@ def _choose_second_route(move: Move, others: Sequence[Target]) -> tuple[Target, 
     if builds_a_cluster and (remaining_steps or len(others) > 1):
         return ()
     # The application goes first, because its target was tried on the present operating system.
-    return tuple(sorted(others, key=lambda target: target.main_field != RELEASE))
+    return tuple(sorted(others, key=lambda target: target.main_field != WORKLOAD_RELEASE))
 
 
 def _list_remaining_steps(move: Move, targets: Sequence[Target]) -> list[NextStep]:
@@ -206,10 +206,10 @@ def _describe_target(target: Target, step: NextStep) -> str:
 def _name_releases(target: Target) -> str:
     """Name a target with the releases that it needs. In place, the application comes before its operating system."""
     names = target.names
-    if RELEASE in names and SYSTEM in names and target.method is Method.NEW_CLUSTER:
-        first = f"{names.pop(RELEASE)} on {names.pop(SYSTEM)}"
-    elif {RELEASE, SYSTEM} <= dict(target.facts).keys():
-        first = f"{names.pop(RELEASE)}, then {names.pop(SYSTEM)}"
+    if WORKLOAD_RELEASE in names and OS_RELEASE in names and target.method is Method.NEW_CLUSTER:
+        first = f"{names.pop(WORKLOAD_RELEASE)} on {names.pop(OS_RELEASE)}"
+    elif {WORKLOAD_RELEASE, OS_RELEASE} <= dict(target.facts).keys():
+        first = f"{names.pop(WORKLOAD_RELEASE)}, then {names.pop(OS_RELEASE)}"
     else:
         first = names.pop(target.main_field)
     return f"{first} with {joined(list(names.values()))}" if names else first
@@ -248,7 +248,7 @@ def _continue_after(done_legs: Sequence[Leg], target: Target) -> Target:
     # A new cluster is installed with its own application and operating system, but on the same hosts.
     # New hosts take the guests as they are.
     installs_guests = is_new_cluster and target.main_field != HYPERVISOR_VERSION
-    kept_fields = {target.main_field, RELEASE, SYSTEM} if installs_guests else {target.main_field}
+    kept_fields = {target.main_field, WORKLOAD_RELEASE, OS_RELEASE} if installs_guests else {target.main_field}
     needed_fields = {field for field in target.fields if field in kept_fields or not _is_reached(field, target, done_legs)}
 
     remaining_legs = [leg for leg in target.legs if not _is_passed(leg, done_legs)]

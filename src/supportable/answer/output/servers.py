@@ -7,7 +7,7 @@ from typing import NamedTuple
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 
 COLUMNS_MAX = 6
@@ -30,8 +30,8 @@ def servers_of(deployment: Deployment) -> Servers | None:
     if not differing_fields:
         return None
     # The operating system comes first, even if all nodes have the same.
-    columns = [SYSTEM] if SYSTEM in stated_fields else []
-    columns += [field for field in differing_fields if field != SYSTEM]
+    columns = [OS_RELEASE] if OS_RELEASE in stated_fields else []
+    columns += [field for field in differing_fields if field != OS_RELEASE]
     columns = columns[:COLUMNS_MAX]
     rows = []
     for node in nodes:

@@ -12,7 +12,7 @@ from supportable.answer.output.stack_words import is_unchecked_component, produc
 from supportable.answer.parts import InHeadline, NotChecked
 from supportable.answer.status import SUPPORTED
 from supportable.evidence.names.keys import label
-from supportable.facts.field_names import OF_THE_SYSTEM, ORDINARY_PARTS, SERVES
+from supportable.facts.field_names import ORDINARY_PARTS, OS_PREFIX, SERVES
 from supportable.facts.fields import TOPICS
 from supportable.pages.words import counted, joined, printable
 
@@ -77,7 +77,7 @@ def _name_facts_without_rule(decision: Decision) -> Iterator[str]:
     for field in fields:
         if field in warned_fields:
             continue
-        if field.startswith(OF_THE_SYSTEM):
+        if field.startswith(OS_PREFIX):
             continue  # An edition or a minor release comes with the name of a system, which has its row.
         if field == SERVES and decision.words.warnings:
             continue  # The headline names the application that a database serves.

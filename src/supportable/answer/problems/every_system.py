@@ -14,7 +14,7 @@ from supportable.answer.problems.fails_for_all import surely_failing
 from supportable.answer.problems.findings import Failure, Found
 from supportable.answer.problems.trying import try_value
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import truth_for
 from supportable.facts.short_term import long_term_only
@@ -39,15 +39,15 @@ class _ReleaseResult(NamedTuple):
 def failing_on_every_system(deployment: Deployment, context_for: ContextFor) -> list[Failure]:
     """Return the failures of stated settings that fail on every operating system with a rule for them."""
     # A build or kernel is part of the real system, and means nothing on one that is only tried.
-    suspect_fields = known_fields(deployment).difference(IDENTIFYING_FIELDS, DEPENDENT_FIELDS[SYSTEM])
+    suspect_fields = known_fields(deployment).difference(IDENTIFYING_FIELDS, DEPENDENT_FIELDS[OS_RELEASE])
     if not suspect_fields:
         return []
     # A question in words tries its own candidates, and a system that was found but is disputed is not replaced.
-    if deployment.from_question or any(SYSTEM in node.facts for node in deployment.nodes):
+    if deployment.from_question or any(OS_RELEASE in node.facts for node in deployment.nodes):
         return []
     if is_machine(deployment):
         return []  # Some systems imply a cluster, whose rules would then be held against a single server.
-    return failing_on_families(deployment, FIELDS[SYSTEM].families, suspect_fields, context_for)
+    return failing_on_families(deployment, FIELDS[OS_RELEASE].families, suspect_fields, context_for)
 
 
 def failing_on_families(
@@ -71,7 +71,7 @@ def failing_on_families(
             for failure in release_result.failures:
                 by_clause.setdefault(failure.judged.clause.id, failure)
     # A rule that requires something of the operating system may fail only because of the one that was tried.
-    os_independent = [failure for failure in by_clause.values() if SYSTEM not in failure.judged.required]
+    os_independent = [failure for failure in by_clause.values() if OS_RELEASE not in failure.judged.required]
     return [failure for failure in os_independent if not suspect_fields.isdisjoint(failure.judged.required)]
 
 
@@ -79,10 +79,10 @@ def _try_supported_releases(family: Sequence[str], deployment: Deployment, conte
     """Try the releases of a family that could ship the cluster software, from the newest to the first whose support has ended."""
     cluster_software_makers = [maker for maker in makers() if maker.field == SERVICE]
     shipping_conditions = [maker.when for maker in cluster_software_makers if maker.with_system]
-    for release in reversed(long_term_only(SYSTEM, family)):
-        if all(truth_for(when, {**deployment.values, SYSTEM: release}) is FALSE for when in shipping_conditions):
+    for release in reversed(long_term_only(OS_RELEASE, family)):
+        if all(truth_for(when, {**deployment.values, OS_RELEASE: release}) is FALSE for when in shipping_conditions):
             return
-        release_result = try_value(deployment, SYSTEM, release, context_for)
+        release_result = try_value(deployment, OS_RELEASE, release, context_for)
         if not is_known(SERVICE, release_result.context.known):
             return
         release_failures = surely_failing(release_result.context, release_result.strict)

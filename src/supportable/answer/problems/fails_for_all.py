@@ -16,7 +16,7 @@ from supportable.answer.problems.findings import Failure, Found, describe_failur
 from supportable.answer.problems.trying import try_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
-from supportable.facts.field_names import MINOR, PRODUCT, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.policy.engine.clauses import Level
@@ -32,17 +32,17 @@ def application_in_doubt(context: Context, *, is_named: bool) -> list[Identity]:
 
     With `is_named`, it was stated by a name that no pack knows, so that asking for it again is pointless.
     """
-    fact = context.known.fact(PRODUCT)
+    fact = context.known.fact(WORKLOAD_PRODUCT)
     if not isinstance(fact, Unknown):
         return []
     if fact.disputed and not is_named:
-        return [Identity(PRODUCT, _WHICH_APPLICATION)]
-    ordinary = try_value(context.known, PRODUCT, ANY_APPLICATION, context.with_deployment)
+        return [Identity(WORKLOAD_PRODUCT, _WHICH_APPLICATION)]
+    ordinary = try_value(context.known, WORKLOAD_PRODUCT, ANY_APPLICATION, context.with_deployment)
     for failure in failures(ordinary.context.known, failing(ordinary.strict), ordinary.strict):
         # No application changes the dates of a minor release.
-        if failure.is_certain and not (failure.judged.pack.life_cycle and MINOR in failure.judged.required):
+        if failure.is_certain and not (failure.judged.pack.life_cycle and OS_MINOR_RELEASE in failure.judged.required):
             problem = describe_failure(failure.judged.clause, failure.judged.pack, ordinary.context.known)
-            return [Identity(PRODUCT, f"{_WHICH_APPLICATION} Unless it has its own support rules, this is a problem: {problem}")]
+            return [Identity(WORKLOAD_PRODUCT, f"{_WHICH_APPLICATION} Unless it has its own support rules, this is a problem: {problem}")]
     return []
 
 
@@ -55,7 +55,7 @@ def surely_failing(context: Context, strict_outcomes: Sequence[ClauseOutcome]) -
     false_clauses = failing(strict_outcomes)
     by_known_facts = failures(context.known, false_clauses, strict_outcomes)
     ends_all_support = any(failure.is_certain and failure.level is Level.UNSUPPORTED for failure in by_known_facts)
-    if ends_all_support and (PRODUCT in context.known.values or any(map(_is_end_of_os, by_known_facts))):
+    if ends_all_support and (WORKLOAD_PRODUCT in context.known.values or any(map(_is_end_of_os, by_known_facts))):
         return by_known_facts
     for_every_value = _failing_for_all(context, {outcome.clause.id for outcome in false_clauses})
     if ends_all_support:
@@ -72,14 +72,14 @@ def surely_failing(context: Context, strict_outcomes: Sequence[ClauseOutcome]) -
 
 
 def _is_end_of_os(failure: Failure) -> bool:
-    return failure.judged.clause.life_cycle and SYSTEM in failure.judged.required
+    return failure.judged.clause.life_cycle and OS_RELEASE in failure.judged.required
 
 
 def _failing_for_all(context: Context, reported_clauses: set[str]) -> Sequence[Failure]:
     """Return the failures common to all values of an unknown field, except the clauses that are reported already."""
     known = context.known
-    if PRODUCT not in known.values:
-        return _common_to_applications(_try_values(context, PRODUCT, _candidates_for(PRODUCT, known), reported_clauses))
+    if WORKLOAD_PRODUCT not in known.values:
+        return _common_to_applications(_try_values(context, WORKLOAD_PRODUCT, _candidates_for(WORKLOAD_PRODUCT, known), reported_clauses))
     field = _find_unstated_field(known)
     # Where sources name several releases, each server may run its own.
     if field is None or known.is_disputed(field):

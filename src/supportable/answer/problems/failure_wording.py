@@ -16,7 +16,7 @@ from supportable.answer.problems.sentences import Placeholders, reads_that_fail
 from supportable.facts.conditions import Any, Row, Same, walk
 from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment, Item
-from supportable.facts.field_names import NODES, RELEASE
+from supportable.facts.field_names import NODES, WORKLOAD_RELEASE
 from supportable.facts.scopes import atoms_of
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
@@ -59,7 +59,7 @@ def wordings_of(clause: Clause, pack: Pack, deployment: Deployment, *, names_nod
     reads_no_node = all(read.item is None for read in reads)
     if names_nodes and clause.life_cycle and reads_no_node:
         clause = clause._replace(failed=_RELEASE_PLACEHOLDER.sub(r"\g<0>[ on {nodes}]", clause.failed))
-        reads += tuple(Read(NODES, node.name, deployment.fact(RELEASE)) for node in deployment.nodes)
+        reads += tuple(Read(NODES, node.name, deployment.fact(WORKLOAD_RELEASE)) for node in deployment.nodes)
     if by_cause := _word_causes(clause, pack, deployment, reads):
         return by_cause
     affected = _with_nodes_read(deployment, reads) or _with_nodes_read(deployment, applies.reads) or deployment

@@ -23,7 +23,7 @@ from supportable.answer.status import LIMITED, NOT_SUPPORTED
 from supportable.facts.conditions import Matrix
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absent, Known
-from supportable.facts.field_names import CLOUD, HYPERVISOR, RELEASE, SYSTEM, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import CLOUD, HYPERVISOR, OS_EXTENDED_SUPPORT, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.scopes import atoms_of
 from supportable.facts.truth import FALSE, TRUE
@@ -153,7 +153,7 @@ def _assume_no_platform_offer(deployment: Deployment) -> Deployment:
 
     Some platforms include extended support for free, so an unknown platform would leave the offer undecided.
     """
-    without_purchase = [node for node in deployment.nodes if node.values.get(SYSTEM_EXTENDED_SUPPORT) is ABSENT]
+    without_purchase = [node for node in deployment.nodes if node.values.get(OS_EXTENDED_SUPPORT) is ABSENT]
     if not without_purchase:
         return deployment
     for field in (CLOUD, HYPERVISOR):
@@ -225,7 +225,7 @@ def _find_cause(failure: Failure, reads: Iterable[Read]) -> tuple[tuple[str, str
             facts.add((read.field, str(ABSENT)))
     if not failure.judged.required:
         # A prohibition reads what makes it apply. The release only selects the rule, unless it is what is prohibited.
-        other_facts = {(field, value) for field, value in facts if field not in (SYSTEM, RELEASE)}
+        other_facts = {(field, value) for field, value in facts if field not in (OS_RELEASE, WORKLOAD_RELEASE)}
         facts = other_facts or facts
     return tuple(sorted(facts))
 

@@ -16,7 +16,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure, problem_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Fact
-from supportable.facts.field_names import FENCING_OBSTACLE, SYSTEM
+from supportable.facts.field_names import FENCING_OBSTACLE, OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, fits
 from supportable.facts.vocabulary import per_catalogue
@@ -53,8 +53,8 @@ def _try_on_other_systems(settings: Sequence[str], stated: Deployment, context: 
     # Imported lazily for fast startup: few systems get this far.
     from supportable.answer.problems.every_system import failing_on_families
 
-    os_releases = {node.values.get(SYSTEM) for node in stated.nodes}
-    families = [family for family in FIELDS[SYSTEM].families if os_releases.isdisjoint(family)]
+    os_releases = {node.values.get(OS_RELEASE) for node in stated.nodes}
+    families = [family for family in FIELDS[OS_RELEASE].families if os_releases.isdisjoint(family)]
     context_for = partial(_context_with_loaded_packs, packs=context.available)
     # If the nodes show the cause, each family is tried alone. A rule that passes has then merely ignored the cause, and must not outweigh
     # another vendor's rule.

@@ -5,14 +5,14 @@ from typing import NamedTuple
 
 from supportable.answer.problems.sentences import cell_in_words
 from supportable.facts.conditions import Is, Order, Present, Row, holds
-from supportable.facts.field_names import RELEASE, SERVICE_PACK, SYSTEM, SYSTEM_EDITION
+from supportable.facts.field_names import OS_EDITION, OS_RELEASE, SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.facts.truth import FALSE
 from supportable.pages.words import joined
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 
-_APPLICATION_FIELDS = (RELEASE, "workload.edition", SERVICE_PACK)
-_OS_FIELDS = (SYSTEM, SYSTEM_EDITION)
+_APPLICATION_FIELDS = (WORKLOAD_RELEASE, "workload.edition", SERVICE_PACK)
+_OS_FIELDS = (OS_RELEASE, OS_EDITION)
 
 _Cells = dict[str, Is | Order | Present]
 
@@ -40,7 +40,7 @@ def pairs_of(clause: Clause, pack: Pack) -> list[Pair]:
     if table.dated or table.unlisted is not FALSE or not all(row.listed for row in table.rows):
         return []
     pairs = [Pair(_cells(row, _APPLICATION_FIELDS), _cells(row, _OS_FIELDS)) for row in table.rows]
-    has_releases = all(RELEASE in pair.application and SYSTEM in pair.system for pair in pairs)
+    has_releases = all(WORKLOAD_RELEASE in pair.application and OS_RELEASE in pair.system for pair in pairs)
     return pairs if has_releases else []
 
 
@@ -58,7 +58,7 @@ def describe_nearest(pairs: Iterable[Pair], values: Known) -> str | None:
     for pair in pairs:
         fields = pair.differences(values)
         # Another release of the application is the most work, then another of the system.
-        effort = (RELEASE in fields, SYSTEM in fields, len(fields))
+        effort = (WORKLOAD_RELEASE in fields, OS_RELEASE in fields, len(fields))
         by_effort.setdefault(effort, []).append(pair)
     if not by_effort:
         return None
@@ -67,7 +67,7 @@ def describe_nearest(pairs: Iterable[Pair], values: Known) -> str | None:
     applications = list(dict.fromkeys(map(_name_application, nearest)))
     if changed_fields.isdisjoint(_OS_FIELDS):
         return joined(applications, "or")
-    if changed_fields.isdisjoint(_APPLICATION_FIELDS) and RELEASE in values:
+    if changed_fields.isdisjoint(_APPLICATION_FIELDS) and WORKLOAD_RELEASE in values:
         return _name_systems(pair for pair in nearest if pair.application == nearest[0].application)
     return "; or ".join(describe_pairs(nearest))
 
@@ -104,8 +104,8 @@ def _name_application(pair: Pair) -> str:
 def _name_systems(pairs: Iterable[Pair]) -> str:
     by_release: dict[str, list[str]] = {}
     for pair in pairs:
-        editions = by_release.setdefault(cell_in_words(pair.system[SYSTEM]), [])
-        if SYSTEM_EDITION in pair.system:
-            editions.append(cell_in_words(pair.system[SYSTEM_EDITION]))
+        editions = by_release.setdefault(cell_in_words(pair.system[OS_RELEASE]), [])
+        if OS_EDITION in pair.system:
+            editions.append(cell_in_words(pair.system[OS_EDITION]))
     names = (f"{release} {joined(editions, 'or')}" for release, editions in by_release.items())
     return ", or ".join(map(str.rstrip, names))

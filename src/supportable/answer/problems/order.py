@@ -9,7 +9,7 @@ from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure, Found, problems_and_wording, problems_of
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import PRODUCT, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.policy.engine.fixes import Fix
 
 
@@ -31,7 +31,7 @@ def problems_in_order(failed: Sequence[Failure], evaluator: Evaluator) -> tuple[
 def _name_tried_os(failure: Failure, problems: Iterable[Problem]) -> Iterator[Problem]:
     """Say which operating system each fix is for, because the real one may be another vendor's."""
     assert failure.fails_in is not None
-    os_name = name_of(SYSTEM, failure.fails_in.nodes[0].values[SYSTEM])
+    os_name = name_of(OS_RELEASE, failure.fails_in.nodes[0].values[OS_RELEASE])
     for problem in problems:
         fix = problem.remedy or Fix(problem.fix or "")
         labelled = problem.with_fix(fix.begin_with(f"On {os_name}:")) if fix.text else problem
@@ -61,7 +61,7 @@ def _only_repeats(failure: Failure, other: Failure) -> bool:
     """Return whether a failed rule only repeats that of another document, to which its own refers. The other is then cited."""
     if failure is other or failure.level != other.level or failure.judged.clause.requires != other.judged.clause.requires:
         return False
-    if PRODUCT not in other.judged.fields:
+    if WORKLOAD_PRODUCT not in other.judged.fields:
         return False  # A general policy does not stand in for the application's own.
     return _refers_to(failure, other) and not _refers_to(other, failure)
 

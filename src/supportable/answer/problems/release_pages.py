@@ -4,7 +4,7 @@ from collections.abc import Collection
 
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 
 
 def find_release_page(rule: ClauseOutcome, deployment: Deployment, nodes: Collection[str | None]) -> str:
@@ -14,8 +14,8 @@ def find_release_page(rule: ClauseOutcome, deployment: Deployment, nodes: Collec
     """
     if not rule.pack.release_pages or not rule.clause.life_cycle or not rule.required:
         return ""
-    release = deployment.values.get(RELEASE)
-    if SYSTEM in rule.fields and deployment.nodes:
+    release = deployment.values.get(WORKLOAD_RELEASE)
+    if OS_RELEASE in rule.fields and deployment.nodes:
         matching_nodes = [node for node in deployment.nodes if node.name in nodes]
-        release = (matching_nodes or deployment.nodes)[0].values.get(SYSTEM)
+        release = (matching_nodes or deployment.nodes)[0].values.get(OS_RELEASE)
     return dict(rule.pack.release_pages).get(str(release), "")

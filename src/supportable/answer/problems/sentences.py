@@ -13,7 +13,7 @@ from supportable.evidence.names import issuer_name, name_of, name_service_pack
 from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT, Absence, Known, Value
-from supportable.facts.field_names import MINOR, SERVICE_PACK, SYSTEM, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK
 from supportable.facts.fields import FIELDS, LISTINGS, USES, written_question
 from supportable.facts.scopes import fits
 from supportable.pages.words import end_in_words, joined
@@ -102,11 +102,11 @@ class Placeholders:
             return None
         if field == SERVICE_PACK and (own_name := name_service_pack(self.deployment.values)):
             return own_name
-        if field in (SYSTEM, SYSTEM_SERVICE_PACK) and SYSTEM_SERVICE_PACK in self.ended_by:
+        if field in (OS_RELEASE, OS_SERVICE_PACK) and OS_SERVICE_PACK in self.ended_by:
             # The name of a point release fills the system's placeholder, and includes the service pack.
             names = list(dict.fromkeys(point_release_name(node.values) for node in self.deployment.nodes))
             if names and all(names):
-                return joined(names) if field == SYSTEM else None
+                return joined(names) if field == OS_RELEASE else None
         facts = [read.fact for read in self.reads if read.field == field]
         values: list[Value | Absence] = [fact.value for fact in facts if isinstance(fact, Known)]
         if not values:
@@ -122,15 +122,15 @@ class Placeholders:
         """Fill in a system with its minor release as one name: "9.4", not "9.minor release 4"."""
         if _WITH_MINOR not in text:
             return text
-        nodes = [node.values for node in self.deployment.nodes if {SYSTEM, MINOR} <= node.values.keys()]
-        names = dict.fromkeys(f"{name_of(SYSTEM, node[SYSTEM])}.{node[MINOR]}" for node in nodes)
+        nodes = [node.values for node in self.deployment.nodes if {OS_RELEASE, OS_MINOR_RELEASE} <= node.values.keys()]
+        names = dict.fromkeys(f"{name_of(OS_RELEASE, node[OS_RELEASE])}.{node[OS_MINOR_RELEASE]}" for node in nodes)
         return text.replace(_WITH_MINOR, joined(list(names))) if names else text
 
 
 def point_release_name(node: Values) -> str:
     """Return the name that a pack gives to a node's system together with its service pack, or "" if there is none."""
-    number = node.get(SYSTEM_SERVICE_PACK)
-    for naming in numbered_releases(SYSTEM_SERVICE_PACK):
+    number = node.get(OS_SERVICE_PACK)
+    for naming in numbered_releases(OS_SERVICE_PACK):
         if isinstance(number, int) and fits(naming.when, node):
             return naming.name.replace("{release}", str(number))
     return ""

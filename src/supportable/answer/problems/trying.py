@@ -8,7 +8,7 @@ from supportable.answer.evaluation.context import Context, ContextFor
 from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Source, Value, fact_for
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 
 
@@ -25,9 +25,9 @@ def supposing(deployment: Deployment, values: Mapping[str, Value | Absence], *, 
     if not deployment.nodes and any(FIELDS[field].listing for field in values):
         deployment = deployment.with_nodes([Item("node 1", {}, {}), Item("node 2", {}, {})])
     facts = {field: fact_for(value, source) for field, value in values.items()}
-    if RELEASE in facts:
+    if WORKLOAD_RELEASE in facts:
         # Unlike an upgrade, a tried release does not replace those that the nodes state.
-        deployment = deployment.with_own_facts({**deployment.facts, RELEASE: facts.pop(RELEASE)})
+        deployment = deployment.with_own_facts({**deployment.facts, WORKLOAD_RELEASE: facts.pop(WORKLOAD_RELEASE)})
     return deployment.with_facts(facts)
 
 

@@ -26,7 +26,7 @@ from supportable.evidence.names import issuer_called
 from supportable.facts.conditions import All
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Obstacle, Unsettled
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence
 from supportable.pages.words import day_in_words
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
@@ -57,7 +57,9 @@ class DatedProgram(JudgedProgram):
         self.has_ended = self.support.standing is Standing.ENDED
         self._find_system_end = find_system_end
         self._where = tuple(dict.fromkeys(location_of(program.source) for program in programs))
-        super().__init__(choose_surest(programs), SYSTEM if self.product.is_appliance else RELEASE, list_nodes(programs, stated))
+        super().__init__(
+            choose_surest(programs), OS_RELEASE if self.product.is_appliance else WORKLOAD_RELEASE, list_nodes(programs, stated)
+        )
         self.names = frozenset(program.full_name for program in programs)
 
     @cached_property
@@ -236,7 +238,7 @@ def list_doubtful_programs(datings: Iterable[Dating], stated: Deployment) -> Ite
         programs = [record.program for record in records]
         program, support = choose_surest(programs), records[0].support
         reason, remedy = _describe_doubt(support)
-        doubt = Unsettled((PRODUCT,), reason, program.source, words=support.release, remedy=remedy, obstacle=Obstacle.MENTIONED)
+        doubt = Unsettled((WORKLOAD_PRODUCT,), reason, program.source, words=support.release, remedy=remedy, obstacle=Obstacle.MENTIONED)
         row = StackRow(Layer.APPLICATION, support.release, vendor=None, nodes=list_nodes(programs, stated), status=RowStatus.OPEN)
         row = row._replace(where=(location_of(program.source),), program=program)
         yield DoubtfulProgram(doubt, row)

@@ -9,7 +9,7 @@ from supportable.answer.programs.main_program import with_named_programs
 from supportable.evidence.names import name_of
 from supportable.facts.dates import is_date
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.program_dates.records import ENDED, Cycle, Match, overlaps
 
 
@@ -17,9 +17,9 @@ def list_end_days(deployment: Deployment) -> set[str]:
     """Return the ends that may concern the programs of a system, or the distribution's package of its main application."""
     table = table_in_use()
     names = [(program.name, program.version) for program in with_named_programs(deployment).programs]
-    if isinstance(release := deployment.values.get(RELEASE), str):
-        names.append((name_of(RELEASE, release), ""))
-    systems = {str(node.values.get(SYSTEM)) for node in deployment.nodes}
+    if isinstance(release := deployment.values.get(WORKLOAD_RELEASE), str):
+        names.append((name_of(WORKLOAD_RELEASE, release), ""))
+    systems = {str(node.values.get(OS_RELEASE)) for node in deployment.nodes}
     cycles: list[Cycle] = []
     for name, version in names:
         if match := table.match(name, version):

@@ -36,7 +36,7 @@ from supportable.answer.steps.statuses import Statuses
 from supportable.evidence.names.applications import is_unknown_software
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 
 
@@ -75,7 +75,7 @@ class RuledProgram(JudgedProgram, Generic[_Assessment]):
 
     @cached_property
     def row(self) -> StackRow:
-        layer = Layer.APPLICATION if self.field == RELEASE else Layer.OPERATING_SYSTEM
+        layer = Layer.APPLICATION if self.field == WORKLOAD_RELEASE else Layer.OPERATING_SYSTEM
         row = next(row for row in self.assessment.statuses.stack if row.layer is layer)
         waived_until = next((end.day for end in self.end_dates if end.kind is EndKind.WAIVER), None)
         if waived_until and waived_until < (row.until or NO_DATE):

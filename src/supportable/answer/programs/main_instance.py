@@ -18,7 +18,7 @@ from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.disputed_values import read_disputed_values
 from supportable.facts.fact import Interpretation, Unknown
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.programs import Program
 from supportable.pages.words import joined
@@ -27,13 +27,13 @@ from supportable.policy.engine.clauses import Level
 
 def list_instances(deployment: Deployment) -> list[Program]:
     """Return the programs that have an equal claim to be the main application, which is why its release is not known."""
-    disputes = [deployment.facts.get(field) for field in (RELEASE, SERVICE_PACK)]
+    disputes = [deployment.facts.get(field) for field in (WORKLOAD_RELEASE, SERVICE_PACK)]
     reasons = [fact.reason for fact in disputes if isinstance(fact, Unknown) and fact.disputed]
     # A dispute that names its values is one between sources, or between rows that should agree.
     if not reasons or any(map(read_disputed_values, reasons)):
         return []
-    shared_values = {field: deployment.values[field] for field in (PRODUCT, RELEASE) if field in deployment.values}
-    releases = [program for program in deployment.list_running_programs() if RELEASE in read_program(program)]
+    shared_values = {field: deployment.values[field] for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if field in deployment.values}
+    releases = [program for program in deployment.list_running_programs() if WORKLOAD_RELEASE in read_program(program)]
     instances = [program for program in releases if not program.node and shared_values.items() <= read_program(program).items()]
     return instances if len(instances) > 1 else []
 
@@ -45,14 +45,14 @@ def with_most_urgent_instance(deployment: Deployment, context_for: ContextFor) -
         return deployment
     main, with_main = _choose_main(deployment, instances, context_for)
     facts = read_program(main)
-    name = name_of(RELEASE, facts[RELEASE])
+    name = name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])
     warning = Interpretation(name, name, tuple(facts.items()), main.source, warning=_explain_choice(main, instances))
     with_main = with_main.with_words((*with_main.words, warning))
     return with_main.with_programs(program for program in deployment.programs if program != main)
 
 
 def _explain_choice(main: Program, instances: Sequence[Program]) -> str:
-    names = {program: name_of(RELEASE, read_program(program)[RELEASE]) for program in instances}
+    names = {program: name_of(WORKLOAD_RELEASE, read_program(program)[WORKLOAD_RELEASE]) for program in instances}
     if len(set(names.values())) == 1:
         # They differ only in their service pack.
         names = {program: program.name for program in instances}
@@ -84,5 +84,5 @@ def _rank_by_urgency(deployment: Deployment, context_for: ContextFor) -> tuple[L
     has_ended = any(failure.judged.gives_end_date and failure.judged.reads_version for failure in unlifted)
     if has_ended:
         return level, may_be_lifted, ""  # This sorts before every date.
-    last_day = min((end.day for end in ends if end.field == RELEASE), default=NO_DATE)
+    last_day = min((end.day for end in ends if end.field == WORKLOAD_RELEASE), default=NO_DATE)
     return level, may_be_lifted, last_day

@@ -21,7 +21,7 @@ from supportable.facts.builds import VERSION
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Interpretation, Source
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.programs import Program
 from supportable.policy.engine.compile import CODE_FALSE
@@ -33,19 +33,19 @@ from supportable.program_dates.support import Standing, find_distributions_suppo
 def with_named_programs(deployment: Deployment) -> Deployment:
     """Return the deployment with a program for each unread application or operating system that the table knows."""
     for phrase in deployment.words:
-        is_unknown_application = phrase.field == PRODUCT and phrase.is_unread and not phrase.disputed
-        if phrase.field == SYSTEM and phrase.is_unread:
+        is_unknown_application = phrase.field == WORKLOAD_PRODUCT and phrase.is_unread and not phrase.disputed
+        if phrase.field == OS_RELEASE and phrase.is_unread:
             deployment = _take_appliance(deployment, phrase)
-        elif is_unknown_application or phrase.fields == ((PRODUCT, OTHER),):
+        elif is_unknown_application or phrase.fields == ((WORKLOAD_PRODUCT, OTHER),):
             deployment = _take_application(deployment, phrase)
-    return _take_listed_product(deployment) if is_listed_product(deployment.values.get(PRODUCT)) else deployment
+    return _take_listed_product(deployment) if is_listed_product(deployment.values.get(WORKLOAD_PRODUCT)) else deployment
 
 
 def _take_application(deployment: Deployment, phrase: Interpretation) -> Deployment:
     """Turn an unread phrase into a program, if the table of programs knows it as an application that has no rules."""
-    has_main = deployment.values.get(PRODUCT, OTHER) != OTHER
+    has_main = deployment.values.get(WORKLOAD_PRODUCT, OTHER) != OTHER
     # The version may have a key or a column of its own.
-    release_phrases = [] if has_main else [other for other in deployment.words if other.field == RELEASE and other.is_unread]
+    release_phrases = [] if has_main else [other for other in deployment.words if other.field == WORKLOAD_RELEASE and other.is_unread]
     version = "" if has_main else str(deployment.values.get(VERSION, ""))
     program = Program(phrase.words, phrase.source, version=version or " ".join(other.words for other in release_phrases))
     match = table_in_use().match(program.name, program.version)
@@ -53,9 +53,9 @@ def _take_application(deployment: Deployment, phrase: Interpretation) -> Deploym
         return deployment
     remaining_phrases = [other for other in deployment.words if other != phrase and other not in release_phrases]
     deployment = deployment.with_words(remaining_phrases).with_programs([*deployment.programs, program])
-    if has_main or any(other.field == PRODUCT and other.is_unread for other in remaining_phrases):
+    if has_main or any(other.field == WORKLOAD_PRODUCT and other.is_unread for other in remaining_phrases):
         return deployment
-    return supposing(deployment.without((RELEASE, VERSION)), {PRODUCT: OTHER}, source=phrase.source)
+    return supposing(deployment.without((WORKLOAD_RELEASE, VERSION)), {WORKLOAD_PRODUCT: OTHER}, source=phrase.source)
 
 
 def _take_listed_product(deployment: Deployment) -> Deployment:
@@ -63,14 +63,14 @@ def _take_listed_product(deployment: Deployment) -> Deployment:
 
     An example is Tomcat 7, where the user's list has a row only for Tomcat 9.
     """
-    field = RELEASE if RELEASE in deployment.values else PRODUCT
+    field = WORKLOAD_RELEASE if WORKLOAD_RELEASE in deployment.values else WORKLOAD_PRODUCT
     source = next(iter(deployment.fact(field).sources), Source(deployment.name))
     phrase = Interpretation(name_of(field, deployment.values[field]), text="", fields=(), source=source)
-    other_phrases = [other for other in deployment.words if {PRODUCT, RELEASE}.isdisjoint(dict(other.fields))]
-    without_product = deployment.without((PRODUCT, RELEASE)).with_words(other_phrases)
-    with_program = _take_appliance(without_product, phrase) if field == RELEASE else _take_application(without_product, phrase)
+    other_phrases = [other for other in deployment.words if {WORKLOAD_PRODUCT, WORKLOAD_RELEASE}.isdisjoint(dict(other.fields))]
+    without_product = deployment.without((WORKLOAD_PRODUCT, WORKLOAD_RELEASE)).with_words(other_phrases)
+    with_program = _take_appliance(without_product, phrase) if field == WORKLOAD_RELEASE else _take_application(without_product, phrase)
     # If the shipped table has no date for the release either, the answer says to add it to the list.
-    is_dated = with_program is not without_product and (field == RELEASE or _has_shipped_date(with_program.programs[-1]))
+    is_dated = with_program is not without_product and (field == WORKLOAD_RELEASE or _has_shipped_date(with_program.programs[-1]))
     return with_program if is_dated else deployment
 
 
@@ -90,25 +90,27 @@ def is_appliance(name: str) -> bool:
 
 def _take_appliance(deployment: Deployment, phrase: Interpretation) -> Deployment:
     """Turn an unread phrase into a program, if it names an appliance and no node has an operating system."""
-    if not is_appliance(phrase.words) or any(isinstance(node.values.get(SYSTEM), str) for node in deployment.nodes):
+    if not is_appliance(phrase.words) or any(isinstance(node.values.get(OS_RELEASE), str) for node in deployment.nodes):
         return deployment
     remaining_phrases = [other for other in deployment.words if other != phrase]
     deployment = deployment.with_words(remaining_phrases).with_programs([*deployment.programs, Program(phrase.words, phrase.source)])
     # An appliance has no operating system, application or cluster software beside its own.
-    unstated = [field for field in (PRODUCT, SERVICE) if field not in deployment.facts]
-    return supposing(deployment, dict.fromkeys((SYSTEM, *unstated), ABSENT), source=phrase.source)
+    unstated = [field for field in (WORKLOAD_PRODUCT, SERVICE) if field not in deployment.facts]
+    return supposing(deployment, dict.fromkeys((OS_RELEASE, *unstated), ABSENT), source=phrase.source)
 
 
 def date_main_package(stated: Deployment, as_of: str) -> Dating | None:
     """Return the distribution's dates for the main application, unless it is the vendor's package or the nodes differ."""
     table, machines = table_in_use(), [node.values for node in stated.nodes]
-    product = table.products.get(str(stated.values.get(PRODUCT) or family_of(stated.values.get(RELEASE), RELEASE)))
+    product = table.products.get(
+        str(stated.values.get(WORKLOAD_PRODUCT) or family_of(stated.values.get(WORKLOAD_RELEASE), WORKLOAD_RELEASE))
+    )
     systems = set(map(name_system, machines))
     if product is None or not product.has_rules or len(systems) != 1 or not as_of:
         return None
-    if RELEASE not in stated.values or stated.nodes_by_release():
+    if WORKLOAD_RELEASE not in stated.values or stated.nodes_by_release():
         return None
-    name = name_of(RELEASE, stated.values[RELEASE])
+    name = name_of(WORKLOAD_RELEASE, stated.values[WORKLOAD_RELEASE])
     name_match = table.match(name)
     if name_match is None:
         return None
@@ -120,7 +122,7 @@ def date_main_package(stated: Deployment, as_of: str) -> Dating | None:
     support = find_distributions_support(table, match, systems.pop(), as_of)
     if support is None or match.origin is Origin.VENDOR:
         return None
-    return Dating(Program(name, next(iter(stated.fact(RELEASE).sources), Source(stated.name))), match, support)
+    return Dating(Program(name, next(iter(stated.fact(WORKLOAD_RELEASE).sources), Source(stated.name))), match, support)
 
 
 def find_main_package(stated: Deployment, context_for: ContextFor) -> Dating | None:
@@ -137,7 +139,7 @@ def find_main_package(stated: Deployment, context_for: ContextFor) -> Dating | N
 
 def _list_vendors_ends(context: Context) -> list[ClauseOutcome]:
     failed = [rule for rule in context.run(context.known) if rule.code == CODE_FALSE]
-    return [rule for rule in failed if rule.gives_end_date and release_field(rule) == RELEASE]
+    return [rule for rule in failed if rule.gives_end_date and release_field(rule) == WORKLOAD_RELEASE]
 
 
 def without_vendors_end(context_for: ContextFor) -> ContextFor:

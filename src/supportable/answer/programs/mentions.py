@@ -22,12 +22,12 @@ from supportable.evidence.names.running_releases import Found, list_running
 from supportable.evidence.names.secondary import is_desktop
 from supportable.evidence.names.written import Facts
 from supportable.facts.fact import USER_INPUT, Obstacle, Source, Unsettled
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.files.yaml_text import key_text
 from supportable.pages.words import day_in_words
 
-_LAYER_BY_FIELD = {RELEASE: Layer.APPLICATION, SYSTEM: Layer.OPERATING_SYSTEM}
+_LAYER_BY_FIELD = {WORKLOAD_RELEASE: Layer.APPLICATION, OS_RELEASE: Layer.OPERATING_SYSTEM}
 
 
 def judge_mentions(mentions: Iterable[Program], system: Assessment, *, as_of: str) -> Iterator[DoubtfulProgram]:
@@ -101,6 +101,6 @@ def _make_doubt(mention: Program, state: str) -> Unsettled:
     elif source.file == USER_INPUT:
         remedy = f'If it runs here, write "It also runs {name}". Otherwise leave it out.'
     else:
-        key = "software" if any(RELEASE in release for release in read_release_name(name)) else "nodes"
+        key = "software" if any(WORKLOAD_RELEASE in release for release in read_release_name(name)) else "nodes"
         remedy = f"If `{name}` runs here, list it under `{key}` in the deployment file. If it is gone, write `(removed)` after it."
-    return Unsettled((PRODUCT,), state, source, words=name, remedy=remedy, obstacle=Obstacle.MENTIONED)
+    return Unsettled((WORKLOAD_PRODUCT,), state, source, words=name, remedy=remedy, obstacle=Obstacle.MENTIONED)

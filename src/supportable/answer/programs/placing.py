@@ -23,11 +23,11 @@ from supportable.facts.field_names import (
     CLOUD,
     HYPERVISOR,
     NODES,
-    OF_THE_SYSTEM,
-    PRODUCT,
-    RELEASE,
-    SYSTEM,
-    SYSTEM_EXTENDED_SUPPORT,
+    OS_EXTENDED_SUPPORT,
+    OS_PREFIX,
+    OS_RELEASE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key, placeholder_name
@@ -43,7 +43,7 @@ class PlacedProgram(NamedTuple):
 
     program: Program
     alone: Deployment
-    field: str = RELEASE
+    field: str = WORKLOAD_RELEASE
     nodes: tuple[str, ...] | None = None
     """The nodes that have it, or the other machine; `None` for all nodes."""
     is_on_other_machine: bool = False
@@ -84,7 +84,7 @@ def _read_release(program: Program) -> Facts:
 
 def _without_cluster(stated: Deployment, names: Iterable[str] | None) -> Deployment:
     """Return one machine for each operating system of these nodes, with the purchases and without an application."""
-    without_application = stated.keeping(lambda field, _: field.startswith(OF_THE_SYSTEM) or field in _PURCHASE_FIELDS)
+    without_application = stated.keeping(lambda field, _: field.startswith(OS_PREFIX) or field in _PURCHASE_FIELDS)
     keys = {item_key(NODES, name) for name in names or ()}
     nodes = [node for node in without_application.nodes if item_key(NODES, node.name) in keys] or without_application.nodes
     distinct = {frozenset(node.values.items()): node for node in reversed(nodes)}
@@ -105,25 +105,25 @@ def place_other_machines(stated: Deployment) -> Iterator[PlacedProgram]:
         if value not in FIELDS[field].values or any(view.get(field) == value for view in stated.member_views()):
             continue
         source = next(iter(stated.fact(name).sources), Source(stated.name))
-        release = {SYSTEM: value} if field == SYSTEM else {PRODUCT: find_product(value), RELEASE: value}
+        release = {OS_RELEASE: value} if field == OS_RELEASE else {WORKLOAD_PRODUCT: find_product(value), WORKLOAD_RELEASE: value}
         program = Program(name_of(field, value), source, node=definition.runs_on)
         yield PlacedProgram(program, place_release(release, stated, source), field, nodes=(definition.runs_on,), is_on_other_machine=True)
 
 
 def place_release(release: Facts, stated: Deployment, source: Source) -> Deployment:
     """Return a machine that has nothing but a release of any kind of product, and the system's purchases."""
-    purchases = stated.keeping(lambda field, _: field in (APPLICATION_EXTENDED_SUPPORT, SYSTEM_EXTENDED_SUPPORT, CLOUD))
+    purchases = stated.keeping(lambda field, _: field in (APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT, CLOUD))
     machine = Deployment(purchases.name, purchases.facts, values=purchases.values)
     if purchases.nodes:
         machine = machine.with_all_nodes([purchases.nodes[0]._replace(name=placeholder_name(1))])
     # An operating system's life-cycle rules need the application, which may have its own rules.
-    return derive(supposing(machine, {PRODUCT: ANY_APPLICATION, **release}, source=source))
+    return derive(supposing(machine, {WORKLOAD_PRODUCT: ANY_APPLICATION, **release}, source=source))
 
 
 def is_own_rule(rule: ClauseOutcome, field: str) -> bool:
     """Return whether a rule dates the release in a field, or says on which operating systems that application runs."""
     if rule.clause.life_cycle:
         return release_field(rule) == field
-    names_the_application = field == RELEASE and not set(OF_A_RELEASE).isdisjoint(rule.fields)
-    requires_nothing_else = all(name in (NODES, *OF_A_RELEASE) or name.startswith(OF_THE_SYSTEM) for name in rule.required)
+    names_the_application = field == WORKLOAD_RELEASE and not set(OF_A_RELEASE).isdisjoint(rule.fields)
+    requires_nothing_else = all(name in (NODES, *OF_A_RELEASE) or name.startswith(OS_PREFIX) for name in rule.required)
     return names_the_application and requires_nothing_else

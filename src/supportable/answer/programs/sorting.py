@@ -14,7 +14,7 @@ from supportable.answer.programs.dates_in_use import table_in_use
 from supportable.answer.programs.judged import Dating, SortedPrograms
 from supportable.evidence.names.applications import read_application
 from supportable.facts.deployment import Deployment, Values
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, PRODUCT, SYSTEM
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.program_dates.own_dates import is_listed_product
@@ -45,7 +45,7 @@ def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -
 def _has_rules(program: Program) -> bool:
     """Return whether a pack knows the release. An appliance in a user's list has no operating system for the rules to work on."""
     facts = read_application(program.full_name)
-    match = table_in_use().match(program.full_name) if is_listed_product(facts.get(PRODUCT)) else None
+    match = table_in_use().match(program.full_name) if is_listed_product(facts.get(WORKLOAD_PRODUCT)) else None
     return bool(facts) and not (match and match.product.is_appliance)
 
 
@@ -104,5 +104,5 @@ def with_stated_origin(match: Match, machine: Values) -> Match:
 
 def name_system(machine: Values) -> str:
     """Return the release of a machine's operating system; empty if it is not known."""
-    system = machine.get(SYSTEM)
+    system = machine.get(OS_RELEASE)
     return system if isinstance(system, str) else ""

@@ -20,7 +20,7 @@ from supportable.answer.mixed.open_rules import add_open_points, settle_by_kinds
 from supportable.answer.parts import Assumption
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.normalise import Normalised
-from supportable.facts.field_names import MINOR, PRODUCT
+from supportable.facts.field_names import OS_MINOR_RELEASE, WORKLOAD_PRODUCT
 from supportable.policy.engine.evaluate import Read
 
 
@@ -99,7 +99,7 @@ def takes_defaults(normalised: Normalised, evaluated: Evaluated) -> bool:
 
 def _collect_outcomes(context: Context, with_defaults: WithDefaults) -> EvaluatedRules:
     """Return the outcome of each rule with the defaults."""
-    knows_application = PRODUCT in with_defaults.deployment.values
+    knows_application = WORKLOAD_PRODUCT in with_defaults.deployment.values
     if knows_application:
         return EvaluatedRules(with_defaults.evaluator, with_defaults.judged)
     # The end of an operating system's support may have other consequences for some applications, so that rule would stay undecided.
@@ -126,6 +126,6 @@ def collect_assumptions(context: Context, evaluated: Evaluated, review: Review |
     shown_assumptions = [assumption for assumption in defaults if mentioned_fields.isdisjoint(assumption.fields)]
 
     # A minor release that nobody stated may have lost its updates. Say so, unless a default already does.
-    if not any(MINOR in assumption.fields for assumption in defaults):
+    if not any(OS_MINOR_RELEASE in assumption.fields for assumption in defaults):
         shown_assumptions += assume_updated(context)
     return (*review.completeness.conditions, *shown_assumptions)

@@ -34,7 +34,7 @@ from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.open_points import list_assumptions, list_questions, list_unchecked_products
 from supportable.answer.steps.qualifiers import choose_expiry, find_caveats, find_forbidden_elsewhere, find_lone_machine
 from supportable.answer.steps.typed_words import list_unread_texts, list_vague_programs, review_typed_words
-from supportable.facts.field_names import RELEASE, ROLLING, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence
 
 if TYPE_CHECKING:
@@ -295,7 +295,9 @@ def _list_own_problems(assessment: Assessment, *, as_of: str) -> tuple[Problem, 
 
 def _add_other_packages(problems: tuple[Problem, ...], assessment: Assessment) -> tuple[Problem, ...]:
     """Add to each problem about the end of the main application what holds for the distribution's package of it."""
-    ended_clauses = {failure.judged.clause.id for failure in assessment.evaluated.ended if release_field(failure.judged) == RELEASE}
+    ended_clauses = {
+        failure.judged.clause.id for failure in assessment.evaluated.ended if release_field(failure.judged) == WORKLOAD_RELEASE
+    }
     if not ended_clauses:
         return problems
     # Imported lazily for fast startup: most applications are in support.
@@ -307,8 +309,8 @@ def _add_other_packages(problems: tuple[Problem, ...], assessment: Assessment) -
 
 def _find_half_upgraded(assessment: Assessment, problems: Sequence[Problem], questions: Sequence[OpenQuestion]) -> HalfUpgraded | None:
     """Return the rolling upgrade that was stated or for which the status waits, or else one that stops the cluster."""
-    is_awaited = any(question.fields == (ROLLING,) and not question.is_disputed for question in questions)
-    may_be_upgrading = ROLLING in assessment.stated.values or bool(assessment.normalised.kinds)
+    is_awaited = any(question.fields == (ROLLING_UPGRADE,) and not question.is_disputed for question in questions)
+    may_be_upgrading = ROLLING_UPGRADE in assessment.stated.values or bool(assessment.normalised.kinds)
     is_worth_describing = is_awaited or (may_be_upgrading and not problems)
     if not is_worth_describing:
         return None
@@ -349,9 +351,9 @@ def _guess_os(assessment: Assessment, *, as_of: str) -> Guess | None:
         return None
     context, name = assessment.context, system_name(likely_values)
     text = f"Do the nodes run {name}, for which the cluster software was built?"
-    question = open_question(text, (SYSTEM,), context.known, read_by=context.read_by)
-    other_values = tuple((field, value) for field, value in likely_values.items() if field != SYSTEM)
-    question = question._replace(suggested=str(likely_values[SYSTEM]), suggested_with=other_values)
+    question = open_question(text, (OS_RELEASE,), context.known, read_by=context.read_by)
+    other_values = tuple((field, value) for field, value in likely_values.items() if field != OS_RELEASE)
+    question = question._replace(suggested=str(likely_values[OS_RELEASE]), suggested_with=other_values)
 
     with_likely_os = supposing(assessment.stated, likely_values)
     decision = decide(assess(with_likely_os, assessment.normalised.context_for), as_of=as_of)

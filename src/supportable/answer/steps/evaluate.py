@@ -17,7 +17,7 @@ from supportable.answer.steps.normalise import Normalised
 from supportable.evidence.names.newer import NewerRelease
 from supportable.evidence.node_reports.losses import find_losses
 from supportable.facts.fact import Loss, Obstacle, Unsettled
-from supportable.facts.field_names import PRODUCT, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.unsettled import list_unsettled
 from supportable.policy.engine.clauses import Level
 
@@ -95,7 +95,7 @@ class Evaluated(NamedTuple):
     @property
     def asks_for_os(self) -> bool:
         """Whether the first thing to ask is the operating system."""
-        return bool(self.first_questions) and self.first_questions[0].field == SYSTEM
+        return bool(self.first_questions) and self.first_questions[0].field == OS_RELEASE
 
 
 def evaluate(normalised: Normalised) -> Evaluated:
@@ -155,7 +155,7 @@ def _list_first_questions(normalised: Normalised, unknown_product_fields: Collec
     context = normalised.context
     identity_questions = [identity for identity in lacking_identity(context.known) if identity.field not in unknown_product_fields]
     release_questions = release_first(context.known, identity_questions, unknown_product_fields)
-    application_questions = application_in_doubt(context, is_named=PRODUCT in unknown_product_fields)
+    application_questions = application_in_doubt(context, is_named=WORKLOAD_PRODUCT in unknown_product_fields)
     questions = [*release_questions, *identity_questions, *application_questions]
 
     # "2016 or later" is precise enough, unless one of those releases has ended.

@@ -14,7 +14,7 @@ from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.problems.trying import supposing
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import IN_PROGRESS, OF_CLUSTER, RELEASE, ROLLING, SYSTEM
+from supportable.facts.field_names import IN_PROGRESS, OF_CLUSTER, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, choose_value, list_differing_layers
 from supportable.policy.engine.compile import CODE_TRUE
 from supportable.upgrades.catching_up import find_catch_up, list_members
@@ -28,7 +28,7 @@ def suppose_upgrade(assessment: Assessment) -> Assessment:
     """Return the assessment with an upgrade in progress of whatever differs between the nodes."""
     stated = assessment.stated
     layers = list_differing_layers(stated.values, [node.values for node in stated.nodes])
-    return assess(supposing(stated, {ROLLING: choose_value(layers)}), assessment.normalised.context_for)
+    return assess(supposing(stated, {ROLLING_UPGRADE: choose_value(layers)}), assessment.normalised.context_for)
 
 
 def find_half_upgraded(during_upgrade: Assessment) -> HalfUpgraded | None:
@@ -42,7 +42,7 @@ def find_half_upgraded(during_upgrade: Assessment) -> HalfUpgraded | None:
     allowed_by = []
     limits = []
     for rule in passed_rules:
-        if ROLLING not in rule.fields or rule.clause.part_of:
+        if ROLLING_UPGRADE not in rule.fields or rule.clause.part_of:
             continue
         if rule.can_lower_status and differing_fields & rule.required:
             allowed_by.append(rule.clause.id)
@@ -59,7 +59,7 @@ def find_stopped_upgrade(stated: Deployment) -> HalfUpgraded | None:
 
 def _have_nodes_same_releases(stated: Deployment) -> bool:
     """Return whether a file says that an upgrade is in progress, yet shows for each node that it has the same releases as the others."""
-    if stated.values.get(ROLLING) != IN_PROGRESS or not stated.node_list.complete or stated.from_question:
+    if stated.values.get(ROLLING_UPGRADE) != IN_PROGRESS or not stated.node_list.complete or stated.from_question:
         return False
     if not all(node.is_named for node in stated.nodes):
         return False
@@ -78,7 +78,7 @@ def _find_lags(stated: Deployment) -> Iterator[Lag]:
     """Yield a lag for the application and for the operating system, if some nodes can catch up with it in place."""
     deployment = with_derived(stated)
     members = list_members(deployment)
-    for field in (RELEASE, SYSTEM):
+    for field in (WORKLOAD_RELEASE, OS_RELEASE):
         catch_up = find_catch_up(field, deployment)
         if catch_up is None or not catch_up.is_in_place:
             continue

@@ -12,7 +12,7 @@ from supportable.answer.mixed.kinds import Kind, list_kinds
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Interpretation
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, PRODUCT, SYSTEM, WITH_LIFE_CYCLES
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, OS_RELEASE, WITH_LIFE_CYCLES, WORKLOAD_PRODUCT
 from supportable.facts.programs import Program
 from supportable.facts.restating import with_product_of_nodes
 
@@ -107,7 +107,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
 
 
 def _may_name_program(phrase: Interpretation) -> bool:
-    return phrase.fields == ((PRODUCT, "other"),) or (phrase.is_unread and phrase.field in (PRODUCT, SYSTEM))
+    return phrase.fields == ((WORKLOAD_PRODUCT, "other"),) or (phrase.is_unread and phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE))
 
 
 def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context_for: ContextFor) -> "tuple[ContextFor, Dating | None]":
@@ -117,7 +117,7 @@ def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context
     """
     views = stated.node_views()
     is_packaged = any(view.get(DISTRIBUTION_PACKAGE, view.get(DISTRIBUTION_PACKAGES)) is True for view in views)
-    may_be_appliance = bool(programs) and views[0].get(SYSTEM) is ABSENT
+    may_be_appliance = bool(programs) and views[0].get(OS_RELEASE) is ABSENT
     if not is_packaged and not may_be_appliance:
         return context_for, None
     # Imported lazily for fast startup: few systems are either.

@@ -21,7 +21,7 @@ from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, Status
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Known, SourceKind, Unsettled
-from supportable.facts.field_names import NODES, RELEASE, SERVICE, SYSTEM, SYSTEM_EDITION
+from supportable.facts.field_names import NODES, OS_EDITION, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster
 from supportable.pages.words import day_in_words
@@ -53,7 +53,7 @@ def list_assumptions(
         assumptions += assessment.assumptions
     if any(edition.lifts for edition in editions):
         # The edition is asked for instead.
-        assumptions = [assumption for assumption in assumptions if assumption.fields != (SYSTEM_EDITION,)]
+        assumptions = [assumption for assumption in assumptions if assumption.fields != (OS_EDITION,)]
     if no_cluster_found(assessment.context.known):
         of_the_machine = [assumption for assumption in assumptions if not any(map(implies_cluster, assumption.fields))]
         return (_NO_CLUSTER, *(assumption for assumption in of_the_machine if assumption.fields != (NODES,)))
@@ -95,8 +95,8 @@ def _put_edition_first(questions: list[OpenQuestion], editions: Sequence[Possibl
     lifting_editions = [edition for edition in editions if edition.lifts]
     if not lifting_editions:
         return questions
-    others = [question for question in questions if SYSTEM_EDITION not in question.fields]
-    return [open_question(f"Is it {lifting_editions[-1].name}?", (SYSTEM_EDITION,), known), *others]
+    others = [question for question in questions if OS_EDITION not in question.fields]
+    return [open_question(f"Is it {lifting_editions[-1].name}?", (OS_EDITION,), known), *others]
 
 
 def _put_doubts_first(questions: Sequence[OpenQuestion], assessment: Assessment) -> list[OpenQuestion]:
@@ -168,7 +168,7 @@ def _needs_its_own_question(product: Product, assessment: Assessment) -> bool:
 
 def assume_lines_are_right(deployment: Deployment) -> tuple[Assumption, ...]:
     """Return one condition for the releases that only a line such as `OS: RHEL 9` states, if there are any."""
-    facts = [(RELEASE, deployment.fact(RELEASE)), *((SYSTEM, node.fact(SYSTEM)) for node in deployment.nodes)]
+    facts = [(WORKLOAD_RELEASE, deployment.fact(WORKLOAD_RELEASE)), *((OS_RELEASE, node.fact(OS_RELEASE)) for node in deployment.nodes)]
     names = {}
     for field, fact in facts:
         if isinstance(fact, Known) and {source.kind for source in fact.sources} == {SourceKind.LABELLED_LINE}:
@@ -185,10 +185,12 @@ def assume_later_validation(known: Deployment) -> list[Assumption]:
     day = known.values.get(_VALIDATED_ON)
     if not isinstance(day, str):
         return []
-    for os_release in dict.fromkeys(node.values[SYSTEM] for node in known.nodes if SYSTEM in node.values):
-        first_days = [release.out for release in dated_releases() if (release.field, release.value) == (SYSTEM, os_release) and release.out]
+    for os_release in dict.fromkeys(node.values[OS_RELEASE] for node in known.nodes if OS_RELEASE in node.values):
+        first_days = [
+            release.out for release in dated_releases() if (release.field, release.value) == (OS_RELEASE, os_release) and release.out
+        ]
         if first_days and day < min(first_days):
-            name = names_of(SYSTEM, [os_release])[0]
+            name = names_of(OS_RELEASE, [os_release])[0]
             text = f"the cluster has passed a validation on {name} (the last known one is of {day_in_words(day)})"
             return [Assumption(text, (_VALIDATED_ON,), None, ask=True, why=f"{name} was released later.", if_so=text)]
     return []

@@ -27,7 +27,7 @@ from supportable.answer.problems.lifted import offer_scope
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, SUPPORTED, Status
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import QUORUM_DEVICES, SYSTEM, TOPOLOGY, WITNESS
+from supportable.facts.field_names import OS_RELEASE, QUORUM_DEVICES, TOPOLOGY, WITNESS
 from supportable.facts.health import find_faults
 from supportable.facts.scopes import fits
 from supportable.facts.single_server import says_no_cluster
@@ -110,7 +110,7 @@ def _list_open_releases(assessment: Assessment, as_of: str) -> tuple[OpenRelease
     for release_set in assessment.normalised.release_sets:
         next_end = release_set.next_end.as_end() if release_set.next_end else None
         release = OpenRelease(release_set.words, release_set.ended, next_end)
-        if release_set.field == SYSTEM:
+        if release_set.field == OS_RELEASE:
             release = _add_levels_in_support(release, assessment.stated, as_of)
         open_releases.append(release)
     return tuple(open_releases)
@@ -131,10 +131,10 @@ def _add_levels_in_support(release: OpenRelease, stated: Deployment, as_of: str)
         return release
     released_levels = set()
     for dated_release in dated_releases():
-        if dated_release.field == SYSTEM and dated_release.out and dated_release.out <= as_of:
+        if dated_release.field == OS_RELEASE and dated_release.out and dated_release.out <= as_of:
             released_levels.add(dated_release.value)
     in_support = []
-    for level, name in reversed(list_possible_releases(SYSTEM, stated).items()):
+    for level, name in reversed(list_possible_releases(OS_RELEASE, stated).items()):
         if level in released_levels and name not in release.ended:
             in_support.append(name)
     return release._replace(in_support=tuple(in_support), collect=os_entry.collect)
@@ -151,7 +151,7 @@ def _lacks_fence_device(known: Deployment) -> bool:
 def find_forbidden_elsewhere(assessment: Assessment) -> tuple[tuple[Problem, ...], ...]:
     """Return the warnings on settings that only other vendors, or the guide for an earlier release, have a rule against."""
     context, evaluated = assessment.context, assessment.evaluated
-    if evaluated.certain or evaluated.runs_unknown_system or is_known(SYSTEM, context.known):
+    if evaluated.certain or evaluated.runs_unknown_system or is_known(OS_RELEASE, context.known):
         by_other_vendors = forbidden_elsewhere(assessment.stated, context, evaluated.strict)
         by_last_guide = [(problem,) for problem in warn_by_last_guide(assessment.stated, context, evaluated.strict)]
         return (*by_other_vendors, *by_last_guide)

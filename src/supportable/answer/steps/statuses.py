@@ -30,7 +30,7 @@ from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.steps.assume import Assumed
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.normalise import Normalised
-from supportable.facts.field_names import RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 
 if TYPE_CHECKING:
     from supportable.answer.steps.doubts import Doubt
@@ -68,7 +68,7 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     stack = []
     for product, row in zip(products, rows, strict=True):
         # What ships with the operating system follows its release.
-        fields, stated_fields = ([SYSTEM], [SYSTEM]) if product.with_system else (product.fields, product.values)
+        fields, stated_fields = ([OS_RELEASE], [OS_RELEASE]) if product.with_system else (product.fields, product.values)
         is_dated = newer_fields.isdisjoint(fields) and undated_fields.isdisjoint(stated_fields)
         stack.append(row if is_dated else _withdraw_support(row))
 
@@ -77,7 +77,7 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
     gaps = _find_gaps(context, assumed, says_nothing=says_nothing)
     if normalised.main_package:
         # A distribution's own package runs on that distribution.
-        gaps = tuple(gap for gap in gaps if not gap.fields >= {RELEASE, SYSTEM} or SERVICE in gap.fields)
+        gaps = tuple(gap for gap in gaps if not gap.fields >= {WORKLOAD_RELEASE, OS_RELEASE} or SERVICE in gap.fields)
     return Statuses(tuple(stack), gaps, unchecked)
 
 
@@ -127,7 +127,7 @@ def _lacks_product_name(context: Context, evaluated: Evaluated) -> bool:
     """Return whether the user has yet to name a main product. A row without a rule is then open instead of not checked."""
     if evaluated.runs_unknown_system:
         return False  # No further name would bring a rule.
-    if no_cluster_found(context.known) and is_known(SYSTEM, context.known):
+    if no_cluster_found(context.known) and is_known(OS_RELEASE, context.known):
         return False  # A single machine has no cluster software to name.
     if evaluated.first_questions:
         return True

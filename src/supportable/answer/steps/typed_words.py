@@ -13,7 +13,7 @@ from supportable.answer.status import NOT_COVERED, Status
 from supportable.answer.steps.normalise import Normalised
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
-from supportable.facts.field_names import PRODUCT, SERVICE
+from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 
 _USUALLY_INFERRED = frozenset({SERVICE, "workload.replicas"})
 """Inferring these needs no warning in the headline. The row of the cluster software says that it is assumed."""
@@ -65,7 +65,7 @@ def _list_undated_software(deployment: Deployment) -> tuple[str, ...]:
     """Return the applications that no pack knows, such as `Tomcat 9`."""
     names = []
     for phrase in deployment.words:
-        is_unread_product = phrase.is_unread and phrase.field == PRODUCT
+        is_unread_product = phrase.is_unread and phrase.field == WORKLOAD_PRODUCT
         if is_unread_product and not phrase.text and not phrase.disputed:
             names.append(phrase.words)
     if not names:

@@ -27,7 +27,7 @@ from supportable.evidence.phrases.choosing import is_clustered
 from supportable.evidence.phrases.idioms import blanked, text_of
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import USER_INPUT, Source
-from supportable.facts.field_names import PRODUCT, TOPOLOGY
+from supportable.facts.field_names import TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.programs import Program
 from supportable.language.additions import (
     Offsets,
@@ -104,8 +104,8 @@ def _find_addition(text: str, name: _ProgramName, known_facts: Fields) -> Offset
     if offsets := find_also_runs(text, name.start, name.end):
         return offsets
     # Of a SQL Server, "It runs PostgreSQL 16" names a second program, whereas "It runs SQL Server 2019" corrects the release.
-    known_product = known_facts.get(PRODUCT, OTHER)
-    is_other_product = known_product != OTHER and read_application(name.words).get(PRODUCT, known_product) != known_product
+    known_product = known_facts.get(WORKLOAD_PRODUCT, OTHER)
+    is_other_product = known_product != OTHER and read_application(name.words).get(WORKLOAD_PRODUCT, known_product) != known_product
     return find_it_runs(text, name.start, name.end) if is_other_product else None
 
 
@@ -121,7 +121,7 @@ def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> Offse
     asks_for_rule = is_asked and "supported" not in sentence.lower()
     if asks_for_rule or not _only_describes(between):
         return None
-    if read_application(name.words)[PRODUCT] == read_application(first.words)[PRODUCT]:
+    if read_application(name.words)[WORKLOAD_PRODUCT] == read_application(first.words)[WORKLOAD_PRODUCT]:
         # A question asks about each release by itself, and the nodes of a cluster may differ.
         whole_reading = statements_in(text)
         if is_asked or is_clustered(whole_reading.found, whole_reading.cues):
@@ -152,7 +152,7 @@ def _remove_programs(
         return text, []  # Such a look-up is about one application.
     facts = {field: value for statement in remainder.found for field, value in statement.all_facts.items()}
     releases = [name for name in names if read_application(name.words)]
-    has_application = known_facts.get(PRODUCT, OTHER) != OTHER or PRODUCT in facts or TOPOLOGY in facts
+    has_application = known_facts.get(WORKLOAD_PRODUCT, OTHER) != OTHER or WORKLOAD_PRODUCT in facts or TOPOLOGY in facts
     if releases and not first and not has_application:
         first = releases[0]  # "RHEL 9 cluster that also runs PostgreSQL 12"
 
@@ -169,7 +169,7 @@ def _remove_programs(
 def _choose_name(releases: list[str], facts: Fields, known_facts: Fields) -> str:
     """Return the release of the known system's own product, or else that of the application which a file would make the main one."""
     for name in releases:
-        if read_application(name)[PRODUCT] == known_facts.get(PRODUCT):
+        if read_application(name)[WORKLOAD_PRODUCT] == known_facts.get(WORKLOAD_PRODUCT):
             return name
     chosen = choose_main(releases, {field: facts[field] for field in DESIGN if field in facts})
     return next(name for name in releases if read_application(name) == chosen)

@@ -15,7 +15,7 @@ from supportable.ask.statements.extracting import statements_in
 from supportable.evidence.names.applications import read_application
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 
 _OPENING = r"is|are|(?:when|until when|how long) (?:does|is|will)|we (?:run|use|have)|(?:what is the )?end of (?:life|support) (?:for|of)"
@@ -57,4 +57,4 @@ def is_only_programs(deployment: Deployment) -> bool:
 def _names_only_machines(words: str) -> bool:
     """Return whether words name an operating system, and no application. "Office 2019 on Exchange SE" asks for a rule."""
     fields = {field for statement in statements_in(words).found for field in statement.all_facts}
-    return SYSTEM in fields and fields.isdisjoint((PRODUCT, RELEASE))
+    return OS_RELEASE in fields and fields.isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE))

@@ -26,7 +26,7 @@ from supportable.evidence.phrases.choosing import RELEASES, Span, Statement, pla
 from supportable.evidence.phrases.context import Context, facts_of
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, PRODUCT
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, family_of, topics_in
 from supportable.facts.updating import DEPENDENT_FIELDS
 from supportable.language.phrases import COUNTS, OR_EARLIER, OR_LATER, TOWARDS, Phrase
@@ -36,8 +36,8 @@ ALTERNATIVES_MAX = 4
 """A longer list stays unrecognised, because each member is checked with every member of the next list."""
 LISTS_MAX = 2
 
-_RESOLVED_FIRST = (PRODUCT, *RELEASES)
-_MOVABLE_FIELDS = (*_RESOLVED_FIRST, MINOR, HYPERVISOR, HYPERVISOR_VERSION)
+_RESOLVED_FIRST = (WORKLOAD_PRODUCT, *RELEASES)
+_MOVABLE_FIELDS = (*_RESOLVED_FIRST, OS_MINOR_RELEASE, HYPERVISOR, HYPERVISOR_VERSION)
 _WORDS_FOR_OR = frozenset({"or", "oder"})
 _LIST_WORDS = frozenset({*_WORDS_FOR_OR, COMMA, "and", "und", "on", "with"})
 _WORDS_FOR_A_MEMBER = frozenset(
@@ -164,7 +164,7 @@ class Resolver:
         is_joined_by_and = all("and" in words or COMMA in words for words in between if words)
         has_only_names = all(side.head.phrase is None for side in sides)
         is_list_of_names = is_list and is_joined_by_and and has_only_names
-        if is_list_of_names and field != PRODUCT:
+        if is_list_of_names and field != WORKLOAD_PRODUCT:
             return self._list_alternatives(system, field, sides)
         # 4. A contradiction.
         return [_without_contradiction(system, field, sides, self._find_described(field, sides))]
@@ -310,8 +310,8 @@ def _follows(index: int, ends: set[int], starts: dict[int, int]) -> bool:
 
 def _stated_facts(statement: Statement) -> Fields:
     """Return the facts of a statement; a release implies its product."""
-    is_named = statement.phrase is None and PRODUCT in statement.implied and RELEASES[0] in statement.fields
-    return {PRODUCT: statement.implied[PRODUCT], **statement.fields} if is_named else statement.fields
+    is_named = statement.phrase is None and WORKLOAD_PRODUCT in statement.implied and RELEASES[0] in statement.fields
+    return {WORKLOAD_PRODUCT: statement.implied[WORKLOAD_PRODUCT], **statement.fields} if is_named else statement.fields
 
 
 def _list_sides(found: Sequence[Statement], field: str) -> list[_Side]:
@@ -403,11 +403,11 @@ def _is_denial(side: _Side, field: str) -> bool:
 
 def _find_most_specific(field: str, sides: Sequence[_Side]) -> _Side | None:
     """Return a product that has a release, or else a value from a phrase, or else the first product."""
-    if field == PRODUCT:
+    if field == WORKLOAD_PRODUCT:
         for side in sides:
             if any(RELEASES[0] in statement.fields for statement in side.statements):
                 return side
     for side in sides:
         if any(statement.phrase for statement in side.statements):
             return side
-    return sides[0] if field == PRODUCT else None
+    return sides[0] if field == WORKLOAD_PRODUCT else None

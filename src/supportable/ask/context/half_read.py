@@ -22,7 +22,7 @@ from supportable.evidence.phrases.choosing import Span, Statement
 from supportable.evidence.phrases.denials import find_absence
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import NOT_UNDERSTOOD
-from supportable.facts.field_names import EDITION, RELEASE, SERVICE, SYSTEM, SYSTEM_EDITION, VIRTUAL
+from supportable.facts.field_names import EDITION, OS_EDITION, OS_RELEASE, SERVICE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.language.tokens import STOP
 from supportable.language.words import is_part, word_list
@@ -109,15 +109,15 @@ def _list_ambiguous_editions(context: _DoubtFinder) -> Iterator[HalfRead]:
     "SQL Server 2022 FCI on Windows Server 2022, Standard edition": both have such an edition.
     """
     stated = {field for statement in context.statements for field in statement.fields}
-    application_lacks_edition = RELEASE in stated and EDITION not in stated
+    application_lacks_edition = WORKLOAD_RELEASE in stated and EDITION not in stated
     if not application_lacks_edition:
         return
     for statement in context.statements:
-        edition = statement.fields.get(SYSTEM_EDITION)
+        edition = statement.fields.get(OS_EDITION)
         if edition is None or edition not in FIELDS[EDITION].values:
             continue
         follows_a_name = statement.first - 1 in context.reading.text.name_at
-        if follows_a_name or SYSTEM in statement.fields:
+        if follows_a_name or OS_RELEASE in statement.fields:
             # "Windows Server 2022 Standard" leaves no doubt.
             continue
         reason = "may be the edition of the application or of the operating system"

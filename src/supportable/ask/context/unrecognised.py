@@ -25,7 +25,7 @@ from supportable.ask.text.posts import POINTING_BACK, asks, sentence_places
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.evidence.phrases.choosing import Span, is_clustered
 from supportable.evidence.phrases.idioms import blanked
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.language.words import find_expressions, is_everyday, is_plain
 from supportable.redaction.text import SECRET
@@ -235,7 +235,11 @@ def _is_about_whole_system(reading: Statements, question: str, *, has_a_point: b
     """Return whether a short text asks about more than a date, one feature or a lone release."""
     if len(reading.words.split()) > LONG_POST_WORDS or _FOR_A_DATE.search(question):
         return False
-    products = [statement for statement in reading.found if not statement.fields.keys().isdisjoint((PRODUCT, RELEASE, SYSTEM, HYPERVISOR))]
+    products = [
+        statement
+        for statement in reading.found
+        if not statement.fields.keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR))
+    ]
     if len(products) < 2 and not is_clustered(reading.found, reading.cues, reading.about):
         return False
     has_release = any(name.has_release for name in reading.text.names)

@@ -41,7 +41,7 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.moves import is_move_finished
@@ -264,14 +264,14 @@ def deployment_of_words(words: str) -> Deployment:
 
 def _split_by_family(reading: Statements, system: Resolved) -> Iterator[tuple[Statements, Resolved]]:
     """Yield the system once for each operating system that is named without a release: twice for "SQL Server 2022 on RHEL or SLES"."""
-    families = reading.families.get(SYSTEM, ())
+    families = reading.families.get(OS_RELEASE, ())
     named_facts = (facts for statement in system.found for facts in (statement.all_facts, *statement.differ))
-    if len(families) < 2 or any(SYSTEM in facts for facts in named_facts):
+    if len(families) < 2 or any(OS_RELEASE in facts for facts in named_facts):
         yield reading, system
         return
     for family in families:
-        label = (*system.label, family_name(SYSTEM, family_of(family[-1], SYSTEM)))
-        yield reading._replace(families={**reading.families, SYSTEM: (family,)}), system._replace(label=label)
+        label = (*system.label, family_name(OS_RELEASE, family_of(family[-1], OS_RELEASE)))
+        yield reading._replace(families={**reading.families, OS_RELEASE: (family,)}), system._replace(label=label)
 
 
 def stated_facts(deployment: Deployment) -> Mapping[str, object]:

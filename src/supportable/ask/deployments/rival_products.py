@@ -13,7 +13,7 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.written import OTHER
 from supportable.facts.deployment import Deployment, deployment_of, derive
 from supportable.facts.fact import ABSENT, INFERRED, USER_INPUT, Interpretation, Source, fact_for
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, TOPOLOGY
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.restating import OWNERS, Stated, restate, with_product
 
 _CLAUSE_END = re.compile(r"(?i)[;!?]|\.(?!\w)|,(?! (?:too|as well)\b)(?<!addition,)(?<!additionally,)(?<!also,)| (?:and|but) ")
@@ -31,8 +31,8 @@ def find_rival_product(deployment: Deployment, parsed: Parsed) -> Interpretation
         phrase_facts = _list_phrase_facts(phrase)
         replaced = frozenset.intersection(*(restate(view, phrase_facts).outdated for view in views))
         # A machine has one operating system and one hypervisor, so another of these is a correction unless the words add it.
-        is_added = PRODUCT in replaced or _is_in_adding_clause(phrase.words, parsed.text)
-        fields = [field for field in (RELEASE, *OWNERS) if field in replaced and field in with_product(phrase_facts)]
+        is_added = WORKLOAD_PRODUCT in replaced or _is_in_adding_clause(phrase.words, parsed.text)
+        fields = [field for field in (WORKLOAD_RELEASE, *OWNERS) if field in replaced and field in with_product(phrase_facts)]
         if is_added and fields:
             return _make_warning(phrase, fields[0], views[0])
     return None
@@ -41,14 +41,14 @@ def find_rival_product(deployment: Deployment, parsed: Parsed) -> Interpretation
 def _list_phrase_facts(phrase: Interpretation) -> Stated:
     """Return the facts of a phrase, with the product that only its topology names, as in "RAC"."""
     topology = {field: fact_for(value) for field, value in phrase.fields if field == TOPOLOGY}
-    product = derive(deployment_of("", topology)).values.get(PRODUCT) if topology else None
-    return {PRODUCT: product, **dict(phrase.fields)} if product else dict(phrase.fields)
+    product = derive(deployment_of("", topology)).values.get(WORKLOAD_PRODUCT) if topology else None
+    return {WORKLOAD_PRODUCT: product, **dict(phrase.fields)} if product else dict(phrase.fields)
 
 
 def _list_named_products(deployment: Deployment, view: Stated) -> Stated:
     """Return the products and releases that somebody named. `other`, `none` and what was only inferred give way to any name."""
     products = {}
-    for field in (*OWNERS, RELEASE, NODE_RELEASE):
+    for field in (*OWNERS, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE):
         if view.get(field, ABSENT) not in (ABSENT, OTHER) and deployment.fact(field).sources != (INFERRED,):
             products[field] = view[field]
     return with_product(products)
@@ -60,7 +60,7 @@ def _is_in_adding_clause(words: str, text: str) -> bool:
 
 
 def _make_warning(phrase: Interpretation, field: str, present: Stated) -> Interpretation:
-    fields = (PRODUCT, RELEASE) if field in (PRODUCT, RELEASE) else (field,)
+    fields = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) else (field,)
     first = describe_values({name: present[name] for name in fields if name in present})
     warning = f"the text says `{phrase.words}`, but the system has `{first}`"
     return Interpretation(phrase.words, "", (), Source(USER_INPUT), warning=warning, disputed=field)

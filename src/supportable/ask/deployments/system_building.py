@@ -31,7 +31,7 @@ from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, Listed, Observation, Source, Unsettled
-from supportable.facts.field_names import HYPERVISOR_VERSION, ORDINARY_PARTS, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, ORDINARY_PARTS, OS_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.programs import Program
 from supportable.facts.single_server import says_no_cluster
@@ -242,11 +242,11 @@ def _record_unrecognised(reading: Statements, unrecognised: Sequence[str], named
     if not _are_of_one_family(reading, named_facts):
         unrecognised = [*unrecognised, "two operating systems"]
     whole_text = Source(USER_INPUT, place=redact(reading.words))
-    has_system = SYSTEM in reading.families or any(SYSTEM in facts for facts in named_facts)
+    has_system = OS_RELEASE in reading.families or any(OS_RELEASE in facts for facts in named_facts)
     records = []
     for words in dict.fromkeys(unrecognised):
         choices = "" if has_system else _describe_possible_releases(words)
-        records.append(Interpretation(words, choices, (), whole_text, field=SYSTEM if choices else ""))
+        records.append(Interpretation(words, choices, (), whole_text, field=OS_RELEASE if choices else ""))
     return records
 
 
@@ -256,7 +256,7 @@ def _describe_possible_releases(words: str) -> str:
     if names.mentions or names.left or len(names.questions) != 1:
         return ""
     meanings = names.questions[0].meanings
-    return describe_choices(meanings) if SYSTEM in meanings[0] and is_secondary(meanings[0]) else ""
+    return describe_choices(meanings) if OS_RELEASE in meanings[0] and is_secondary(meanings[0]) else ""
 
 
 def _are_of_one_family(reading: Statements, named_facts: Sequence[Fields]) -> bool:

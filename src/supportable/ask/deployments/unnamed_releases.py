@@ -14,7 +14,7 @@ from supportable.ask.text.bare_releases import family_name
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR_VERSION, PRODUCT, RELEASE, SERVICE
+from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.scopes import Known
 from supportable.facts.short_term import long_term_only
@@ -55,12 +55,12 @@ def describe_any_release(field: str, family: str) -> str:
 def assume_current_release(deployment: Deployment, as_of: str) -> Iterator[Assumption]:
     """Yield the condition for an application or a cluster of hosts that was judged alone, without trying its releases."""
     known = derive(deployment, for_answer=True).node_views()[0]
-    product = str(known.get(PRODUCT))
-    if releases := FIELDS[RELEASE].family(product):
-        if RELEASE not in known and not is_in_support(RELEASE, releases[0], as_of):
-            yield choose_release(RELEASE, f"it is {describe_any_release(RELEASE, product)}")
+    product = str(known.get(WORKLOAD_PRODUCT))
+    if releases := FIELDS[WORKLOAD_RELEASE].family(product):
+        if WORKLOAD_RELEASE not in known and not is_in_support(WORKLOAD_RELEASE, releases[0], as_of):
+            yield choose_release(WORKLOAD_RELEASE, f"it is {describe_any_release(WORKLOAD_RELEASE, product)}")
         return
-    has_guests = any(known.get(field, ABSENT) is not ABSENT for field in (PRODUCT, SERVICE))
+    has_guests = any(known.get(field, ABSENT) is not ABSENT for field in (WORKLOAD_PRODUCT, SERVICE))
     if has_guests or HYPERVISOR_VERSION in known:
         return
     names = _list_current_versions(known, as_of)

@@ -14,7 +14,15 @@ from typing import NamedTuple
 from supportable.ask.deployments.reading import Parsed, parse
 from supportable.facts.deployment import Values, derive
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import (
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
+    SERVICE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import family_of
 from supportable.facts.scopes import Known
 from supportable.upgrades.releases import is_later
@@ -22,8 +30,8 @@ from supportable.upgrades.releases import is_later
 LENGTH_MAX = 160
 """A longer text says more than which two releases are meant."""
 _LEVELS = (
-    (SYSTEM, "nodes.os.service_pack", MINOR),
-    (RELEASE, "workload.service_pack", "workload.cumulative_update"),
+    (OS_RELEASE, "nodes.os.service_pack", OS_MINOR_RELEASE),
+    (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update"),
     ("cluster.version",),
     (HYPERVISOR_VERSION,),
 )
@@ -108,13 +116,13 @@ def _propose_targets(before: Parsed, levels: tuple[str, ...], target: str) -> It
 def _find_change(old: Values, new: Values, levels: tuple[str, ...]) -> Known:
     """Return the new values of a part, if it moves to a later release or update and the products stay the same."""
     other_parts = [part for part in _LEVELS if part != levels]
-    if any(old.get(field) != new.get(field) for field in chain((PRODUCT, SERVICE, HYPERVISOR), *other_parts)):
+    if any(old.get(field) != new.get(field) for field in chain((WORKLOAD_PRODUCT, SERVICE, HYPERVISOR), *other_parts)):
         return {}
     field = next((field for field in levels if old.get(field) != new.get(field)), None)
     if field is None or field not in old or field not in new:
         return {}
     if not is_later(field, old[field], new[field]):
         return {}
-    if field == SYSTEM and family_of(old[field]) != family_of(new[field]):
+    if field == OS_RELEASE and family_of(old[field]) != family_of(new[field]):
         return {}
     return {level: new[level] for level in levels[levels.index(field) :] if new.get(level, ABSENT) is not ABSENT}

@@ -9,13 +9,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known, fits
 from supportable.facts.short_term import long_term_only
 from supportable.policy.tables.choices import Choice, choices_of
 
-_APPLICATION_RELEASE_FIELDS = (RELEASE, NODE_RELEASE)
+_APPLICATION_RELEASE_FIELDS = (WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
 _NEWEST_COUNT = 4
 """This many releases of each family are offered before the older ones."""
 
@@ -36,7 +36,7 @@ def choices_for(field: str, known: Known) -> tuple[Choice, ...]:
     if entry is not None:
         values = entry.values or _list_values(field, entry.families, known)
         return _name_choices(field, values, text_of_none=entry.none)
-    if field == TOPOLOGY and PRODUCT not in known:
+    if field == TOPOLOGY and WORKLOAD_PRODUCT not in known:
         topologies = _list_topologies(known)
         if topologies:
             return topologies
@@ -58,15 +58,15 @@ def _name_choices(field: str, values: Iterable[str], text_of_none: str = "") -> 
 
 def _list_products(known: Known) -> list[str]:
     """Return the applications that fit what is known."""
-    choices = choices_for(PRODUCT, known)
-    return [str(choice.facts[PRODUCT]) for choice in choices if PRODUCT in choice.facts]
+    choices = choices_for(WORKLOAD_PRODUCT, known)
+    return [str(choice.facts[WORKLOAD_PRODUCT]) for choice in choices if WORKLOAD_PRODUCT in choice.facts]
 
 
 def _list_topologies(known: Known) -> tuple[Choice, ...]:
     """Return the topologies of all applications that fit."""
     topologies = []
     for product in _list_products(known):
-        supposed = {**known, PRODUCT: product}
+        supposed = {**known, WORKLOAD_PRODUCT: product}
         if not any(fits(entry.when, supposed) for entry in choices_of(TOPOLOGY)):
             continue
         for choice in choices_for(TOPOLOGY, supposed):
@@ -80,7 +80,7 @@ def _list_values(field: str, family_names: Sequence[str], known: Known) -> list[
     """Return the values of the families that fit, the newest first."""
     families = _choose_families(field, family_names, known)
     values: list[str] = []
-    if field == SYSTEM or field in _APPLICATION_RELEASE_FIELDS:
+    if field == OS_RELEASE or field in _APPLICATION_RELEASE_FIELDS:
         for family in families:
             values += reversed(long_term_only(field, family)[-_NEWEST_COUNT:])
     for family in families:
@@ -95,7 +95,7 @@ def _choose_families(field: str, names: Sequence[str], known: Known) -> Sequence
         return [entry.family(name) for name in names]
     if field not in _APPLICATION_RELEASE_FIELDS:
         return entry.families
-    if PRODUCT in known:
-        return [entry.family(str(known[PRODUCT]))]
+    if WORKLOAD_PRODUCT in known:
+        return [entry.family(str(known[WORKLOAD_PRODUCT]))]
     families = [entry.family(product) for product in _list_products(known)]
     return families if any(families) else entry.families

@@ -31,7 +31,16 @@ from supportable.evidence.names.descriptions import describe_choices
 from supportable.evidence.plain_values import Answers
 from supportable.facts.conditions import Count, walk
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import EDITION, HYPERVISOR, MINOR, NODES, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import (
+    EDITION,
+    HYPERVISOR,
+    NODES,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
+    SERVICE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS, written_question
 from supportable.facts.scopes import fits
 from supportable.facts.single_server import has_uncounted_nodes
@@ -43,7 +52,7 @@ from supportable.policy.tables.choices import Choice, asked_first, asked_last
 from supportable.verdict.explain import Explainer
 from supportable.verdict.judge import Finding
 
-AS_HOSTS: Answers = {"nodes.hypervisor_host": True, "nodes.virtual": False, SYSTEM: "none"}
+AS_HOSTS: Answers = {"nodes.hypervisor_host": True, "nodes.virtual": False, OS_RELEASE: "none"}
 """The answers which say that the nodes are a hypervisor's hosts, not its guests."""
 
 _YES = ("yes", "y")
@@ -128,11 +137,11 @@ class NextQuestion(NamedTuple):
         if self.field == "nodes" and text.isdecimal():
             return {**initial, "nodes": int(text)}
         major, _, minor = text.partition(".")
-        if self.field == MINOR and str(self.known.get(SYSTEM)).endswith(f"-{major}") and minor.isdecimal():
-            return {MINOR: int(minor)}
+        if self.field == OS_MINOR_RELEASE and str(self.known.get(OS_RELEASE)).endswith(f"-{major}") and minor.isdecimal():
+            return {OS_MINOR_RELEASE: int(minor)}
         if understood.fields and not understood.left:
-            runs_hypervisor = self.field in (PRODUCT, SYSTEM, SERVICE) and isinstance(understood.fields.get(HYPERVISOR), str)
-            runs_nothing_else = {*self.known, *understood.fields}.isdisjoint((PRODUCT, SYSTEM, SERVICE))
+            runs_hypervisor = self.field in (WORKLOAD_PRODUCT, OS_RELEASE, SERVICE) and isinstance(understood.fields.get(HYPERVISOR), str)
+            runs_nothing_else = {*self.known, *understood.fields}.isdisjoint((WORKLOAD_PRODUCT, OS_RELEASE, SERVICE))
             if runs_hypervisor and runs_nothing_else:
                 return {**_as_answers(understood.fields), **AS_HOSTS}
             return {**initial, **_as_answers(understood.fields)}
@@ -140,9 +149,9 @@ class NextQuestion(NamedTuple):
             # A sentence about other facts leaves the question open.
             return {**initial, **stated} if self.field in stated else stated
         is_name = _NAME.fullmatch(text) is not None and text.casefold() not in _YES_OR_NO
-        takes_any_name = any_application and self.field == PRODUCT
+        takes_any_name = any_application and self.field == WORKLOAD_PRODUCT
         if takes_any_name and is_name and not understood.fields:
-            return {**initial, PRODUCT: text}
+            return {**initial, WORKLOAD_PRODUCT: text}
         raise UsageError(f"`{text}` was not recognised", hint=self._hint())
 
     def _choose(self, text: str) -> Choice | None:
@@ -333,7 +342,7 @@ def rule_waiting_for(judgement: Judgement, field: str, involved: Collection[str]
     if not relevant:
         return ""
     # A question that names an application and an operating system is mostly about whether they fit.
-    pairing = [finding for finding in relevant if {RELEASE, SYSTEM} <= set(fields_required(finding.clause, finding.pack))]
+    pairing = [finding for finding in relevant if {WORKLOAD_RELEASE, OS_RELEASE} <= set(fields_required(finding.clause, finding.pack))]
     candidates = pairing or relevant
     worst = min(candidates, key=lambda finding: finding.pack.tier(finding.clause.caps or "").level)
     return f"{issuer_name(worst.pack.issuer)}: {worst.clause.says}"
@@ -354,7 +363,7 @@ def _complete_question(
     """Complete a question with its choices, its hint and its reason."""
     fields = question.fields if has_options(field) else (field,)
     # Users need no hint to find out which application they run.
-    how = "" if field == PRODUCT else how_to_find(field, judgement.deployment)
+    how = "" if field == WORKLOAD_PRODUCT else how_to_find(field, judgement.deployment)
     why = "" if answer.only_rule else rule_waiting_for(judgement, field, answer.involved)
     return NextQuestion(
         text=_choose_text(question, field),

@@ -22,7 +22,7 @@ from supportable.ask.deployments.unnamed_releases import describe_any_release, d
 from supportable.ask.text.bare_releases import family_name
 from supportable.evidence.names import name_of
 from supportable.facts.fact import Value
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import family_of
 from supportable.pages.words import joined
 
@@ -31,8 +31,8 @@ def name_families(decision: Decision, releases: Sequence[str]) -> Decision:
     """Make "supported" on several operating systems, each given by one of its releases, name all of them first."""
     if decision.status != SUPPORTED or len(releases) < 2:
         return decision
-    names = joined([family_name(SYSTEM, family_of(release, SYSTEM)) for release in releases], "or")
-    return decision._replace(assumed=(_release_assumption(SYSTEM, names, _example_in(decision, SYSTEM)), *decision.assumed))
+    names = joined([family_name(OS_RELEASE, family_of(release, OS_RELEASE)) for release in releases], "or")
+    return decision._replace(assumed=(_release_assumption(OS_RELEASE, names, _example_in(decision, OS_RELEASE)), *decision.assumed))
 
 
 def combine_values(field: str, by_name: Mapping[str, Decision], initial: Decision, *, values: Mapping[str, str]) -> Decision:

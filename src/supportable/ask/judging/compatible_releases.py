@@ -23,7 +23,7 @@ from supportable.answer.status import NOT_COVERED, POINT, SUPPORTED
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import Known, Source, Unknown
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM, SYSTEM_EDITION
+from supportable.facts.field_names import OS_EDITION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.short_term import long_term_only
 from supportable.policy.engine.clauses import matrices_read
@@ -42,10 +42,10 @@ def compatible_releases(
 
     `systems` are the families of operating systems that are asked for, if not all.
     """
-    product = deployment.values.get(PRODUCT)
-    release = deployment.values.get(RELEASE)
-    os_release = next((node.values[SYSTEM] for node in deployment.nodes if SYSTEM in node.values), None)
-    if product not in FIELDS[RELEASE].family_names or (release is None and os_release is None):
+    product = deployment.values.get(WORKLOAD_PRODUCT)
+    release = deployment.values.get(WORKLOAD_RELEASE)
+    os_release = next((node.values[OS_RELEASE] for node in deployment.nodes if OS_RELEASE in node.values), None)
+    if product not in FIELDS[WORKLOAD_RELEASE].family_names or (release is None and os_release is None):
         return None
     rows = _list_rows(deployment, packs)
     if release and os_release and not rows:
@@ -53,24 +53,24 @@ def compatible_releases(
     if not _states_only_a_pair(deployment, may_state_edition=bool(rows)):
         return None
 
-    asked_field = RELEASE if release is None else SYSTEM
+    asked_field = WORKLOAD_RELEASE if release is None else OS_RELEASE
     if release is None:
-        to_try = list(long_term_only(RELEASE, FIELDS[RELEASE].family(str(product))))
+        to_try = list(long_term_only(WORKLOAD_RELEASE, FIELDS[WORKLOAD_RELEASE].family(str(product))))
     elif release and os_release:
         # Only the edition or the service pack is left to ask for.
         to_try = [str(os_release)]
     else:
-        families = systems or FIELDS[SYSTEM].families
-        to_try = [value for family in families for value in long_term_only(SYSTEM, family)]
-    named_half = {PRODUCT: str(product)}
+        families = systems or FIELDS[OS_RELEASE].families
+        to_try = [value for family in families for value in long_term_only(OS_RELEASE, family)]
+    named_half = {WORKLOAD_PRODUCT: str(product)}
     if os_release:
-        named_half[SYSTEM] = str(os_release)
+        named_half[OS_RELEASE] = str(os_release)
     candidates = {value: _on_one_node(deployment, {asked_field: value, **named_half}) for value in to_try}
     by_release, editions = _judge_pairs(asked_field, candidates, packs)
 
     listed = [value for value, outcome in by_release.items() if outcome.code == CODE_TRUE]
     ended = {value for value in listed if _has_ended(asked_field, _on_one_node(deployment, {asked_field: value}), packs)}
-    given_name = name_of(RELEASE, release) if release else name_of(SYSTEM, os_release or "")
+    given_name = name_of(WORKLOAD_RELEASE, release) if release else name_of(OS_RELEASE, os_release or "")
     return _decide(asked_field, given_name, by_release, ended=ended, editions={} if rows else editions, rows=rows, as_of=as_of)
 
 
@@ -94,7 +94,7 @@ def _judge_pairs(
             if not by_edition:
                 continue
             outcome = next(iter(by_edition.values()))
-            editions[value] = tuple(name_of(SYSTEM_EDITION, edition) for edition in by_edition)
+            editions[value] = tuple(name_of(OS_EDITION, edition) for edition in by_edition)
         is_unreleased = outcome.code != CODE_TRUE and asked_field in find_early_fields(_context_for(candidate, packs).run(candidate))
         if not is_unreleased:
             by_release[value] = outcome
@@ -149,11 +149,11 @@ def _judge_editions(deployment: Deployment, packs: Sequence[Compiled]) -> dict[s
     """If the tables need the operating system's edition and there is no default, return the editions in which the pair is listed."""
     context = _context_for(deployment, packs)
     waiting = (missing for outcome, missing in apply_defaults(context).undecided() if _is_about_pairs(outcome))
-    if all(fact_used.field != SYSTEM_EDITION for missing in waiting for fact_used in missing):
+    if all(fact_used.field != OS_EDITION for missing in waiting for fact_used in missing):
         return {}
     by_edition = {}
-    for edition in FIELDS[SYSTEM_EDITION].values:
-        outcome = _find_deciding_rule(supposing(deployment, {SYSTEM_EDITION: edition}, source=_QUESTION_SOURCE), packs)
+    for edition in FIELDS[OS_EDITION].values:
+        outcome = _find_deciding_rule(supposing(deployment, {OS_EDITION: edition}, source=_QUESTION_SOURCE), packs)
         if outcome and outcome.code == CODE_TRUE:
             by_edition[edition] = outcome
     return by_edition

@@ -38,7 +38,7 @@ from supportable.ask.text.text_form import asks_if_supported
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values, derive
 from supportable.facts.fact import ABSENT, Interpretation
-from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, MINOR, PRODUCT, SERVICE, SYSTEM
+from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT
 from supportable.facts.fields import USES
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.policy.engine.compile import CODE_TRUE
@@ -46,8 +46,8 @@ from supportable.policy.engine.topics import topics_of
 from supportable.upgrades.releases import release_name
 from supportable.upgrades.successors import SERVICE_PACK_OF, longest_lasting
 
-_PRODUCTS = {PRODUCT, SYSTEM, HYPERVISOR, SERVICE}
-_UPDATES = ("workload.version", MINOR)
+_PRODUCTS = {WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR, SERVICE}
+_UPDATES = ("workload.version", OS_MINOR_RELEASE)
 # Endings of field names: those that hold a release, those that describe a plain release, and those that may change its dates.
 _RELEASES = ("release", "version")
 _RELEASE_FIELD_ENDINGS = (*_RELEASES, "service_pack", "virtual", *_PRODUCTS)
@@ -66,7 +66,7 @@ def asks_for_end(parsed: Parsed, engine: Engine) -> bool:
 
 def confirm_release(deployment: Deployment, engine: Engine) -> Decision | None:
     """Return the yes to "Is ESXi 8 supported?": a plain release that is named alone and is certainly in support."""
-    if MINOR in stated_facts(deployment) or not _find_lone_release(deployment, _RELEASE_FIELD_ENDINGS):
+    if OS_MINOR_RELEASE in stated_facts(deployment) or not _find_lone_release(deployment, _RELEASE_FIELD_ENDINGS):
         return None
     decision = decide_life_cycle(deployment, "", engine)
     if decision is None or decision.status != SUPPORTED or not isinstance(decision.point, LifeCycle):
@@ -162,9 +162,9 @@ def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> Inte
     if release_phrase is None or any(node != deployment.node_views()[0] for node in deployment.node_views()):
         return None
     products = {field for field, value in stated_facts(deployment).items() if value is not ABSENT} & _PRODUCTS
-    if SYSTEM in products:
+    if OS_RELEASE in products:
         # An application that ships with the operating system ends with it, so it is no second product.
-        products -= {PRODUCT}.intersection(shipped_with_system(derive(deployment, for_answer=True)))
+        products -= {WORKLOAD_PRODUCT}.intersection(shipped_with_system(derive(deployment, for_answer=True)))
     return release_phrase if len(products) <= 1 else None
 
 

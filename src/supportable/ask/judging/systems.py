@@ -42,7 +42,7 @@ from supportable.evidence.phrases.implied import Candidates
 from supportable.facts.asides import NO_ASIDES
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT, USER_INPUT, Interpretation, Source
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.short_term import long_term_only
 from supportable.pages.words import counted
@@ -58,7 +58,7 @@ SIZES = (2, 3)
 """Two nodes have rules of their own, and odd and even numbers differ in their votes."""
 NO_APPLICATION = Assumption(
     text="the cluster runs no application such as a database",
-    fields=(PRODUCT,),
+    fields=(WORKLOAD_PRODUCT,),
     value=ANY_APPLICATION,
     ask=False,
     why="The question does not name one.",
@@ -112,17 +112,17 @@ class Engine:
             return initial
 
         # "Is SQL Server supported on RHEL 9?" depends on the release of SQL Server.
-        product = str(derive(deployment, for_answer=True).values.get(PRODUCT))
-        if RELEASE not in deployment.values and len(releases := FIELDS[RELEASE].family(product)) > 2:
-            tried = self._try_releases(deployment, RELEASE, releases, candidates)
+        product = str(derive(deployment, for_answer=True).values.get(WORKLOAD_PRODUCT))
+        if WORKLOAD_RELEASE not in deployment.values and len(releases := FIELDS[WORKLOAD_RELEASE].family(product)) > 2:
+            tried = self._try_releases(deployment, WORKLOAD_RELEASE, releases, candidates)
             return tried if _is_more_informative(tried, initial) else initial
         if initial.status == SUPPORTED:
             return initial
 
         # "Can I use dynamic disks in a Windows 2022 failover cluster?" gets its no without a question about the application.
         asked_fields = {field for question in initial.questions for field in question.fields}
-        if initial.status == OPEN and PRODUCT in asked_fields and PRODUCT not in deployment.facts:
-            tried = self._try_value(deployment, PRODUCT, ANY_APPLICATION, candidates)
+        if initial.status == OPEN and WORKLOAD_PRODUCT in asked_fields and WORKLOAD_PRODUCT not in deployment.facts:
+            tried = self._try_value(deployment, WORKLOAD_PRODUCT, ANY_APPLICATION, candidates)
             if tried.status in REFUSED:
                 return tried._replace(assumed=(*tried.assumed, NO_APPLICATION))
 
@@ -168,7 +168,7 @@ class Engine:
         # "supported, if it runs on RHEL 8", and not "it depends".
         compatible = {}
         for release, decision in by_release.items():
-            if field != SYSTEM or self.pairings.isdisjoint(problem.clause for problem in decision.findings):
+            if field != OS_RELEASE or self.pairings.isdisjoint(problem.clause for problem in decision.findings):
                 compatible[release] = decision
 
         oldest_tried = next(iter(by_release))
@@ -178,7 +178,7 @@ class Engine:
         combined = combine_releases(field, compatible or by_release, in_support=len(by_release), may_have_ended=may_have_ended)
 
         is_paired = any(check.clause in self.pairings for decision in by_release.values() for check in decision.fine)
-        lacks_pairing = field == SYSTEM and RELEASE in deployment.values and not is_paired
+        lacks_pairing = field == OS_RELEASE and WORKLOAD_RELEASE in deployment.values and not is_paired
         if combined.status == NOT_COVERED and lacks_pairing:
             # No document lists the application on the operating systems that were tried. Nobody named these, so ask which it is.
             combined = combined._replace(questions=(OpenQuestion(question_of(field), (field,), ""),))
@@ -197,7 +197,7 @@ class Engine:
         for release in reversed(releases):
             supposed = supposing(deployment, {field: release}, source=TRIED)
             # An operating system's release counts only if the application ships with it, and so has the same release.
-            if field != RELEASE and PRODUCT not in shipped_with_system(derive(supposed, for_answer=True)):
+            if field != WORKLOAD_RELEASE and WORKLOAD_PRODUCT not in shipped_with_system(derive(supposed, for_answer=True)):
                 return False
             problems = decide(self.assess(self.judged(supposed)), as_of=self.question.as_of).findings
             if any(field in self.life_cycles.get(problem.clause, ()) for problem in problems):
@@ -279,8 +279,8 @@ def _with_size(deployment: Deployment, size: int) -> Deployment:
 
 def without_special_application(deployment: Deployment) -> Deployment:
     """Return the deployment with what `NO_APPLICATION` assumes, so that a check of its file finds the same."""
-    implied = Interpretation("no application named", NO_APPLICATION.text, ((PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
-    return supposing(deployment, {PRODUCT: ANY_APPLICATION}, source=TRIED)._replace(words=(*deployment.words, implied))
+    implied = Interpretation("no application named", NO_APPLICATION.text, ((WORKLOAD_PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
+    return supposing(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED)._replace(words=(*deployment.words, implied))
 
 
 def _is_more_informative(tried: Decision, initial: Decision) -> bool:
@@ -295,4 +295,4 @@ def _is_more_informative(tried: Decision, initial: Decision) -> bool:
 
 
 def _asks_for_release(decision: Decision) -> bool:
-    return bool(decision.questions) and decision.questions[0].fields == (RELEASE,)
+    return bool(decision.questions) and decision.questions[0].fields == (WORKLOAD_RELEASE,)

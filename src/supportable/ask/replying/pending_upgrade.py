@@ -15,7 +15,7 @@ from supportable.ask.replying.replies import Reply
 from supportable.ask.text.posts import sentences_of
 from supportable.ask.text.text_form import asks_if_supported, opens_a_question
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.language.moves import names_move
 
@@ -49,7 +49,7 @@ def add_present_system(verdict: Reply, text: str, present: Decision) -> Reply:
 
 def asks_about_partner(text: str, deployment: Deployment) -> bool:
     """Return whether a text asks if a partner, another release, can send data to the system, as log shipping does in a migration."""
-    names_partner = any(FIELDS[field].runs_on and FIELDS[field].like == RELEASE for field in deployment.values)
+    names_partner = any(FIELDS[field].runs_on and FIELDS[field].like == WORKLOAD_RELEASE for field in deployment.values)
     return names_partner and is_general_question(text)
 
 

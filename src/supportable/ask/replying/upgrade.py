@@ -20,7 +20,7 @@ from supportable.ask.replying.verdicts import judge_question
 from supportable.ask.replying.yes_no import Asks, find_what_is_asked
 from supportable.evidence.names import name_of
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import PRODUCT, SERVICE, TOPOLOGY
+from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known
 from supportable.upgrades.parts import Method, State
@@ -109,4 +109,4 @@ def _name_release(node: Known, change: Known) -> str:
     if name := release_name(field, node):
         return name
     name = name_of(field, node[field])
-    return f"{name_of(PRODUCT, node[PRODUCT])} {name}" if field in UPDATES_OF and PRODUCT in node else name
+    return f"{name_of(WORKLOAD_PRODUCT, node[WORKLOAD_PRODUCT])} {name}" if field in UPDATES_OF and WORKLOAD_PRODUCT in node else name

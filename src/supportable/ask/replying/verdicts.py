@@ -47,7 +47,7 @@ from supportable.ask.text.text_form import opens_a_question
 from supportable.evidence.names import issuer_name
 from supportable.evidence.phrases.denials import find_absence
 from supportable.evidence.plain_values import Answers, with_answers
-from supportable.facts.field_names import NODES, PRODUCT, RELEASE, ROLLING, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.language.phrases import MOST_NODES, WHICH
 from supportable.pages.words import day_in_words, joined
 from supportable.policy.engine.compile import Compiled
@@ -150,8 +150,8 @@ def unreleased_systems(parsed: Parsed, packs: Sequence[Compiled], question: Poli
     engine = Engine(packs, question)
     unreleased: set[str] = set()
     for system in (system for system in parsed.systems if system.conditions):
-        for family in system.candidates.get(SYSTEM, ()):
-            unreleased.update(engine.unreleased(system.deployment, SYSTEM, family))
+        for family in system.candidates.get(OS_RELEASE, ()):
+            unreleased.update(engine.unreleased(system.deployment, OS_RELEASE, family))
     return unreleased
 
 
@@ -170,7 +170,7 @@ def _decide_systems(systems: Sequence[System], parsed: Parsed, engine: Engine) -
     has_one_verdict = len(statuses) == 1 and statuses.isdisjoint((OPEN, NOT_COVERED))
     combined = all_of(by_label) if has_one_verdict else one_of(by_label)
     # In "on RHEL or SLES", each system has one family of operating systems to try. Its newest release stands for it.
-    families_by_system = [system.candidates.get(SYSTEM, ()) for system in systems]
+    families_by_system = [system.candidates.get(OS_RELEASE, ()) for system in systems]
     newest = [families[0][-1] for families in families_by_system if len(families) == 1]
     return name_families(combined, list(dict.fromkeys(newest)))
 
@@ -211,7 +211,7 @@ def _decide_without_platform(initial: Decision, system: System, parsed: Parsed, 
 def _look_up(system: System, parsed: Parsed, engine: Engine) -> Decision | None:
     """Return the decision on the single point that the words ask for, if there is one."""
     if WHICH in parsed.cues:
-        os_families = statements_in(parsed.text).families.get(SYSTEM, ())
+        os_families = statements_in(parsed.text).families.get(OS_RELEASE, ())
         if decision := compatible_releases(system.deployment, engine.packs, as_of=engine.question.as_of, systems=os_families):
             return decision
     if asks_for_end(parsed, engine) and (decision := decide_life_cycle(system.deployment, parsed.typed, engine)):
@@ -226,16 +226,23 @@ def _add_reason(decision: Decision, system: System, engine: Engine) -> Decision:
     if decision.findings or decision.words.not_understood:
         return decision
     field = decision.questions[0].fields[0]
-    if field == ROLLING and decision.caveats.unfinished_upgrade:
+    if field == ROLLING_UPGRADE and decision.caveats.unfinished_upgrade:
         return decision  # The notes on the upgrade say that.
-    if decision.doubts or field in (RELEASE, "workload.product", "workload.topology", "nodes.hypervisor", "nodes", *IDENTITY_FIELDS):
+    if decision.doubts or field in (
+        WORKLOAD_RELEASE,
+        "workload.product",
+        "workload.topology",
+        "nodes.hypervisor",
+        "nodes",
+        *IDENTITY_FIELDS,
+    ):
         return decision
     # A rule asks for a fact only once the release is known. So if none does for the system as stated, try the last two releases
     # of its operating system. The newest comes last: products often do not run on it yet.
-    families = system.candidates.get(SYSTEM, ())
+    families = system.candidates.get(OS_RELEASE, ())
     releases = families[0][-2:] if families else ()
-    on_releases = (supposing(system.deployment, {SYSTEM: release}, source=TRIED) for release in releases)
-    assumes_application = any(PRODUCT in assumption.fields for assumption in decision.assumed)
+    on_releases = (supposing(system.deployment, {OS_RELEASE: release}, source=TRIED) for release in releases)
+    assumes_application = any(WORKLOAD_PRODUCT in assumption.fields for assumption in decision.assumed)
     without_application = [without_special_application(system.deployment)] if assumes_application else []
     for deployment in chain([system.deployment], on_releases, without_application):
         if rule := rule_waiting_for(engine.judged(deployment), field, decision.involved):

@@ -31,7 +31,7 @@ from supportable.ask.statements.extracting import statements_in
 from supportable.ask.text.posts import asks, sentences_of
 from supportable.ask.text.text_form import opens_a_question
 from supportable.evidence.phrases.choosing import Statement
-from supportable.facts.field_names import OF_THE_SYSTEM
+from supportable.facts.field_names import OS_PREFIX
 from supportable.policy.engine.clauses import Basis
 from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN
 
@@ -230,7 +230,7 @@ def _is_confirmed(verdict: Reply) -> bool:
 
     # A yes would also cover the words that were understood, but that no rule reads.
     not_judged = decision.details.not_judged
-    unread = {field for field in not_judged if not field.startswith(OF_THE_SYSTEM)}
+    unread = {field for field in not_judged if not field.startswith(OS_PREFIX)}
     if any(phrase.fields and unread.issuperset(phrase.fields) for phrase in decision.words.understood):
         return False
     # "is sql 2022 supported on nutanix ahv": SQL Server is, but the platform was not checked.

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from supportable.evidence.names import name_of, understand
 from supportable.evidence.names.written import absent_text
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM, TOPOLOGY, VIRTUAL
+from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 
 WIDTH = 34
@@ -23,10 +23,10 @@ WIDTH = 34
 _PLAIN = re.compile(r"[A-Za-z][A-Za-z0-9 ./()-]*[A-Za-z0-9)]|[A-Za-z]")
 _YAML_KEYWORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
 _SHORT_KEYS = {
-    PRODUCT: "application",
+    WORKLOAD_PRODUCT: "application",
     TOPOLOGY: "topology",
     "nodes.os": "os",
-    SYSTEM: "os",
+    OS_RELEASE: "os",
     SERVICE: "cluster",
     VIRTUAL: "virtual",
     "cluster.witness.kind": "witness",
@@ -117,10 +117,10 @@ def flatten_tree(tree: Tree, prefix: str = "") -> Tree:
 def shorten_keys(tree: Tree) -> Tree:
     """Return a flat tree with the keys that people write, these first."""
     rest = dict(tree)
-    release = rest.get(RELEASE)
+    release = rest.get(WORKLOAD_RELEASE)
     if isinstance(release, Leaf) and not release.question:
         # The name of a release has that of its product.
-        rest[PRODUCT] = rest.pop(RELEASE)
+        rest[WORKLOAD_PRODUCT] = rest.pop(WORKLOAD_RELEASE)
     short: Tree = {}
     for field, key in _SHORT_KEYS.items():
         # `none` under a short key would deny a whole group.

@@ -16,7 +16,7 @@ from supportable.ask.starter_file.writing import ALWAYS_WRITTEN
 from supportable.evidence.plain_values import with_answers
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.facts.vocabulary import table
@@ -36,8 +36,8 @@ def system_to_start_from(words: str) -> System:
         system = parse(f"{words} cluster").systems[0]
     deployment = _without_guesses(system.deployment)
     nodes = deployment.nodes
-    has_software = SYSTEM in system.candidates or any(field in deployment.values for field in ALWAYS_WRITTEN)
-    names_only_hypervisor = all("nodes.hypervisor" in node.values and SYSTEM not in node.values for node in nodes)
+    has_software = OS_RELEASE in system.candidates or any(field in deployment.values for field in ALWAYS_WRITTEN)
+    names_only_hypervisor = all("nodes.hypervisor" in node.values and OS_RELEASE not in node.values for node in nodes)
     if nodes and names_only_hypervisor and not has_software:
         deployment = with_answers(deployment, AS_HOSTS)
     return system._replace(deployment=deployment)

@@ -34,7 +34,17 @@ from supportable.evidence.phrases.matching import Fields, Match, Name, Text
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.evidence.phrases.usual_names import aliases_in, with_usual_name
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, QUORUM_DEVICES, REPLICATION, SERVICE, SYSTEM, TOPOLOGY, VIRTUAL, WITNESS
+from supportable.facts.field_names import (
+    HYPERVISOR,
+    OS_RELEASE,
+    QUORUM_DEVICES,
+    REPLICATION,
+    SERVICE,
+    TOPOLOGY,
+    VIRTUAL,
+    WITNESS,
+    WORKLOAD_PRODUCT,
+)
 from supportable.facts.fields import topics_in
 from supportable.facts.scopes import ALWAYS
 from supportable.language.phrases import DENIES_NEXT, DENIES_PREVIOUS, DOUBTS, OR_EARLIER, OR_LATER, SKIPS_CLAUSE, Phrase
@@ -146,12 +156,12 @@ def _score_reading(reading: Statements) -> tuple[int, int, int]:
 
 def find_foreign_topologies(statements: Sequence[Statement], tokenised: Text) -> list[Span]:
     """Return the spans of the kinds of cluster that belong to another product than those named."""
-    products = {statement.fields[PRODUCT] for statement in statements if PRODUCT in statement.fields}
+    products = {statement.fields[WORKLOAD_PRODUCT] for statement in statements if WORKLOAD_PRODUCT in statement.fields}
     foreign = []
     for statement in statements:
         if products and TOPOLOGY in statement.fields:
             alone = Context(tokenised, [{TOPOLOGY: statement.fields[TOPOLOGY]}], clustered=True)
-            if alone.variants[0][PRODUCT] not in (ABSENT, *products):
+            if alone.variants[0][WORKLOAD_PRODUCT] not in (ABSENT, *products):
                 foreign.append((statement.first, statement.last))
     return foreign
 
@@ -376,7 +386,7 @@ def _read_as_hosts(reading: Statements) -> Statements:
     fields = {*reading.families, *reading.about}
     for statement in reading.found:
         fields.update(statement.all_facts)
-    has_guests = not fields.isdisjoint((SYSTEM, PRODUCT, TOPOLOGY, SERVICE)) or _speaks_of_guests(reading)
+    has_guests = not fields.isdisjoint((OS_RELEASE, WORKLOAD_PRODUCT, TOPOLOGY, SERVICE)) or _speaks_of_guests(reading)
     platform = next((statement for statement in reading.found if HYPERVISOR in statement.fields), None)
     if platform is None or has_guests:
         return reading

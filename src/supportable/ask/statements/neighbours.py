@@ -26,7 +26,7 @@ from supportable.evidence.phrases.matching import Fields, Name, Text
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.component import Component
 from supportable.facts.component_tables import Product, product_named, products, products_in
-from supportable.facts.field_names import PRODUCT, SERVICE
+from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 from supportable.facts.installed_names import InstalledName, unknown_component
 from supportable.facts.named_components import Found
 from supportable.language.phrases import OTHER_THING
@@ -43,7 +43,7 @@ def doubt_bare_roles(
     """Return the statements, without the role of a domain controller that is only named beside a cluster or an application."""
     bare = [statement for statement in all_statements if _is_bare_controller(statement, names, question, tokenised)]
     has_application = any(
-        facts.get(PRODUCT, "other") != "other" for facts in (known_facts, *(statement.all_facts for statement in all_statements))
+        facts.get(WORKLOAD_PRODUCT, "other") != "other" for facts in (known_facts, *(statement.all_facts for statement in all_statements))
     )
     if not bare or not (has_application or is_clustered(all_statements, cues, known_facts)):
         # "Windows Server 2022 domain controller" names no other machine, so the role is this one's.

@@ -18,7 +18,7 @@ from supportable.evidence.phrases.choosing import RELEASES, Span, Statement
 from supportable.evidence.phrases.idioms import blanked
 from supportable.evidence.phrases.implied import Candidates
 from supportable.evidence.phrases.matching import Name, Text
-from supportable.facts.field_names import SYSTEM, VIRTUAL
+from supportable.facts.field_names import OS_RELEASE, VIRTUAL
 from supportable.facts.fields import FIELDS, family_of
 from supportable.language.tokens import COMMA, STOP
 from supportable.language.words import is_plain
@@ -104,14 +104,14 @@ def _drop_secondary_names(names: ParsedText, typed: str) -> ParsedText:
 def _continues_another_list(name: Name, tokenised: Text, statements: Sequence[Statement]) -> bool:
     """Return whether a release ends a list whose earlier member a phrase gave to other machines: `the witnesses run A and B`."""
     earlier = tokenised.name_at.get(name.first - 2)
-    if earlier is None or SYSTEM not in earlier.meanings[0] or SYSTEM not in name.meanings[0]:
+    if earlier is None or OS_RELEASE not in earlier.meanings[0] or OS_RELEASE not in name.meanings[0]:
         return False
     is_last = name.last == len(tokenised.tokens) or tokenised.tokens[name.last].text in (COMMA, STOP, "and", "but")
     if not is_last or tokenised.tokens[name.first - 1].text not in ("and", "or"):
         return False
     owners = [statement for statement in statements if statement.last == earlier.last]
     # Such a phrase read the release as something else than the nodes' operating system.
-    return any(owner.phrase and owner.fields and SYSTEM not in owner.fields for owner in owners)
+    return any(owner.phrase and owner.fields and OS_RELEASE not in owner.fields for owner in owners)
 
 
 def _without_vendors(names: Sequence[Name], typed: str, tokenised: Text) -> Sequence[Name]:
@@ -119,9 +119,9 @@ def _without_vendors(names: Sequence[Name], typed: str, tokenised: Text) -> Sequ
     addressed = vendors_addressed(typed)
     others = []
     for name in names:
-        if SYSTEM not in name.meanings[0] or tokenised.offsets(name.first, name.last) not in addressed:
+        if OS_RELEASE not in name.meanings[0] or tokenised.offsets(name.first, name.last) not in addressed:
             others.append(name)
-    names_an_os = any(SYSTEM in name.meanings[0] for name in others)
+    names_an_os = any(OS_RELEASE in name.meanings[0] for name in others)
     return others if names_an_os else names
 
 

@@ -15,7 +15,7 @@ from supportable.authoring.checks.flaws import NOTE, Flaw
 from supportable.authoring.testing.witnesses import Witness, WitnessQuery, not_failed
 from supportable.facts.conditions import All, Any, Condition, Is, Matrix, Order
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.policy.engine.clauses import Clause, Pack, conditions_read
 from supportable.verdict.deciding import FactRef
@@ -68,7 +68,7 @@ def reachability_of(packs: Sequence[Pack], day: str) -> Reachability:
         suspects = [clauses[number - 1] for number in search.against if number]
         blockers = _reduce_blockers(suspects, one_applies, matrices, start)
         # Values of the same fields with the same blockers make one flaw, but releases only within their product.
-        product = start.get((PRODUCT, None)) if (RELEASE, None) in start else None
+        product = start.get((WORKLOAD_PRODUCT, None)) if (WORKLOAD_RELEASE, None) in start else None
         key = (tuple(start), product, *(clause.id for clause in blockers))
         similar_starts, _ = groups.setdefault(key, ([], blockers))
         similar_starts.append(start)
@@ -115,9 +115,9 @@ def starts(requirements: Sequence[tuple[Clause, Pack]]) -> Iterator[Start]:
     """Yield the facts to start from: products with their releases, then each value of the other main fields."""
     for product, releases in _releases_by_product(requirements).items():
         if not releases:
-            yield {(PRODUCT, None): product}
+            yield {(WORKLOAD_PRODUCT, None): product}
         for release in releases:
-            yield {(PRODUCT, None): product, (RELEASE, None): release}
+            yield {(WORKLOAD_PRODUCT, None): product, (WORKLOAD_RELEASE, None): release}
     compared_fields = {comparison.field for clause, pack in requirements for comparison in _comparisons(clause, pack)}
     for field in OTHER_MAIN_FIELDS:
         if field not in compared_fields:
@@ -146,11 +146,11 @@ def _releases_by_product(requirements: Sequence[tuple[Clause, Pack]]) -> dict[Va
 
 def _releases_of_tested_families(clause: Clause, pack: Pack) -> Iterator[Value]:
     for comparison in _comparisons(clause, pack):
-        if comparison.field != RELEASE:
+        if comparison.field != WORKLOAD_RELEASE:
             continue
         values = comparison.values if isinstance(comparison, Is) else (comparison.bound,)
         for value in values:
-            for family in FIELDS[RELEASE].families:
+            for family in FIELDS[WORKLOAD_RELEASE].families:
                 if value in family:
                     yield from family
 
@@ -160,7 +160,7 @@ def _products_named(condition: Condition) -> tuple[Value, ...]:
     match condition:
         case All(parts):
             return next(filter(None, map(_products_named, parts)), ())
-        case Is(field, values) if field == PRODUCT:
+        case Is(field, values) if field == WORKLOAD_PRODUCT:
             return tuple(value for value in values if value is not ABSENT)
         case _:
             return ()

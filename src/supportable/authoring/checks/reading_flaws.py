@@ -22,7 +22,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import InMatrix, Is, Matrix, Order, Row, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.facts.truth import FALSE, TRUE
@@ -90,12 +90,12 @@ def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[
     Only clauses that settle a required question about a release count. Every answer must cover such a question; `product-on-system`
     asks whether this release is supported on this operating system.
     """
-    questions = {question.id: question for question in required_questions() if RELEASE in question.requires}
+    questions = {question.id: question for question in required_questions() if WORKLOAD_RELEASE in question.requires}
     requirements = _requirements_without_life_cycles(packs)
     # Pairs of a vendor and a product for which some table of that vendor does tell releases apart.
     products_with_releases: set[tuple[str, Value]] = set()
     for clause, pack in requirements:
-        if required_tables(clause, pack, RELEASE):
+        if required_tables(clause, pack, WORKLOAD_RELEASE):
             products_with_releases.update((pack.issuer, product) for product in _products_in_scope(clause))
     for clause, pack in requirements:
         # A clause settles a question by the fields that it requires, or by declaring it: `answers: [product-on-system]`.
@@ -103,18 +103,20 @@ def wide_tables(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iterator[
         if not settled_ids:
             continue
         declared_ids = [question_id for question_id in settled_ids if question_id in clause.answers]
-        if declared_ids and RELEASE not in fields_read(clause, pack.matrices):
+        if declared_ids and WORKLOAD_RELEASE not in fields_read(clause, pack.matrices):
             # The whole clause is too wide: it requires Windows Server 2019 for "SQL Server", and declares that this settles it.
             products = [product for product in _products_in_scope(clause) if (pack.issuer, product) in products_with_releases]
             if products:
                 message = (
-                    f"`{clause.id}` answers `{declared_ids[0]}` for every release of {name_of(PRODUCT, products[0])} together, "
+                    f"`{clause.id}` answers `{declared_ids[0]}` for every release of {name_of(WORKLOAD_PRODUCT, products[0])} together, "
                     "and other tables distinguish the releases"
                 )
                 yield pack.id, _too_wide_flaw(severity[pack.id], message, clause)
             continue
         for table, row, release in _wide_rows(clause, pack):
-            message = f"row `{row.id}` of `{table.id}` allows {name_of(RELEASE, release)}, which neither the row nor its clause names"
+            message = (
+                f"row `{row.id}` of `{table.id}` allows {name_of(WORKLOAD_RELEASE, release)}, which neither the row nor its clause names"
+            )
             yield pack.id, _too_wide_flaw(severity[pack.id], message, clause)
 
 
@@ -131,12 +133,12 @@ def _find_tables_without_releases(
     requirements = _requirements_without_life_cycles(packs)
     answering_clauses = [(clause, pack) for clause, pack in requirements if can_answer(question, clause, pack)]
     for clause, pack in requirements:
-        if RELEASE in fields_read(clause, pack.matrices):
+        if WORKLOAD_RELEASE in fields_read(clause, pack.matrices):
             continue
         other_answering = [(other, other_pack) for other, other_pack in answering_clauses if other is not clause]
         # The question is not asked of every product.
-        products = [product for product in _products_in_scope(clause) if fits(question.when, {PRODUCT: product})]
-        for table in required_tables(clause, pack, SYSTEM):
+        products = [product for product in _products_in_scope(clause) if fits(question.when, {WORKLOAD_PRODUCT: product})]
+        for table in required_tables(clause, pack, OS_RELEASE):
             if unanswered := _find_unanswered(products, table, other_answering):
                 product, system = unanswered
                 message = (
@@ -148,15 +150,15 @@ def _find_tables_without_releases(
 
 def _find_unanswered(products: Sequence[Value], table: Matrix, others: Sequence[tuple[Clause, Pack]]) -> tuple[str, str] | None:
     """Return the names of a product and a listed system, if no other clause applies to the product's newest release there."""
-    column = table.columns.index(SYSTEM)
+    column = table.columns.index(OS_RELEASE)
     listed_rows = [row for row in table.rows if row.listed]
     os_releases = [os_release for row in listed_rows for os_release in _values_named(row.cells[column])]
     for product in products:
         for os_release in os_releases:
-            newest_release = FIELDS[RELEASE].family(str(product))[-1]
-            deployment = one_node_deployment({PRODUCT: product, RELEASE: newest_release, SYSTEM: os_release})
+            newest_release = FIELDS[WORKLOAD_RELEASE].family(str(product))[-1]
+            deployment = one_node_deployment({WORKLOAD_PRODUCT: product, WORKLOAD_RELEASE: newest_release, OS_RELEASE: os_release})
             if not any(applicability(clause, pack, deployment) is TRUE for clause, pack in others):
-                return name_of(PRODUCT, str(product)), name_of(SYSTEM, str(os_release))
+                return name_of(WORKLOAD_PRODUCT, str(product)), name_of(OS_RELEASE, str(os_release))
     return None
 
 
@@ -171,7 +173,7 @@ def _requirements_without_life_cycles(packs: Sequence[Pack]) -> list[tuple[Claus
 
 
 def _products_in_scope(clause: Clause) -> list[Value]:
-    return list(dict.fromkeys(_names_in_scope(PRODUCT, clause)))
+    return list(dict.fromkeys(_names_in_scope(WORKLOAD_PRODUCT, clause)))
 
 
 def _names_in_scope(field: str, clause: Clause) -> Iterator[str]:
@@ -186,12 +188,12 @@ def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
     Say one row has SQL Server 2022 on Windows Server 2019, and another has any release on it. The second row is too wide, because it
     allows SQL Server 2025. It is not if the first row names 2025, or if the clause's `applies` does.
     """
-    releases_in_applies = set(_names_in_scope(RELEASE, clause))
-    for table in required_tables(clause, pack, RELEASE):
-        column = table.columns.index(RELEASE)
+    releases_in_applies = set(_names_in_scope(WORKLOAD_RELEASE, clause))
+    for table in required_tables(clause, pack, WORKLOAD_RELEASE):
+        column = table.columns.index(WORKLOAD_RELEASE)
         releases_in_table = {value for row in table.rows for value in _values_named(row.cells[column])}
         # A family has the releases of one product, oldest first.
-        newest_releases = [family[-1] for family in FIELDS[RELEASE].families if not releases_in_table.isdisjoint(family)]
+        newest_releases = [family[-1] for family in FIELDS[WORKLOAD_RELEASE].families if not releases_in_table.isdisjoint(family)]
         releases_to_try = [release for release in newest_releases if release not in releases_in_applies]
         for row in table.rows:
             allows_any_release = row.listed and row.cells[column] is None
@@ -201,7 +203,7 @@ def _wide_rows(clause: Clause, pack: Pack) -> Iterator[tuple[Matrix, Row, str]]:
             cells = zip(table.columns, row.cells, strict=True)
             listed_facts = {field: _values_named(cell)[0] for field, cell in cells if _values_named(cell)}
             for release in releases_to_try:
-                deployment = one_node_deployment({**listed_facts, RELEASE: release})
+                deployment = one_node_deployment({**listed_facts, WORKLOAD_RELEASE: release})
                 if applicability(clause, pack, deployment) is FALSE:
                     continue
                 if _allows(table, deployment) and not _allows(table_without_row, deployment):

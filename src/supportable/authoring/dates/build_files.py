@@ -15,7 +15,7 @@ from typing import NamedTuple
 from supportable.authoring.dates.build_sources import PATCH, SQL_SERVER, SourceBuild
 from supportable.errors import PackError
 from supportable.facts.builds import BUILDS, CUMULATIVE_UPDATE, LEVELS, ORIGINAL, SERVICE_PACK, Build, ReleaseBuilds, dotted
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
@@ -43,7 +43,7 @@ def merge_builds(name: str, text: str, source: Sequence[SourceBuild], day: str) 
         return MergedBuilds(text, [], [])
     source_builds: dict[str, list[Build]] = {}
     for product, release, build in source:
-        if product in products and release in FIELDS[RELEASE].values:
+        if product in products and release in FIELDS[WORKLOAD_RELEASE].values:
             tables.setdefault(release, ReleaseBuilds(product, release, day, ()))
             source_builds.setdefault(release, []).append(build)
     added = []

@@ -20,7 +20,7 @@ from supportable.evidence.names.pieces import STANDALONE
 from supportable.evidence.names.table import names_in
 from supportable.evidence.names.written import OTHER
 from supportable.facts.dates import NO_DATE
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems
 from supportable.policy.tables.release_dates import numbers_in
@@ -94,7 +94,7 @@ def is_built_in(name: str) -> bool:
     # A product whose name resembles a built-in one is no typo.
     parsed = read_text(name, None, {}, typos=False)
     has_unknown_words = bool(parsed.left)
-    if has_unknown_words or parsed.fields.get(PRODUCT) == OTHER:
+    if has_unknown_words or parsed.fields.get(WORKLOAD_PRODUCT) == OTHER:
         return False
     # It is built in if the parser must ask which known thing is meant, or finds a field such as the product or the operating system.
     return bool(parsed.questions) or not STANDALONE.isdisjoint(parsed.fields)
@@ -165,7 +165,7 @@ def is_too_general(name: str) -> bool:
     >>> [is_too_general(name) for name in ("Server", "Standard", "2019", "none", "Quillbook Server", "Tomcat")]
     [True, True, True, True, False, False]
     """
-    if identifier_of(name) in (*FIELDS[PRODUCT].values, *FIELDS[RELEASE].values, "none", "true", "false", "any", "null"):
+    if identifier_of(name) in (*FIELDS[WORKLOAD_PRODUCT].values, *FIELDS[WORKLOAD_RELEASE].values, "none", "true", "false", "any", "null"):
         return True
     if _comparison_key(name) in map(_comparison_key, _list_undated_names()):
         return False
@@ -195,7 +195,7 @@ def _find_known_variants(name: str) -> list[str]:
 
 def _list_undated_names() -> tuple[str, ...]:
     """Return the applications that the built-in packs know only by name."""
-    return names_in(PRODUCT)[OTHER].aliases
+    return names_in(WORKLOAD_PRODUCT)[OTHER].aliases
 
 
 def _check_reserved_characters(text: str, place: Place, problems: Problems) -> None:
@@ -239,7 +239,7 @@ def _check_names_differ(products: Sequence[OwnProduct], problems: Problems) -> N
 def find_unrecognised(products: Iterable[OwnProduct]) -> list[OwnRelease]:
     """Return the releases whose own names an inventory could not use. The pack must be loaded."""
     releases = [release for product in products for release in product.releases]
-    return [release for release in releases if understand(release.name, field=PRODUCT).fields.get(RELEASE) != release.id]
+    return [release for release in releases if understand(release.name, field=WORKLOAD_PRODUCT).fields.get(WORKLOAD_RELEASE) != release.id]
 
 
 def identifier_of(name: str) -> str:

@@ -22,7 +22,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import PRODUCT, SERVICE
+from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 from supportable.facts.third_party import components_of
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
@@ -112,7 +112,7 @@ def _list_assumptions(reply: Reply, text: str, components: Sequence[Component], 
     if not application or any(component.id != CLUSTER_SERVICE.id for component in components):
         return []
     stated_values = deployment_of_words(system_named(text)).values
-    missing = [] if PRODUCT in stated_values else [name_of(PRODUCT, application)]
+    missing = [] if WORKLOAD_PRODUCT in stated_values else [name_of(WORKLOAD_PRODUCT, application)]
     if components:
         return missing
     names_cluster_service = stated_values.get(SERVICE, ABSENT) is not ABSENT
@@ -131,5 +131,5 @@ def _find_application(reply: Reply, packs: Sequence[Compiled]) -> str:
         clause = next((clause for clause in pack.clauses if clause.id == closest_id), None)
         if clause is not None and CLUSTER_SERVICE.id in pack.document(clause.citation.document).complete_for:
             scope = scope_of(clause.applies, {matrix.id: matrix for matrix in pack.matrices})
-            return next(iter(scope.get(PRODUCT, ())), "")
+            return next(iter(scope.get(WORKLOAD_PRODUCT, ())), "")
     return ""

@@ -41,7 +41,7 @@ from supportable.errors import UsageError
 from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.truth import FALSE
 from supportable.policy.engine.clauses import Pack
 from supportable.verdict.judge import Verdict
@@ -231,9 +231,9 @@ class CaseFile(NamedTuple):
         has_procedure = has_complete_procedure(self.duties)
         if products and not has_procedure:
             return f"a product of {vendor} ({', '.join(products)})"
-        product = self.verdict.deployment.values.get(PRODUCT)
+        product = self.verdict.deployment.values.get(WORKLOAD_PRODUCT)
         is_named = isinstance(product, str) and product != ANY_APPLICATION
-        return name_of(PRODUCT, str(product)) if is_named and has_procedure else f"a product of {vendor}"
+        return name_of(WORKLOAD_PRODUCT, str(product)) if is_named and has_procedure else f"a product of {vendor}"
 
     def conduct(self, today: str) -> tuple[ComplianceProblem, ...]:
         """Return the compliance problems for all components: actions that the policy objects to, and duties left undone."""

@@ -22,7 +22,7 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.truth import TRUE
 from supportable.pages.words import counted, shortened
 from supportable.policy.engine.clauses import Clause
@@ -32,8 +32,8 @@ ITEMS_MAX = 6
 WORDS_MAX = 30
 BASIS_WORDS_MAX = 120
 
-_APPLICATION_FIELDS = (PRODUCT, RELEASE, "workload.edition", "workload.service_pack", "workload.cumulative_update")
-_NODE_FIELDS = (SYSTEM, "nodes.os.minor_release", "nodes.os.edition", "nodes.os.service_pack")
+_APPLICATION_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, "workload.edition", "workload.service_pack", "workload.cumulative_update")
+_NODE_FIELDS = (OS_RELEASE, "nodes.os.minor_release", "nodes.os.edition", "nodes.os.service_pack")
 _OUTCOMES = {"resolved": "resolved the issue", "not-resolved": "did not resolve it", "pending": "awaiting a result"}
 
 

@@ -15,7 +15,7 @@ from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, find_p
 from supportable.evidence.names.written import Facts
 from supportable.evidence.readers.reader import RUNS, Hint
 from supportable.facts.fact import Absence, Observation, SourceKind, Value
-from supportable.facts.field_names import OF_CLUSTER, PRODUCT, RELEASE
+from supportable.facts.field_names import OF_CLUSTER, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 
 _SERVER_FIELDS = frozenset({*OF_A_RELEASE, *OF_CLUSTER, "workload.build", "workload.update_rollup"})
@@ -35,12 +35,12 @@ class _Server(NamedTuple):
     def facts(self) -> Facts:
         """The values from which its name is made."""
         values = {entry.field: entry.value for entry in self.observations if entry.field in OF_A_RELEASE}
-        return {**values, PRODUCT: self.product}
+        return {**values, WORKLOAD_PRODUCT: self.product}
 
 
 def with_one_application(records: Findings, written_files: Collection[str]) -> Findings:
     """Return the records with a name in place of the facts of each further server. `written_files` are the deployment files."""
-    releases = [entry for entry in records.about(RELEASE, Observation) if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
+    releases = [entry for entry in records.about(WORKLOAD_RELEASE, Observation) if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
     if len({entry.value for entry in releases}) < 2:
         return records
     servers = _list_servers(records, releases)
@@ -52,7 +52,7 @@ def with_one_application(records: Findings, written_files: Collection[str]) -> F
     dropped = [entry for server in side_servers for entry in server.observations]
     other_products = {server.product for server in side_servers} - {main.product}
     # Another output, such as the list of services, may show the product without its release.
-    mentions = [entry for entry in records.about(PRODUCT, Observation) if entry.value in other_products]
+    mentions = [entry for entry in records.about(WORKLOAD_PRODUCT, Observation) if entry.value in other_products]
     dropped += [entry for entry in mentions if entry.source.file not in written_files]
     programs = [Program(name_application(server.facts), server.release.source) for server in side_servers]
     return records.without(dropped).plus(programs)
@@ -84,8 +84,10 @@ def _line_of(entry: Observation) -> int:
 
 def _choose_main(servers: Sequence[_Server], records: Findings, written_files: Collection[str]) -> _Server:
     """Return the server that a deployment file names, or else one that the cluster's resources run, or else the first by a fixed order."""
-    stated_products = {find_product(entry.value) for entry in records.showing(PRODUCT, RELEASE) if entry.source.file in written_files}
-    resources = [hint for hint in records.about(PRODUCT, Hint) if hint.rank == RUNS]
+    stated_products = {
+        find_product(entry.value) for entry in records.showing(WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if entry.source.file in written_files
+    }
+    resources = [hint for hint in records.about(WORKLOAD_PRODUCT, Hint) if hint.rank == RUNS]
     running_products = {product for hint in resources for product in hint.applications}
     design = {entry.field: entry.value for entry in records.of(Observation) if entry.field in DESIGN}
 

@@ -12,7 +12,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Found
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 
 _BUILD, _UPDATE = "nodes.workload_build", "workload.cumulative_update"
@@ -54,9 +54,9 @@ def _find_oldest_outside(records: Findings, outsiders: Sequence[Observation]) ->
     if not outsiders:
         return []
     # The field lists older releases first.
-    rank = {release: index for index, release in enumerate(FIELDS[RELEASE].values)}
-    member_ranks = [rank[str(release)] for release in records.values_of(RELEASE) if release in rank]
-    releases = Findings(outsiders).about(RELEASE, Observation)
+    rank = {release: index for index, release in enumerate(FIELDS[WORKLOAD_RELEASE].values)}
+    member_ranks = [rank[str(release)] for release in records.values_of(WORKLOAD_RELEASE) if release in rank]
+    releases = Findings(outsiders).about(WORKLOAD_RELEASE, Observation)
     by_server = {entry.item: entry for entry in releases if entry.value in rank}
     if not by_server or not member_ranks:
         return []

@@ -21,7 +21,7 @@ from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.marks import OF_ONLY_SERVER, OF_SERVER
 from supportable.evidence.readers.reader import Hint
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import NODE_RELEASE, RELEASE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_RELEASE
 
 _MEANT = "meant server"
 """The field of the hint with which `separating/organisations.py` says which servers one part of an organisation is about."""
@@ -62,7 +62,7 @@ def find_meant_servers(records: Findings, servers: Mapping[Source, str]) -> list
     named_as_nodes = [name for name in servers.values() if node_key(name) in nodes]
     if named_as_nodes:
         return named_as_nodes
-    releases = records.about(RELEASE, Observation)
+    releases = records.about(WORKLOAD_RELEASE, Observation)
     stated_elsewhere = {entry.value for entry in releases if entry.source not in servers}
     server_releases = [entry for entry in releases if entry.source in servers]
     return [servers[entry.source] for entry in server_releases if entry.value in stated_elsewhere]
@@ -82,7 +82,7 @@ def find_meant_groups(groups: Sequence[Group], records: Findings) -> list[Group]
         return chosen
 
     listed_nodes = set(map(node_key, servers.listed.values())) & list_nodes(records)
-    is_from_a_server = bool(records.values_of(NODE_RELEASE) or asked_for or listed_nodes)
+    is_from_a_server = bool(records.values_of(NODE_WORKLOAD_RELEASE) or asked_for or listed_nodes)
     # PowerShell shortens long lists, so the server may be in a group that does not name it.
     named_groups = [group for group in groups if group.name]
     truncated_groups = [group for group in named_groups if not group.is_listed]

@@ -2,7 +2,7 @@
 
 Readers only record the fence devices in an output (`FencingShown`) and the replies of `stonith_admin --list` (`DevicesFound`).
 Whether a device works may depend on SBD, which fences by a shared disk or a watchdog and is set up in other files. So the decision is made
-here, after all files are read, with `evidence/fencing/decide.py`. `FENCED` has a member's result, and `FENCING_OBSTACLE` says why not.
+here, after all files are read, with `evidence/fencing/decide.py`. `CAN_BE_FENCED` has a member's result, and `FENCING_OBSTACLE` says why not.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, Found
 from supportable.facts.fact import ABSENT, Observation, Source, Unsettled
-from supportable.facts.field_names import FENCED, FENCING_OBSTACLE, NODES
+from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE, NODES
 
 _DEVICE_COUNT = "cluster.fencing_devices"
 _BY_WATCHDOG = "cluster.watchdog_fencing"
@@ -60,16 +60,16 @@ def _observe_queries(records: Findings, facts: Findings, sbd: Sbd) -> Iterator[O
         peer_replies = [reply for reply in member_replies if node_key(reply.item) != node_key(member)]
         peers = {node_key(name) for name in members if name != member}
         if replies_with_device:
-            yield Observation(FENCED, True, replies_with_device[0].source, member)
+            yield Observation(CAN_BE_FENCED, True, replies_with_device[0].source, member)
         elif peers and peers <= {node_key(reply.item) for reply in peer_replies}:
-            yield Observation(FENCED, False, peer_replies[0].source, member)
+            yield Observation(CAN_BE_FENCED, False, peer_replies[0].source, member)
         elif peer_replies:
             if not members:
                 # Otherwise the devices of the other nodes would settle the doubt.
                 yield Observation(NODES, member, peer_replies[0].source, member)
             remedy = "Run that command on every other node, and add the outputs with their prompts."
             reason = f"`stonith_admin --list` found no usable fence device for {member}"
-            yield Unsettled((FENCED,), reason, peer_replies[0].source, remedy=remedy, item=member)
+            yield Unsettled((CAN_BE_FENCED,), reason, peer_replies[0].source, remedy=remedy, item=member)
 
 
 def _mark_excerpts(records: Findings) -> Findings:
@@ -130,7 +130,7 @@ def _observe_members(output: FencingShown, sbd: Sbd, members: Sequence[str]) -> 
         # `cluster.watchdog_fencing` already says it if the watchdog fences and no member is left out.
         is_already_said = result.device == WATCHDOG and not has_unfenced_member
         if result.can is not None and not is_already_said:
-            yield Observation(FENCED, result.can, source, member)
+            yield Observation(CAN_BE_FENCED, result.can, source, member)
         if result.obstacle:
             yield Observation(FENCING_OBSTACLE, result.obstacle.value, source, member)
         elif result.can or shows_whole_configuration:
@@ -156,7 +156,7 @@ def _report_hidden_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterato
     remedy = "" if setup.detail is Detail.CONFIGURATION else "Add the whole output of `cibadmin --query`."
     if setup.detail is Detail.EXCERPT or not all(device.agent for device in setup.devices):
         reason = "no usable fence device is listed, but this output may hide one"
-        yield Unsettled((_DEVICE_COUNT, FENCED), reason, outputs[0].source, remedy=remedy)
+        yield Unsettled((_DEVICE_COUNT, CAN_BE_FENCED), reason, outputs[0].source, remedy=remedy)
     elif sbd.fences_by_watchdog is None:
         reason = "no usable fence device is listed, and this output does not show whether a watchdog fences the nodes"
-        yield Unsettled((_BY_WATCHDOG, FENCED), reason, outputs[0].source, remedy=remedy)
+        yield Unsettled((_BY_WATCHDOG, CAN_BE_FENCED), reason, outputs[0].source, remedy=remedy)

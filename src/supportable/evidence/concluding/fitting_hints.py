@@ -5,9 +5,9 @@ An *observation* says that a field has a value. A *hint* says so only for certai
 application (`SECONDARY`), or it is only `INSTALLED`. What runs wins:
 
 >>> from supportable.facts.fact import Source
->>> resource = Hint(PRODUCT, "postgresql", Source("cib.xml"), rank=RUNS, applications=("postgresql",))
->>> package = Hint(PRODUCT, "mariadb", Source("rpm.txt"), rank=INSTALLED, applications=("mariadb",))
->>> with_fitting_hints(Findings([resource, package])).values_of(PRODUCT)
+>>> resource = Hint(WORKLOAD_PRODUCT, "postgresql", Source("cib.xml"), rank=RUNS, applications=("postgresql",))
+>>> package = Hint(WORKLOAD_PRODUCT, "mariadb", Source("rpm.txt"), rank=INSTALLED, applications=("mariadb",))
+>>> with_fitting_hints(Findings([resource, package])).values_of(WORKLOAD_PRODUCT)
 {'postgresql'}
 """
 
@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, Hint
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import PRODUCT, SERVICE
+from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 
 _Application = frozenset[object]
 """One application, as the products that it may be. The resource agent `ocf:heartbeat:mysql` shows one that is MySQL or MariaDB."""
@@ -33,8 +33,8 @@ def with_fitting_hints(records: Findings) -> Findings:
     """Replace each hint with its observations, or with none."""
     if not records.has(Hint):
         return records
-    signs = records.about(PRODUCT, Hint)
-    observed_products = frozenset(records.values_of(PRODUCT))
+    signs = records.about(WORKLOAD_PRODUCT, Hint)
+    observed_products = frozenset(records.values_of(WORKLOAD_PRODUCT))
     applications = _choose_applications(signs, observed_products)
     possible_products = observed_products.union(*applications)
 
@@ -119,7 +119,7 @@ def _observe_other_hints(records: Findings, products: frozenset[object]) -> Iter
     unused_service_sources = _find_unused_services(records)
 
     for hint in records.of(Hint):
-        if hint.field == PRODUCT:
+        if hint.field == WORKLOAD_PRODUCT:
             continue
         # A package's release gives way to that of the running server. For hints about one node, see `machine_conflicts.py`.
         may_give_way = hint.rank == INSTALLED and hint.item is None and not hint.overrules
@@ -140,7 +140,7 @@ def _describe_cluster(records: Findings, products: frozenset[object], strong_hin
     for observation in records.of(Observation):
         observed.setdefault(observation.field, set()).add(observation.value)
     if products:
-        observed[PRODUCT] = set(products)
+        observed[WORKLOAD_PRODUCT] = set(products)
     as_observed = _Cluster(products, observed)
 
     hinted: dict[str, set[object]] = {}

@@ -12,7 +12,7 @@ from supportable.evidence.concluding.machines import Machines
 from supportable.evidence.findings import Findings
 from supportable.evidence.names import name_of
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, Hint
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, PRODUCT, RELEASE
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 
 
@@ -22,8 +22,8 @@ def list_installed_programs(records: Findings, resolved: Findings, written_files
     In `records`, each package is still a `Hint`: a value that may not count. `resolved` has what did count.
     `written_files` are the deployment files.
     """
-    products, judged_releases = resolved.values_of(PRODUCT), resolved.values_of(RELEASE)
-    database_hints = [*records.about(RELEASE, Hint), *records.about(DISTRIBUTION_PACKAGE, Hint)]
+    products, judged_releases = resolved.values_of(WORKLOAD_PRODUCT), resolved.values_of(WORKLOAD_RELEASE)
+    database_hints = [*records.about(WORKLOAD_RELEASE, Hint), *records.about(DISTRIBUTION_PACKAGE, Hint)]
     packages = [hint for hint in database_hints if hint.rank == INSTALLED and hint.applications]
     # An upgrade often leaves the application's own old packages behind.
     application_sources = {hint.source for hint in packages if products == set(hint.applications) or hint.value in judged_releases}
@@ -32,8 +32,8 @@ def list_installed_programs(records: Findings, resolved: Findings, written_files
     program_sources = {hint.source for hint in program_hints}
     # Only a pack knows some packages, such as `mssql-server`. They get the name of their release.
     for hint in packages:
-        if hint.field == RELEASE and hint.source not in program_sources:
-            program_hints.append(hint._replace(value=name_of(RELEASE, hint.value), written=""))
+        if hint.field == WORKLOAD_RELEASE and hint.source not in program_sources:
+            program_hints.append(hint._replace(value=name_of(WORKLOAD_RELEASE, hint.value), written=""))
     installed = [hint for hint in program_hints if hint.source not in application_sources]
     if not installed:
         return []

@@ -17,7 +17,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import RUNS, Found, Hint
 from supportable.facts.builds import VERSION, Numbers, numbers_of
 from supportable.facts.fact import Collected, CollectedBy, Observation
-from supportable.facts.field_names import EDITION, PRODUCT, RELEASE, TOPOLOGY
+from supportable.facts.field_names import EDITION, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import EXPRESS, UNCLUSTERED
 
 _QUERY_RESULT = re.compile(r"\bSqlServer-([^-/]+)-[^/]+\.csv$")
@@ -36,7 +36,7 @@ def without_unclustered(records: Findings) -> tuple[Findings, list[Observation]]
     """
     marked = _list_marked(records)
     unclustered = [entry for entry in marked if entry.instance.startswith(UNCLUSTERED)]
-    resources = [hint for hint in records.about(PRODUCT, Hint) if hint.rank == RUNS]
+    resources = [hint for hint in records.about(WORKLOAD_PRODUCT, Hint) if hint.rank == RUNS]
     running = {name for hint in resources for name in hint.applications}
     runs_another_application = bool(running) and "sql-server" not in running
     if len(unclustered) == len(marked) and not runs_another_application:
@@ -44,7 +44,7 @@ def without_unclustered(records: Findings) -> tuple[Findings, list[Observation]]
     set_aside = []
     for entry in unclustered:
         has_name = entry.instance != UNCLUSTERED
-        if has_name and entry.field in (PRODUCT, RELEASE):
+        if has_name and entry.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE):
             set_aside.append(entry._replace(item=_describe([entry.instance]), instance=""))
     return records.without(unclustered), set_aside
 
@@ -144,7 +144,7 @@ def _describe(names: Sequence[str]) -> str:
 def _find_owners(records: Findings, values: Mapping[str, _Values]) -> dict[str, set[str]]:
     """Return the instances that other files are about: by the file's name, or else its build, or else its release."""
     owners = {}
-    for entry in [*records.about(RELEASE, Observation), *records.about(VERSION, Observation)]:
+    for entry in [*records.about(WORKLOAD_RELEASE, Observation), *records.about(VERSION, Observation)]:
         names = {name for name, instance_values in values.items() if (entry.field, entry.value) in instance_values}
         if names and not entry.instance:
             owners[entry.source.file] = names

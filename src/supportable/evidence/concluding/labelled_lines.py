@@ -13,9 +13,9 @@ from supportable.evidence.names.parsing import read_text
 from supportable.facts.asides import Remark
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, SourceKind, Unsettled
-from supportable.facts.field_names import NODES, OF_THE_SYSTEM, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import NODES, OS_PREFIX, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 
-_DETAIL_PREFIX_BY_FIELD = {SYSTEM: OF_THE_SYSTEM, RELEASE: "workload.", SERVICE: "cluster."}
+_DETAIL_PREFIX_BY_FIELD = {OS_RELEASE: OS_PREFIX, WORKLOAD_RELEASE: "workload.", SERVICE: "cluster."}
 """The fields that a line can state, each with the prefix of its details. An edition (`workload.`) counts only in a line with a release."""
 _LINE = re.compile(r"(?P<label>[^:|]{1,60}?) ?(?::|\|| - ) *(?P<value>[\w ().,~+/-]{1,110})")
 """`OS: RHEL 9`, `OS | RHEL 9` or `OS - RHEL 9`."""
@@ -48,7 +48,7 @@ def read_labelled_lines(remarks: Sequence[Remark], deployment: Deployment, unrec
         if not any(_contradict(values, other) for other in all_values):
             observations += _observe(values, source._replace(place=SourceKind.LABELLED_LINE.value), fields_shown)
             # A release counts even if another file confirms it, or that file would take the other lines away.
-            gives_release |= SYSTEM in values or RELEASE in values
+            gives_release |= OS_RELEASE in values or WORKLOAD_RELEASE in values
     return observations if gives_release else []
 
 

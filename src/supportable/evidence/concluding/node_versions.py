@@ -24,7 +24,7 @@ from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import DIRECTORY_BUILD
 from supportable.facts.conditions import Order, holds
 from supportable.facts.fact import Observation, Source, SourceKind, Unknown
-from supportable.facts.field_names import EDITION, OF_CLUSTER, PRODUCT, RELEASE, VERSION_ON_NODE
+from supportable.facts.field_names import EDITION, OF_CLUSTER, VERSION_ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import EXPRESS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.truth import TRUE
@@ -37,7 +37,7 @@ def choose_server_versions(records: Findings, written_files: Collection[str]) ->
 
     Otherwise a package gives way to a release from any source (`fitting_hints.py`), because old ones are often left behind.
     """
-    releases = records.showing(RELEASE)
+    releases = records.showing(WORKLOAD_RELEASE)
     server_releases = [entry for entry in releases if entry.source.kind is not SourceKind.CLIENT_PROGRAM]
     if len({entry.value for entry in releases}) < 2 or not server_releases:
         return records
@@ -46,7 +46,7 @@ def choose_server_versions(records: Findings, written_files: Collection[str]) ->
 
     version_hints = [hint for hint in records.of(Hint) if hint.field in VERSION_ON_NODE]
     packages = [hint for hint in version_hints if hint.source in package_sources]
-    clients = [entry for entry in records.about(RELEASE, Observation) if entry.source.kind is SourceKind.CLIENT_PROGRAM]
+    clients = [entry for entry in records.about(WORKLOAD_RELEASE, Observation) if entry.source.kind is SourceKind.CLIENT_PROGRAM]
     return records.without(clients).replace((hint, [hint._replace(overrules=True)]) for hint in packages)
 
 
@@ -88,7 +88,7 @@ def _list_packages_that_count(machines: Sequence[_MachineReleases]) -> Iterator[
 
 
 def _is_newer_than_all(release: _Release, others: Sequence[_Release]) -> bool:
-    return all(holds(Order(RELEASE, "above", str(other.value)), release.value) is TRUE for other in others)
+    return all(holds(Order(WORKLOAD_RELEASE, "above", str(other.value)), release.value) is TRUE for other in others)
 
 
 def move_versions_to_nodes(records: Findings, written_files: Collection[str]) -> Findings:
@@ -96,7 +96,7 @@ def move_versions_to_nodes(records: Findings, written_files: Collection[str]) ->
     records = records.plus(list_contradicting_packs(records.of(Observation)))
     reported = [entry for entry in records.of(Observation) if entry.field in VERSION_ON_NODE]
     differing = next((field for field in VERSION_ON_NODE if _differ(reported, field)), None)
-    if differing is None or _differ(records.of(Observation), PRODUCT):
+    if differing is None or _differ(records.of(Observation), WORKLOAD_PRODUCT):
         return records
 
     # Whose version each one is.

@@ -15,7 +15,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import find_member, find_unlisted
 from supportable.facts.asides import OTHER_GROUP
 from supportable.facts.fact import Observation, Source, SourceKind
-from supportable.facts.field_names import NODE_RELEASE, RELEASE, TOPOLOGY
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, TOPOLOGY, WORKLOAD_RELEASE
 
 
 def without_outsiders(records: Findings) -> tuple[Findings, list[Observation]]:
@@ -67,8 +67,8 @@ def _keep_meant_servers(records: Findings) -> tuple[Findings, list[Observation]]
 def _assign(entry: Observation, server: str, other_servers: set[str], members: Sequence[str]) -> list[Observation]:
     """Return what stays of a record about a server: nothing for one of the `other_servers`, and a member's release also as its node's."""
     kept = [] if server in other_servers else [entry._replace(seen_on=server)]
-    if entry.field == RELEASE and find_member([server], members):
-        kept.append(entry._replace(field=NODE_RELEASE, item=server))
+    if entry.field == WORKLOAD_RELEASE and find_member([server], members):
+        kept.append(entry._replace(field=NODE_WORKLOAD_RELEASE, item=server))
     return kept
 
 

@@ -16,7 +16,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import find_by_suffix, node_key, rename_nodes
 from supportable.evidence.readers.reader import DevicesFound
 from supportable.facts.fact import Observation
-from supportable.facts.field_names import NODES, RELEASE
+from supportable.facts.field_names import NODES, WORKLOAD_RELEASE
 from supportable.facts.item_names import is_only_counted
 
 
@@ -65,7 +65,7 @@ def _list_named_machines(records: Findings) -> list[str]:
 
 def _list_differing_servers(records: Findings) -> list[str]:
     """Return the machines that only their prompts name, if they show different releases of the application."""
-    releases = [entry for entry in records.about(RELEASE, Observation) if entry.seen_on]
+    releases = [entry for entry in records.about(WORKLOAD_RELEASE, Observation) if entry.seen_on]
     if len({entry.value for entry in releases}) < 2:
         return []
     return list({node_key(entry.seen_on): entry.seen_on for entry in releases}.values())

@@ -16,7 +16,7 @@ from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.asides import NO_MEMBER
 from supportable.facts.fact import Collected, Observation, Unsettled
-from supportable.facts.field_names import NODES, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.item_names import is_placeholder_name
 
@@ -28,7 +28,7 @@ def without_unlisted_machines(records: Findings, written_files: Collection[str])
         return records, []
     (members,) = distinct_lists
     # Most evidence is spared the work: with no more records than members, no further machine can have reported beside all of them.
-    if len(records.showing(SYSTEM, RELEASE)) <= len(members):
+    if len(records.showing(OS_RELEASE, WORKLOAD_RELEASE)) <= len(members):
         return records, []
     machines = Machines(records, written_files)
     reporting = _list_reporting(records, machines)
@@ -43,7 +43,7 @@ def without_unlisted_machines(records: Findings, written_files: Collection[str])
 def _list_reporting(records: Findings, machines: Machines) -> dict[str, Observation | Hint]:
     """Return the named machines that showed their operating system or the application's release, each with such a record."""
     reporting = {}
-    for entry in records.showing(SYSTEM, RELEASE):
+    for entry in records.showing(OS_RELEASE, WORKLOAD_RELEASE):
         name = machines.name(entry)
         if name and not is_placeholder_name(name):
             reporting[node_key(name)] = entry
@@ -63,7 +63,7 @@ def _list_possible_servers(records: Findings, machines: Machines, members: froze
 
     Such a server may be that member, under a virtual name or queried from elsewhere.
     """
-    servers = {machines.key_of(entry) for entry in records.showing(RELEASE)}
+    servers = {machines.key_of(entry) for entry in records.showing(WORKLOAD_RELEASE)}
     return set() if members <= servers else servers
 
 
@@ -80,4 +80,4 @@ def _set_aside(unlisted: dict[str, Observation | Hint], records: Findings, machi
 def _is_of_a_machine(entry: Observation | Hint) -> bool:
     """Return whether a record describes the machine that showed it. The cluster's settings can be queried from anywhere."""
     is_installed = isinstance(entry, Hint) and entry.rank == INSTALLED
-    return is_installed or entry.field.startswith(NODES) or entry.field in (PRODUCT, *OWN_FIELDS)
+    return is_installed or entry.field.startswith(NODES) or entry.field in (WORKLOAD_PRODUCT, *OWN_FIELDS)

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from supportable.facts import vocabulary
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import OF_CLUSTER, RELEASE, SERVICE_PACK
+from supportable.facts.field_names import OF_CLUSTER, SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPICS
 from supportable.facts.scopes import fits
 
@@ -51,12 +51,12 @@ def full_name_of(field: str, value: Value | Absence) -> str:
 def name_service_pack(known: Mapping[str, Value | Absence]) -> str:
     """Return the application's service pack as its vendor writes it after the release; empty if no pack gives it a name."""
     number = known.get(SERVICE_PACK)
-    if not isinstance(number, int) or RELEASE not in known:
+    if not isinstance(number, int) or WORKLOAD_RELEASE not in known:
         return ""
     for entry in vocabulary.table("numbered_releases"):
         if entry.field == SERVICE_PACK and fits(entry.when, known):
             name: str = entry.name.replace("{release}", str(number))
-            return name.removeprefix(name_of(RELEASE, known[RELEASE])).strip()
+            return name.removeprefix(name_of(WORKLOAD_RELEASE, known[WORKLOAD_RELEASE])).strip()
     return ""
 
 

@@ -16,11 +16,11 @@ from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.parsing import read_text
 from supportable.evidence.names.table import lines
 from supportable.evidence.names.written import WrittenValue, read_value
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, SERVICE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import per_catalogue
 
-PRODUCT_KINDS = (PRODUCT, TOPOLOGY, SERVICE, SYSTEM, HYPERVISOR, "nodes.cloud")
+PRODUCT_KINDS = (WORKLOAD_PRODUCT, TOPOLOGY, SERVICE, OS_RELEASE, HYPERVISOR, "nodes.cloud")
 """The fields whose values may stand as keys. A name that states several belongs to the first."""
 _BETWEEN_WORDS = re.compile(r"[\s_-]+|(?<=[a-z]{2})(?=[A-Z][a-z])")
 _STORE = "cluster.configuration_store"
@@ -111,7 +111,7 @@ def words_of(key: str) -> list[str]:
 def choose_field(text: str, fields: Sequence[str]) -> str | None:
     """Return the first field of which a text names a value. One that accounts for the whole text comes first.
 
-    >>> choose_field("ESXi 8", (SYSTEM, HYPERVISOR)), choose_field("RHEL", (SYSTEM, HYPERVISOR)), choose_field("x", (SYSTEM,))
+    >>> choose_field("ESXi 8", (OS_RELEASE, HYPERVISOR)), choose_field("RHEL", (OS_RELEASE, HYPERVISOR)), choose_field("x", (OS_RELEASE,))
     ('nodes.hypervisor', 'nodes.os.release', None)
     """
     values = {field: read_value(text, field) for field in fields if field in FIELDS}
@@ -124,7 +124,7 @@ def names_a_value(value: WrittenValue, field: str) -> bool:
     named_fields = set(value.stated)
     for unread in value.unread:
         named_fields.update(*unread.meanings)
-    if field == PRODUCT and "workload.release" in named_fields:
+    if field == WORKLOAD_PRODUCT and "workload.release" in named_fields:
         # A release only implies its product.
         named_fields.update(value.implied)
     return not value.has_typo and not named_fields.isdisjoint((field, *FIELDS[field].or_else))

@@ -7,7 +7,7 @@ software. All kinds of input make the same choice:
 >>> names = split_applications("PostgreSQL 16, SQL Server 2014, Standard Edition")
 >>> names
 ['PostgreSQL 16', 'SQL Server 2014 Standard Edition']
->>> choose_main(names, design={})[RELEASE], choose_main(names, design={TOPOLOGY: "streaming-replication"})[RELEASE]
+>>> choose_main(names, design={})[WORKLOAD_RELEASE], choose_main(names, design={TOPOLOGY: "streaming-replication"})[WORKLOAD_RELEASE]
 ('sql-server-2014', 'postgresql-16')
 """
 
@@ -23,7 +23,7 @@ from supportable.evidence.names.product_parts import find_served_product
 from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
 from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, EDITION, PRODUCT, RELEASE, SERVICE, SERVICE_PACK, TOPOLOGY
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, EDITION, SERVICE, SERVICE_PACK, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Program
@@ -31,7 +31,7 @@ from supportable.facts.scopes import fits, truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import per_catalogue, table
 
-OF_A_RELEASE = (PRODUCT, RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION, DISTRIBUTION_PACKAGE)
+OF_A_RELEASE = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION, DISTRIBUTION_PACKAGE)
 """The fields that the name of a program can state."""
 DESIGN = (TOPOLOGY, SERVICE)
 """The fields that can show which application a cluster was built for."""
@@ -64,7 +64,7 @@ def rank_application(value: object) -> Rank:
 
     if value == OTHER:
         return Rank.NOTHING
-    return Rank.END_DATES if is_secondary({PRODUCT: value}) else Rank.RULES
+    return Rank.END_DATES if is_secondary({WORKLOAD_PRODUCT: value}) else Rank.RULES
 
 
 @partial(per_catalogue, maxsize=16384)
@@ -78,10 +78,10 @@ def read_application(name: str) -> Facts:
     """
     if not name[:1].isalpha() or len(name) > _NAME_LENGTH_MAX:
         return {}
-    value = read_value(name, PRODUCT)
-    if value.unread or value.has_typo or RELEASE not in value.stated:
+    value = read_value(name, WORKLOAD_PRODUCT)
+    if value.unread or value.has_typo or WORKLOAD_RELEASE not in value.stated:
         return {}
-    return {PRODUCT: find_product(value.stated[RELEASE]), **value.facts}
+    return {WORKLOAD_PRODUCT: find_product(value.stated[WORKLOAD_RELEASE]), **value.facts}
 
 
 @partial(per_catalogue, maxsize=16384)
@@ -91,11 +91,11 @@ def read_undated_product(name: str) -> Facts:
     >>> read_undated_product("file server"), read_undated_product("SQL Server"), read_undated_product("nginx"), read_undated_product("none")
     ({'workload.product': 'file-server'}, {}, {}, {})
     """
-    value = read_value(name[:_NAME_LENGTH_MAX], PRODUCT)
-    product = value.stated.get(PRODUCT, OTHER)
+    value = read_value(name[:_NAME_LENGTH_MAX], WORKLOAD_PRODUCT)
+    product = value.stated.get(WORKLOAD_PRODUCT, OTHER)
     if value.unread or value.has_typo or product in (OTHER, ABSENT):
         return {}
-    if FIELDS[RELEASE].family(str(product)):
+    if FIELDS[WORKLOAD_RELEASE].family(str(product)):
         return {}
     return value.facts
 
@@ -107,12 +107,12 @@ def is_unknown_software(name: str) -> bool:
     >>> [is_unknown_software(name) for name in ("Tomcat 9", "Office 2019", "MySQL", "SQL Sever 2012", "Failover Clustering")]
     [True, True, False, False, False]
     """
-    value = read_value(name[:_NAME_LENGTH_MAX], PRODUCT)
+    value = read_value(name[:_NAME_LENGTH_MAX], WORKLOAD_PRODUCT)
     if SERVICE in value.stated and not value.unread:
         return False
     if value.unread and is_made_for_product(name):
         return True
-    return RELEASE not in value.stated and not FIELDS[RELEASE].family(str(value.stated.get(PRODUCT)))
+    return WORKLOAD_RELEASE not in value.stated and not FIELDS[WORKLOAD_RELEASE].family(str(value.stated.get(WORKLOAD_PRODUCT)))
 
 
 def is_made_for_product(name: str) -> bool:
@@ -129,13 +129,13 @@ def is_made_for_product(name: str) -> bool:
 
 
 def _has_releases(name: str) -> bool:
-    facts = read_value(name, PRODUCT).facts
-    return RELEASE in facts or bool(FIELDS[RELEASE].family(str(facts.get(PRODUCT))))
+    facts = read_value(name, WORKLOAD_PRODUCT).facts
+    return WORKLOAD_RELEASE in facts or bool(FIELDS[WORKLOAD_RELEASE].family(str(facts.get(WORKLOAD_PRODUCT))))
 
 
 def find_product(value: Value | Absence) -> Value | Absence:
     """Return the product of a release, and a product as it is."""
-    return family_of(value, RELEASE) or value
+    return family_of(value, WORKLOAD_RELEASE) or value
 
 
 def can_run_beside(facts: Facts) -> bool:
@@ -147,7 +147,7 @@ def name_further(name: str, source: Source) -> Program | Interpretation:
     """Return the record of a name beside the main application. Unless it is that of a release, it stays unread."""
     if can_run_beside(read_application(name)):
         return Program(name, source)
-    return Interpretation(name, "", (), source, field=PRODUCT)
+    return Interpretation(name, "", (), source, field=WORKLOAD_PRODUCT)
 
 
 def split_list(text: str) -> list[str]:
@@ -208,10 +208,10 @@ def _completes(name: str, piece: str) -> bool:
 def name_application(facts: Facts) -> str:
     """Return a name for a release from which `read_application` gets its service pack and edition again.
 
-    >>> name_application({RELEASE: "sql-server-2016", SERVICE_PACK: 3, CUMULATIVE_UPDATE: 0, EDITION: "express"})
+    >>> name_application({WORKLOAD_RELEASE: "sql-server-2016", SERVICE_PACK: 3, CUMULATIVE_UPDATE: 0, EDITION: "express"})
     'SQL Server 2016 SP3 Express'
     """
-    name = name_of(RELEASE, facts[RELEASE])
+    name = name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])
     for field in (SERVICE_PACK, CUMULATIVE_UPDATE, EDITION):
         if not facts.get(field):
             continue
@@ -229,7 +229,7 @@ def name_application(facts: Facts) -> str:
 def write_program(facts: Facts, source: Source) -> Program:
     """Return the program from whose name and version `read_application` gets these facts about a release again.
 
-    >>> write_program({RELEASE: "sql-server-2019", VERSION: "15.0.4261.1"}, Source("a.csv")).full_name
+    >>> write_program({WORKLOAD_RELEASE: "sql-server-2019", VERSION: "15.0.4261.1"}, Source("a.csv")).full_name
     'SQL Server 2019 15.0.4261.1'
     """
     name, version = name_application(facts), str(facts.get(VERSION) or "")
@@ -245,9 +245,9 @@ def order_application(facts: Facts, design: Facts) -> tuple[object, ...]:
     """
     return (
         *rate_as_main(facts, design),
-        FIELDS[PRODUCT].values.index(facts[PRODUCT]),
+        FIELDS[WORKLOAD_PRODUCT].values.index(facts[WORKLOAD_PRODUCT]),
         # The oldest instance limits where the operating system can go.
-        FIELDS[RELEASE].values.index(facts[RELEASE]) if RELEASE in facts else 0,
+        FIELDS[WORKLOAD_RELEASE].values.index(facts[WORKLOAD_RELEASE]) if WORKLOAD_RELEASE in facts else 0,
         sorted(map(repr, facts.items())),
     )
 
@@ -255,14 +255,14 @@ def order_application(facts: Facts, design: Facts) -> tuple[object, ...]:
 def rate_as_main(facts: Facts, design: Facts) -> tuple[int, ...]:
     """Return the reasons against taking this application as the main one, the weightiest first. The lowest tuple wins."""
     return (
-        not _fits_design(facts[PRODUCT], design),
+        not _fits_design(facts[WORKLOAD_PRODUCT], design),
         # `Oracle 19c RAC` names the design itself.
         TOPOLOGY not in facts,
         # Tools, such as those for backups, bring their own SQL Server Express.
         facts.get(EDITION) == EXPRESS,
-        -rank_application(facts[PRODUCT]),
+        -rank_application(facts[WORKLOAD_PRODUCT]),
         # SAP NetWeaver has no dates, and its database has.
-        RELEASE not in facts,
+        WORKLOAD_RELEASE not in facts,
     )
 
 
@@ -270,7 +270,7 @@ def _fits_design(product: object, design: Facts) -> bool:
     """Return whether the packs allow a product with a topology and cluster software: Exchange has no availability group."""
     if not design:
         return True
-    known = {**design, PRODUCT: str(product)}
+    known = {**design, WORKLOAD_PRODUCT: str(product)}
     if any(fits(impossible, known) for impossible in table("impossible")):
         return False
     return not any(fits(rule.applies, known) and truth_for(rule.requires, known) is FALSE for rule in table("compatibility"))

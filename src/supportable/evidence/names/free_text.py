@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.fact import Value
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.language.moves import remove_former_systems
 
 _TEXT_MAX = 2_000
@@ -23,6 +23,6 @@ def list_named_releases(text: str) -> list[tuple[str, Value]]:
         if not any(map(str.isalpha, text[mention.start : mention.end])):
             continue
         for field, value in mention.fields.items():
-            if field in (RELEASE, SYSTEM) and isinstance(value, str):
+            if field in (WORKLOAD_RELEASE, OS_RELEASE) and isinstance(value, str):
                 releases.append((field, value))
     return list(dict.fromkeys(releases))

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.table import SERIES, lines_joined, names_in, table
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.vocabulary import SHIPPED, added_vocabularies, names_from, own_vocabularies, per_catalogue
 from supportable.files.cache import cached
@@ -113,10 +113,10 @@ def _list_secondary(
     releases: Mapping[Sense, Mapping[str, str]], implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]]
 ) -> frozenset[str]:
     """Return what is marked as secondary. The mark of a product or a series holds for both, and for their releases."""
-    entries = (name for field in (PRODUCT, RELEASE, SYSTEM) for name in table()[field].values())
+    entries = (name for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE) for name in table()[field].values())
     marked = {name.value for name in entries if name.secondary}
     for sense, series_releases in releases.items():
-        products = [value for field, value in implied_facts.get(sense, ()) if field == PRODUCT]
+        products = [value for field, value in implied_facts.get(sense, ()) if field == WORKLOAD_PRODUCT]
         owners = {sense[1], *products}
         if not owners.isdisjoint(marked):
             marked.update(owners, series_releases.values())
@@ -204,7 +204,7 @@ def _assign_releases(
             implied_facts.setdefault(release, tuple(pair for pair in implied_facts.get(series, ()) if pair[1][0] != SERIES))
             # A release's own names may follow the head too, unless they mean something else as well.
             releases[series].update((name, value) for name in names.get(release, ()) if len(values.get(name, ())) == 1)
-            if field == SYSTEM:
+            if field == OS_RELEASE:
                 # The code name in `Debian Buster` may follow any other head: `Debian GNU/Linux buster`.
                 head = names[series][0].replace(SERIES, "")
                 endings = [name.removeprefix(head) for name in names.get(release, ()) if name.startswith(head)]

@@ -3,9 +3,9 @@
 The main application has the facts `workload.*` and the rules on its cluster. A program is only a name, so the former main application
 keeps its release, updates and edition in that name:
 
->>> server = Deployment("db").with_facts({PRODUCT: fact_for("postgresql"), RELEASE: fact_for("postgresql-12")})
+>>> server = Deployment("db").with_facts({WORKLOAD_PRODUCT: fact_for("postgresql"), WORKLOAD_RELEASE: fact_for("postgresql-12")})
 >>> changed = with_likeliest_main(server.with_programs([Program("SQL Server 2019", Source("db.yaml"))]))
->>> changed.values[RELEASE], [program.name for program in changed.programs]
+>>> changed.values[WORKLOAD_RELEASE], [program.name for program in changed.programs]
 ('sql-server-2019', ['PostgreSQL 12'])
 """
 
@@ -27,7 +27,7 @@ from supportable.evidence.names.written import OTHER, Facts
 from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Fact, Interpretation, Source, fact_for
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE, SERVICE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.facts.restating import list_details
 from supportable.facts.updating import derive_again
@@ -48,10 +48,10 @@ def with_likeliest_main(deployment: Deployment) -> Deployment:
         return deployment
     design = _read_design(deployment)
     likeliest = min(candidates, key=lambda program: order_application(read_program(program), design))
-    if PRODUCT not in deployment.facts and RELEASE not in deployment.facts:
+    if WORKLOAD_PRODUCT not in deployment.facts and WORKLOAD_RELEASE not in deployment.facts:
         return make_main(deployment, likeliest)
     current = _read_main(deployment)
-    if PRODUCT not in current or RELEASE not in current:
+    if WORKLOAD_PRODUCT not in current or WORKLOAD_RELEASE not in current:
         return deployment
     is_likelier = order_application(read_program(likeliest), design) < order_application(current, design)
     return make_main(deployment, likeliest) if is_likelier else deployment
@@ -73,9 +73,9 @@ def prefer_as_main(deployment: Deployment, application: Facts) -> Deployment:
     """Return the deployment with this application as the main one if it has that release, or else with another of that product."""
 
     def rate(facts: Facts) -> int:
-        if PRODUCT not in application or facts.get(PRODUCT) != application[PRODUCT]:
+        if WORKLOAD_PRODUCT not in application or facts.get(WORKLOAD_PRODUCT) != application[WORKLOAD_PRODUCT]:
             return 0
-        return 2 if facts.get(RELEASE) == application.get(RELEASE) else 1
+        return 2 if facts.get(WORKLOAD_RELEASE) == application.get(WORKLOAD_RELEASE) else 1
 
     candidates = [program for program in deployment.programs if can_be_main(program, deployment)]
     closest = max(candidates, key=lambda program: rate(read_program(program)), default=None)
@@ -98,22 +98,22 @@ def is_main(program: Program, deployment: Deployment) -> bool:
 
 def list_names_of_other(deployment: Deployment) -> list[Interpretation]:
     """Return the words that name the main application, if that is `other` because no pack has rules on it: `Tomcat 8.5`."""
-    if deployment.values.get(PRODUCT) != OTHER:
+    if deployment.values.get(WORKLOAD_PRODUCT) != OTHER:
         return []
-    return [phrase for phrase in deployment.words if phrase.field == PRODUCT and phrase.is_unread]
+    return [phrase for phrase in deployment.words if phrase.field == WORKLOAD_PRODUCT and phrase.is_unread]
 
 
 def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployment:
     former_programs = _list_main_as_programs(deployment)
-    lacked_release = RELEASE not in deployment.values and not deployment.nodes_by_release()
-    if lacked_release and PRODUCT in facts and values_of(facts)[PRODUCT] == deployment.values.get(PRODUCT):
+    lacked_release = WORKLOAD_RELEASE not in deployment.values and not deployment.nodes_by_release()
+    if lacked_release and WORKLOAD_PRODUCT in facts and values_of(facts)[WORKLOAD_PRODUCT] == deployment.values.get(WORKLOAD_PRODUCT):
         # The new one only adds the release to the same product.
         former_programs = []
     programs = (*deployment.programs, *former_programs)
     design = _read_design(deployment)
-    details = [field for field in (PRODUCT, *OF_A_RELEASE, *list_details(PRODUCT)) if field not in design]
+    details = [field for field in (WORKLOAD_PRODUCT, *OF_A_RELEASE, *list_details(WORKLOAD_PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.
-    phrases = [phrase for phrase in deployment.words if dict(phrase.fields).keys().isdisjoint((PRODUCT, RELEASE))]
+    phrases = [phrase for phrase in deployment.words if dict(phrase.fields).keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE))]
     phrases = [phrase for phrase in phrases if phrase not in list_names_of_other(deployment)]
     changed = deployment.without(details).with_facts(facts).with_words(phrases).with_programs(programs)
     return derive_again(changed, newer=facts, before=deployment)
@@ -124,20 +124,20 @@ def _list_main_as_programs(deployment: Deployment) -> list[Program]:
     if deployment.nodes_by_release():
         programs = []
         for node, view in zip(deployment.nodes, deployment.member_views(), strict=True):
-            if RELEASE in view:
+            if WORKLOAD_RELEASE in view:
                 source = _find_source(deployment_of("", {**deployment.facts, **node.facts}))
                 programs.append(Program(name_application(view), source, node=node.name))
         return programs
     main = _read_main(deployment)
-    if RELEASE in main:
+    if WORKLOAD_RELEASE in main:
         return [Program(name_application(main), _find_source(deployment))]
-    if main.get(PRODUCT, OTHER) in (OTHER, ABSENT):
+    if main.get(WORKLOAD_PRODUCT, OTHER) in (OTHER, ABSENT):
         return [Program(phrase.words, phrase.source, version=str(main.get(VERSION, ""))) for phrase in list_names_of_other(deployment)]
-    return [Program(name_of(PRODUCT, main[PRODUCT]), _find_source(deployment))]
+    return [Program(name_of(WORKLOAD_PRODUCT, main[WORKLOAD_PRODUCT]), _find_source(deployment))]
 
 
 def _find_source(deployment: Deployment) -> Source:
-    sources = [source for field in (NODE_RELEASE, RELEASE, PRODUCT) for source in deployment.fact(field).sources]
+    sources = [source for field in (NODE_WORKLOAD_RELEASE, WORKLOAD_RELEASE, WORKLOAD_PRODUCT) for source in deployment.fact(field).sources]
     return sources[0] if sources else Source(deployment.name)
 
 

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.evidence.names.table import SERIES, names_of, table
 from supportable.facts.builds import builds_by_release
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import release_date_tables
 
@@ -141,7 +141,7 @@ def _find_newest(field: str, series: str) -> str:
     prefix = series.removesuffix(SERIES)
     if not prefix:
         # The releases of Exchange are bare years, so only their product tells them apart.
-        product = dict(table()[field][series].implies).get(PRODUCT, "")
+        product = dict(table()[field][series].implies).get(WORKLOAD_PRODUCT, "")
         return next(reversed(FIELDS[field].family(product)), "")
     last_releases = (family[-1] for family in FIELDS[field].families if family[-1].startswith(prefix))
     return max(last_releases, key=lambda release: _parse_numbers(release.removeprefix(prefix)), default="")

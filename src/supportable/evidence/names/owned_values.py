@@ -12,7 +12,7 @@ from supportable.errors import UsageError
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.fact import Value
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.restating import OWNERS, product_of, restate, with_product
 
@@ -22,23 +22,23 @@ def name_releases(typed_values: Mapping[str, Value], system_values: Facts) -> di
 
     Raise `UsageError` for a release that the product does not have, or one that contradicts a product among the values.
 
-    >>> name_releases({RELEASE: "2019"}, {PRODUCT: "sql-server"})
+    >>> name_releases({WORKLOAD_RELEASE: "2019"}, {WORKLOAD_PRODUCT: "sql-server"})
     {'workload.release': 'SQL Server 2019'}
     """
     completed_values = dict(typed_values)
-    fields = [field for field in (RELEASE, NODE_RELEASE) if field in typed_values]
+    fields = [field for field in (WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE) if field in typed_values]
     if not fields:
         return completed_values
-    stated = read_value(str(typed_values[PRODUCT]), PRODUCT).facts if PRODUCT in typed_values else {}
-    product = with_product(stated if PRODUCT in typed_values else system_values).get(PRODUCT)
+    stated = read_value(str(typed_values[WORKLOAD_PRODUCT]), WORKLOAD_PRODUCT).facts if WORKLOAD_PRODUCT in typed_values else {}
+    product = with_product(stated if WORKLOAD_PRODUCT in typed_values else system_values).get(WORKLOAD_PRODUCT)
     if not isinstance(product, str) or product == OTHER:
         return completed_values
     for field in fields:
         text = str(typed_values[field]).strip()
-        if text[:1].isdigit() and FIELDS[RELEASE].family(product):
+        if text[:1].isdigit() and FIELDS[WORKLOAD_RELEASE].family(product):
             completed_values[field] = _name_bare_release(text, product)
-        elif PRODUCT in typed_values:
-            refuse_foreign(text, field, {PRODUCT: product}, hint="give only the release, or the product that it belongs to")
+        elif WORKLOAD_PRODUCT in typed_values:
+            refuse_foreign(text, field, {WORKLOAD_PRODUCT: product}, hint="give only the release, or the product that it belongs to")
     return completed_values
 
 
@@ -46,12 +46,12 @@ def _name_bare_release(text: str, product: str) -> str:
     """Return a text that begins with a number, after the name of the product whose release it is."""
     if product_of(text) == product:
         return text
-    name = f"{name_of(PRODUCT, product)} {text}"
-    if RELEASE in read_value(name, RELEASE).stated:
+    name = f"{name_of(WORKLOAD_PRODUCT, product)} {text}"
+    if WORKLOAD_RELEASE in read_value(name, WORKLOAD_RELEASE).stated:
         return name
     if product_of(text):
-        releases = ", ".join(name_of(RELEASE, release) for release in FIELDS[RELEASE].family(product))
-        raise UsageError(f"`{text}` is not a release of {name_of(PRODUCT, product)}", hint=f"releases: {releases}")
+        releases = ", ".join(name_of(WORKLOAD_RELEASE, release) for release in FIELDS[WORKLOAD_RELEASE].family(product))
+        raise UsageError(f"`{text}` is not a release of {name_of(WORKLOAD_PRODUCT, product)}", hint=f"releases: {releases}")
     return text
 
 

@@ -33,7 +33,7 @@ from supportable.evidence.names.sentences import (
 )
 from supportable.evidence.names.single_values import single_value
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 
 _KINDS_NEEDING_A_MEANING = ("unknown", "elsewhere", "open", "linux", "build", "patch")
@@ -237,7 +237,7 @@ def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMentio
     for field in dict.fromkeys(name for mention in kept_mentions for name in mention.fields):
         rivals = [mention for mention in kept_mentions if field in mention.fields]
         values = list(dict.fromkeys(mention.fields[field] for mention in rivals))
-        if field == PRODUCT and tuple(values) in FIELDS[field].built_on:
+        if field == WORKLOAD_PRODUCT and tuple(values) in FIELDS[field].built_on:
             # The second name is that of a layer of the first product, as in `S/4HANA 2023 ASCS/ERS`.
             kept_mentions = [
                 mention._replace(fields={**mention.fields, field: values[0]}) if mention in rivals else mention for mention in kept_mentions

@@ -28,11 +28,11 @@ from supportable.evidence.names.index import index
 from supportable.evidence.names.named_values import begins_with_unknown_word
 from supportable.evidence.names.written import Facts, WrittenValue, read_value
 from supportable.facts.builds import VERSION
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import per_catalogue, table
 
-RELEASE_FIELDS = (RELEASE, SYSTEM, HYPERVISOR_VERSION, *SUITE_VERSIONS)
+RELEASE_FIELDS = (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION, *SUITE_VERSIONS)
 
 _BEFORE_NUMBER = ("v", "version", "release", "edition")
 _JOINING = frozenset({"and", "or", "on", "in", "with", "plus", "und", "oder", "auf", "mit", "et", "ou", "sur", "avec"})
@@ -71,7 +71,7 @@ def read_release_name(name: str) -> tuple[Facts, ...]:
         return ()
     # Only an application has other names than those of the packs, as a package does. A key may stand before any: `OS = RHEL 9`.
     is_no_machine = begins_with_unknown_word(name) and "=" not in name and ":" not in name
-    for field in (PRODUCT,) if is_no_machine else (PRODUCT, SYSTEM, HYPERVISOR):
+    for field in (WORKLOAD_PRODUCT,) if is_no_machine else (WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR):
         value = read_value(name, field)
         if not value.has_typo and (releases := _list_releases(value)):
             return releases
@@ -85,9 +85,9 @@ def _list_releases(value: WrittenValue) -> tuple[Facts, ...]:
         return () if unread else (value.facts,)
     # `Oracle 11g` fits two releases, and its letter stays unread.
     if VERSION in value.stated and len(unread) <= len("g"):
-        product = value.facts.get(PRODUCT, "")
-        fitting_releases = [release for release in FIELDS[RELEASE].family(str(product)) if f"-{value.stated[VERSION]}." in release]
-        return tuple({PRODUCT: product, RELEASE: release} for release in fitting_releases)
+        product = value.facts.get(WORKLOAD_PRODUCT, "")
+        fitting_releases = [release for release in FIELDS[WORKLOAD_RELEASE].family(str(product)) if f"-{value.stated[VERSION]}." in release]
+        return tuple({WORKLOAD_PRODUCT: product, WORKLOAD_RELEASE: release} for release in fitting_releases)
     # `AIX 7.2` fits several too. `RHEL` alone also has several meanings, but names no release.
     if len(value.unread) == 1 and any(map(str.isdigit, unread)):
         return tuple(filter(_has_release, value.unread[0].meanings))
@@ -227,7 +227,7 @@ def _is_host_or_count(name: str) -> bool:
     """
     facts = read_release_name(name)[0]
     version = str(facts.get(HYPERVISOR_VERSION, ""))
-    if not version.isdigit() or SYSTEM in facts or RELEASE in facts:
+    if not version.isdigit() or OS_RELEASE in facts or WORKLOAD_RELEASE in facts:
         return False
     return not name.endswith(f" {version}") or not is_host_version(str(facts.get(HYPERVISOR)), version, "hosts")
 
@@ -249,7 +249,7 @@ def _list_names() -> _ProductNames:
             between.add(name)
         if HYPERVISOR in fields:
             numbered.setdefault(name, set()).update(hypervisor_numbers)
-        if not letters or fields.isdisjoint((RELEASE, SYSTEM)):
+        if not letters or fields.isdisjoint((WORKLOAD_RELEASE, OS_RELEASE)):
             continue
         if letters != name:
             numbered.setdefault(letters, set()).update(_list_first_numbers([name.removeprefix(letters)]))  # `SunOS 5.10`

@@ -16,7 +16,7 @@ from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.product_parts import is_add_on, is_only_part
 from supportable.evidence.names.release_names import RELEASE_FIELDS, is_only_release, locate_releases, read_release_name
 from supportable.evidence.names.written import Facts
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 
 _CONTEXT_CHARS = 80
 """How many letters before and after a name are looked at."""
@@ -60,7 +60,7 @@ class Found(NamedTuple):
         values = [value for _, value in stated]
         for release in self.releases:
             field = next(field for field in RELEASE_FIELDS if field in release)
-            if field in (RELEASE, SYSTEM) and release[field] in values:
+            if field in (WORKLOAD_RELEASE, OS_RELEASE) and release[field] in values:
                 return True
             if any(stated_field == field and f"{value}.".startswith(f"{release[field]}.") for stated_field, value in stated):
                 return True

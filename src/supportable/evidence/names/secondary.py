@@ -11,10 +11,10 @@ from collections.abc import Mapping, Sequence
 from supportable.evidence.names.atoms import Atom, joined
 from supportable.evidence.names.index import Index, index
 from supportable.evidence.names.pieces import COUNTED, Piece
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SERVICE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 
-_APPLICATION_FIELDS = frozenset({PRODUCT, RELEASE, TOPOLOGY})
-_SERVER_FIELDS = frozenset({*_APPLICATION_FIELDS, SYSTEM, SERVICE, HYPERVISOR})
+_APPLICATION_FIELDS = frozenset({WORKLOAD_PRODUCT, WORKLOAD_RELEASE, TOPOLOGY})
+_SERVER_FIELDS = frozenset({*_APPLICATION_FIELDS, OS_RELEASE, SERVICE, HYPERVISOR})
 _DESKTOPS, _OTHERS = "desktops", "others"
 """The two groups of secondary products. `names/words.yaml` lists the beginnings of their identifiers, such as `windows-desktop`."""
 _VENDOR_WORDS = ("microsoft", "ms")
@@ -46,7 +46,7 @@ def drop_secondary_names(text: str, pieces: list[Piece], atoms: Sequence[Atom], 
 
 def _find_group(facts: Mapping[str, object], names: Index) -> str:
     """Return `_DESKTOPS` or `_OTHERS` for a secondary product, and an empty string for any other."""
-    for field in (SYSTEM, PRODUCT, RELEASE):
+    for field in (OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE):
         if facts.get(field) in names.secondary:
             return _OTHERS  # Its pack marks it.
         identifier = joined(str(facts[field])) if field in facts else ""
@@ -64,14 +64,14 @@ def _facts_of(piece: Piece) -> Mapping[str, object]:
 
 def _extend_to_product(piece: Piece, first_secondary: Piece) -> Piece:
     """Let a release begin with the name of its product, if words stand between them: `SharePoint version 2019`."""
-    product = _facts_of(first_secondary).get(PRODUCT)
-    is_its_release = piece.kind == "release" and product is not None and piece.meanings[0].implied.get(PRODUCT) == product
+    product = _facts_of(first_secondary).get(WORKLOAD_PRODUCT)
+    is_its_release = piece.kind == "release" and product is not None and piece.meanings[0].implied.get(WORKLOAD_PRODUCT) == product
     return piece._replace(first=first_secondary.first) if is_its_release else piece
 
 
 def _names_a_part(piece: Piece, atoms: Sequence[Atom], names: Index) -> bool:
     """Whether the name only says what an application's part is for: `SharePoint 2019 databases`."""
-    if SYSTEM in _facts_of(piece) or piece.last == len(atoms):
+    if OS_RELEASE in _facts_of(piece) or piece.last == len(atoms):
         return False
     following = atoms[piece.last]
     return following.start == atoms[piece.last - 1].end + 1 and following.text in names.words["parts"]
@@ -95,7 +95,7 @@ def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom]
     """Return whether none of the `others`, which are not secondary, has a better claim to be the system."""
     facts = _facts_of(piece)
     fields_of_others = {field for other in others for field in _facts_of(other)}
-    if SYSTEM not in facts:
+    if OS_RELEASE not in facts:
         # An application gives way to any other. As a value, it must also be all of the text, apart from its vendor:
         # `SharePoint 2019 connector` and `Acme SharePoint 2019` are other products.
         has_unread_words = any(other.kind in ("unknown", "elsewhere") for other in others)
@@ -103,7 +103,7 @@ def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom]
         return fields_of_others.isdisjoint(_APPLICATION_FIELDS) and (is_whole_text or not is_value)
     if not is_desktop(facts):
         # An OS for servers gives way only to another operating system: `Solaris 10 RHEL 9`.
-        return SYSTEM not in fields_of_others
+        return OS_RELEASE not in fields_of_others
 
     # The rest is about desktops.
     next_pieces = [other for other in others if other.first == piece.last]
@@ -115,4 +115,4 @@ def _is_the_subject(piece: Piece, others: Sequence[Piece], atoms: Sequence[Atom]
     if any(other.kind == "elsewhere" for other in others):
         return False  # `Windows 7 VMware Tools`
     # `Windows 7 on VMware` is the system as a value. In a sentence, it gives way to anything that a server runs.
-    return fields_of_others.isdisjoint({SYSTEM} if is_value else _SERVER_FIELDS)
+    return fields_of_others.isdisjoint({OS_RELEASE} if is_value else _SERVER_FIELDS)

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.index import index
-from supportable.facts.field_names import MINOR, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.vocabulary import per_catalogue
 
@@ -46,7 +46,7 @@ def spell_out(text: str, read_facts: _FactReader) -> FullName | None:
 
 def _complete_year(text: str, read_facts: _FactReader) -> FullName | None:
     """Take a year for the one long-term release of that year that the packs know, if releases are numbered by year and month."""
-    if SYSTEM in read_facts(text):
+    if OS_RELEASE in read_facts(text):
         return FullName(text)  # It needs no completing.
     number = _YEAR.search(text)
     if number is None:
@@ -54,22 +54,22 @@ def _complete_year(text: str, read_facts: _FactReader) -> FullName | None:
     names = {}
     for full_number, release in _list_releases_of(number["year"]):
         name = text[: number.start()] + full_number + text[number.end() :]
-        if full_number.endswith(number["month"] or "") and read_facts(name).get(SYSTEM) == release:
+        if full_number.endswith(number["month"] or "") and read_facts(name).get(OS_RELEASE) == release:
             names[release] = name
     # `Ubuntu 22` is 22.04, and not the short-term 22.10.
     if not number["month"]:
-        names = {release: name for release, name in names.items() if release not in short_term_releases(SYSTEM)}
+        names = {release: name for release, name in names.items() if release not in short_term_releases(OS_RELEASE)}
     if len(names) != 1:
         return None
     release, name = names.popitem()
-    return FullName(name, "" if number["month"] else f"`{number['year']}` means {name_of(SYSTEM, release)}")
+    return FullName(name, "" if number["month"] else f"`{number['year']}` means {name_of(OS_RELEASE, release)}")
 
 
 @per_catalogue
 def _list_releases_of(year: str) -> list[tuple[str, str]]:
     """Return the number and the identifier of each release that is numbered by this year and a month."""
     names = index()
-    series = [{**names.earlier[sense], **releases} for sense, releases in names.releases.items() if sense[0] == SYSTEM]
+    series = [{**names.earlier[sense], **releases} for sense, releases in names.releases.items() if sense[0] == OS_RELEASE]
     numbered = (pair for releases in series for pair in releases.items())
     return [(number, release) for number, release in numbered if re.fullmatch(rf"{year}\.\d\d", number)]
 
@@ -86,8 +86,8 @@ def _split_kernel(kernel: re.Match[str], read_facts: _FactReader) -> FullName | 
         assumption = f"the release is that of the `{tag[0]}` kernel"
         name = name or FullName(f"{before} {tag['major']} {after}".strip(), assumption)
         stated = read_facts(name.text)
-        if not str(stated.get(SYSTEM)).endswith(f"-{tag['major']}"):
+        if not str(stated.get(OS_RELEASE)).endswith(f"-{tag['major']}"):
             return None  # `RHEL 9` with an `el8` kernel
-        if tag["minor"] and MINOR not in stated:
+        if tag["minor"] and OS_MINOR_RELEASE not in stated:
             name = name._replace(minor=int(tag["minor"]), assumption=assumption)
     return name._replace(kernel=kernel["version"] + kernel["suffix"]) if name else None

@@ -13,10 +13,10 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import Rank, find_product, name_further, rank_application
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.fact import Interpretation, Observation
-from supportable.facts.field_names import NODE_RELEASE, OF_CLUSTER, PRODUCT, RELEASE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OF_CLUSTER, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 
-NAMING_FIELDS = (PRODUCT, RELEASE, NODE_RELEASE)
+NAMING_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
 _Entry = TypeVar("_Entry")
 
 
@@ -58,9 +58,9 @@ def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observati
         kept_entries.append(entry)
 
     # An application that was observed both as a product and as a release gets only the record of the release.
-    products_with_release = {find_product(entry.value) for entry in side_applications if entry.field != PRODUCT}
+    products_with_release = {find_product(entry.value) for entry in side_applications if entry.field != WORKLOAD_PRODUCT}
     for application in side_applications:
-        is_named_by_release = application.field == PRODUCT and application.value in products_with_release
+        is_named_by_release = application.field == WORKLOAD_PRODUCT and application.value in products_with_release
         if application.value != OTHER and not is_named_by_release:
             name = application.written or name_of(application.field, application.value)
             kept_entries.append(name_further(name, application.source))

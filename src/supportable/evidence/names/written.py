@@ -47,7 +47,14 @@ from supportable.evidence.names.named_values import (
     without,
 )
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, MINOR, NODE_RELEASE, PRODUCT, RELEASE, VERSION_ON_NODE
+from supportable.facts.field_names import (
+    DISTRIBUTION_PACKAGE,
+    NODE_WORKLOAD_RELEASE,
+    OS_MINOR_RELEASE,
+    VERSION_ON_NODE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS, NOT_SET, family_of
 from supportable.facts.system_roles import find_roles
 from supportable.facts.vocabulary import per_catalogue
@@ -61,7 +68,11 @@ _CACHE_SIZE = 1 << 15
 BETWEEN_PARTS = re.compile(r"[,;+()]| (?:and|with|on|via|over|plus|und|mit) ")
 _DETACHED_R2 = re.compile(r"\b(20[01][0-9])((?: [A-Za-z]+){1,3}) [Rr]2\b")
 """`2012 Datacenter R2` is a later release than 2012."""
-_OWNER_OF_VERSION = {"workload.version": PRODUCT, "nodes.hypervisor_version": "nodes.hypervisor", "cluster.version": "cluster.service"}
+_OWNER_OF_VERSION = {
+    "workload.version": WORKLOAD_PRODUCT,
+    "nodes.hypervisor_version": "nodes.hypervisor",
+    "cluster.version": "cluster.service",
+}
 _AGENT_CLASS = "stonith:"
 """Cluster configurations write this before the name of a fence agent."""
 _RELEASE_FIELDS = ("nodes.os.release", "workload.product", "workload.release")
@@ -124,7 +135,7 @@ def _read_value(text: str, field: str, known: Mapping[str, Value] | None) -> Wri
             return WrittenValue({field: identifier_value(text, field)})
         except ValueError:
             pass
-    if field == NODE_RELEASE and (with_update := _read_with_update(text, known)):
+    if field == NODE_WORKLOAD_RELEASE and (with_update := _read_with_update(text, known)):
         return with_update
     usual_reading = _with_product_of_release(read_for_first_fitting_field(text, field, known or {}))
     if ended := _read_ended_series(text, field, known or {}, usual_reading):
@@ -140,7 +151,7 @@ def read_named_version(text: str, field: str) -> WrittenValue | None:
         return None
     owner = _OWNER_OF_VERSION[field]
     value = read_for_field(text, owner, {})
-    has_version = field in value.facts or RELEASE in value.facts
+    has_version = field in value.facts or WORKLOAD_RELEASE in value.facts
     if value.unread or value.has_typo or owner not in value.facts or not has_version:
         return None
     return value
@@ -148,12 +159,12 @@ def read_named_version(text: str, field: str) -> WrittenValue | None:
 
 def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], usual_reading: WrittenValue) -> WrittenValue:
     """Try readings 4 to 11 of the module's list. `usual_reading` is the result of reading 3, which stands if none of them fits."""
-    if field == PRODUCT and is_system_role(text):
-        return WrittenValue({PRODUCT: OTHER})
-    if usual_reading.stated == {PRODUCT: OTHER}:
+    if field == WORKLOAD_PRODUCT and is_system_role(text):
+        return WrittenValue({WORKLOAD_PRODUCT: OTHER})
+    if usual_reading.stated == {WORKLOAD_PRODUCT: OTHER}:
         # The answer must name what was not checked: `nginx 1.22`, and not `1.22`.
         return usual_reading._replace(unread=(UnreadWords(text),))
-    if field in (PRODUCT, RELEASE) and (packaged := _read_packaged_release(text, field, known)):
+    if field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) and (packaged := _read_packaged_release(text, field, known)):
         return packaged
     if field == "cluster.service" and (third_party := _read_third_party(text, field)):
         return third_party
@@ -164,7 +175,7 @@ def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], usual
         return undecorated
     if field == "nodes.os.release" and (spelled_out := _read_short_release(text, field, known, usual_reading)):
         return spelled_out
-    if field in (PRODUCT, RELEASE) and (in_full := _read_short_product(text, field, known)):
+    if field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) and (in_full := _read_short_product(text, field, known)):
         return in_full
     if setting := _read_setting(text, field, known):
         return setting
@@ -185,8 +196,8 @@ def is_system_role(text: str) -> bool:
 
 def _read_with_update(text: str, known: Mapping[str, Value] | None) -> WrittenValue | None:
     """Read a node's release that is followed by its update or build, which are then the node's too."""
-    value = read_value(text, RELEASE, known)
-    update_fields = VERSION_ON_NODE.keys() - {RELEASE}
+    value = read_value(text, WORKLOAD_RELEASE, known)
+    update_fields = VERSION_ON_NODE.keys() - {WORKLOAD_RELEASE}
     if value.unread or update_fields.isdisjoint(value.stated):
         return None
     stated = {VERSION_ON_NODE.get(name, name): fact for name, fact in value.stated.items()}
@@ -196,10 +207,10 @@ def _read_with_update(text: str, known: Mapping[str, Value] | None) -> WrittenVa
 
 def _with_product_of_release(value: WrittenValue) -> WrittenValue:
     """Of two applications, as in `Web server, SQL Server 2014`, keep the one that has a life cycle."""
-    product, release = value.stated.get(PRODUCT), value.stated.get(RELEASE)
-    if product is None or release is None or FIELDS[RELEASE].family(str(product)):
+    product, release = value.stated.get(WORKLOAD_PRODUCT), value.stated.get(WORKLOAD_RELEASE)
+    if product is None or release is None or FIELDS[WORKLOAD_RELEASE].family(str(product)):
         return value
-    return value._replace(stated={**value.stated, PRODUCT: family_of(release, RELEASE) or product})
+    return value._replace(stated={**value.stated, WORKLOAD_PRODUCT: family_of(release, WORKLOAD_RELEASE) or product})
 
 
 def _read_packaged_release(text: str, field: str, known: Mapping[str, Value]) -> WrittenValue | None:
@@ -215,7 +226,7 @@ def _read_packaged_release(text: str, field: str, known: Mapping[str, Value]) ->
     if match is None or not match.product.has_rules or (match.origin is Origin.UNSTATED and len(parse_name(text).versions) < 2):
         return None
     value = read_value(match.name, field, known)
-    if value.unread or RELEASE not in value.stated:
+    if value.unread or WORKLOAD_RELEASE not in value.stated:
         return None
     if match.origin is Origin.UNSTATED:
         return value
@@ -264,27 +275,27 @@ def _read_short_release(text: str, field: str, known: Mapping[str, Value], text_
         return None
     value = read(full_name.text)
     stated = {**value.stated, KERNEL: full_name.kernel} if full_name.kernel else value.stated
-    implied = value.implied if full_name.minor is None else {**value.implied, MINOR: full_name.minor}
+    implied = value.implied if full_name.minor is None else {**value.implied, OS_MINOR_RELEASE: full_name.minor}
     return WrittenValue(stated, implied, assumption=full_name.assumption)
 
 
 def _read_ended_series(text: str, field: str, known: Mapping[str, Value], usual_reading: WrittenValue) -> WrittenValue | None:
     """Read an application that has a major version and no release, as `Oracle 12c` does."""
     major = str(usual_reading.stated.get("workload.version"))
-    has_only_major = major.isdecimal() and RELEASE not in {**usual_reading.facts, **known}
-    if field not in (PRODUCT, RELEASE) or PRODUCT not in usual_reading.facts or not has_only_major:
+    has_only_major = major.isdecimal() and WORKLOAD_RELEASE not in {**usual_reading.facts, **known}
+    if field not in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) or WORKLOAD_PRODUCT not in usual_reading.facts or not has_only_major:
         return None
     from supportable.evidence.names.ended_series import spell_out_series
 
-    full_name = spell_out_series(text, str(usual_reading.facts[PRODUCT]), major)
+    full_name = spell_out_series(text, str(usual_reading.facts[WORKLOAD_PRODUCT]), major)
     if full_name is None:
         return None
     value = read_for_first_fitting_field(full_name.text, field, known)
-    if RELEASE not in value.stated:
+    if WORKLOAD_RELEASE not in value.stated:
         return None
     if not full_name.is_assumed:
         return value
-    assumption = f"`{text}` means {name_of(RELEASE, value.stated[RELEASE])}, the newest release of that name; all of them have ended"
+    assumption = f"`{text}` means {name_of(WORKLOAD_RELEASE, value.stated[WORKLOAD_RELEASE])}, the newest release of that name; all of them have ended"
     return value._replace(stated={**value.stated, "workload.version": major}, assumption=assumption)
 
 
@@ -295,7 +306,7 @@ def _read_short_product(text: str, field: str, known: Mapping[str, Value]) -> Wr
     if short is None or name is None:
         return None
     value = read_value(f"{name} {short['rest']}", field, known)
-    return value if RELEASE in value.stated else None
+    return value if WORKLOAD_RELEASE in value.stated else None
 
 
 @cache

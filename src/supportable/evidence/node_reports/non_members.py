@@ -16,11 +16,11 @@ from supportable.evidence.node_reports.members import find_unlisted, node_key
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, Hint, NodeEntry
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Belonging, Collected, ReportUse
-from supportable.facts.field_names import PRODUCT, SERVICE
+from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 
 _CLUSTER_FIELDS = (SERVICE, "cluster.name", "cluster.stack")
 _MEMBER_SOFTWARE_FIELDS = (
-    PRODUCT,
+    WORKLOAD_PRODUCT,
     SERVICE,
     "nodes.cluster_software_installed",
     "nodes.cluster_stack_version",

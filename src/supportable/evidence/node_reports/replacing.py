@@ -20,7 +20,7 @@ from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, FencingShown, Found, Hint, OptionFile, Part, ValidationRun
 from supportable.facts.fact import THIS_MACHINE, Listed, Observation, Obstacle, ReportUse, Unsettled, is_unknown_value
-from supportable.facts.field_names import FENCED, NODES, PRODUCT, VERSION_ON_NODE
+from supportable.facts.field_names import CAN_BE_FENCED, NODES, VERSION_ON_NODE, WORKLOAD_PRODUCT
 from supportable.facts.fields import LISTINGS
 from supportable.facts.updating import DEPENDENT_FIELDS
 
@@ -55,7 +55,7 @@ def make_claim(entry: Found, machine: str) -> Claim:
         case Listed():
             return Claim(Point(entry.listing), frozenset(map(node_key, entry.names)))
         case FencingShown():
-            return Claim(Point(FENCED, variant=(entry.setup.detail.name,)), entry.setup)
+            return Claim(Point(CAN_BE_FENCED, variant=(entry.setup.detail.name,)), entry.setup)
         case Part():
             return Claim(Point(entry.field, entry.name, (entry.group,)), entry.value)
     return Claim(Point(type(entry).__name__), None)
@@ -98,7 +98,7 @@ class View:
         """Return whether it has a finding on the same point that is at least as certain."""
         points = self._points if _is_only_installed(entry) else self._definite_points
         # One application does not rule out another.
-        return point in points or (point.field != PRODUCT and point._replace(variant=()) in points)
+        return point in points or (point.field != WORKLOAD_PRODUCT and point._replace(variant=()) in points)
 
 
 def _is_only_installed(entry: Found) -> bool:

@@ -14,7 +14,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.pasted.unwrapping import is_document
 from supportable.evidence.readers.reader import Evidence, Found
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence, Program
 from supportable.facts.restating import product_of
@@ -30,10 +30,14 @@ _AS_PEOPLE_WRITE = re.compile(r"[A-Z]\w*(?: [\w.]+)+")
 
 def find_other_applications(evidence: Evidence, records: list[Found]) -> Iterator[Program]:
     """Yield the releases that a file names, if it gave an application. `records` are those that its reader yielded."""
-    known_values = {entry.value for entry in records if type(entry) is Observation and entry.field in (PRODUCT, RELEASE, NODE_RELEASE)}
+    known_values = {
+        entry.value
+        for entry in records
+        if type(entry) is Observation and entry.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
+    }
     if not known_values:
         return
-    products = [product for product in FIELDS[PRODUCT].values if FIELDS[RELEASE].family(product)]
+    products = [product for product in FIELDS[WORKLOAD_PRODUCT].values if FIELDS[WORKLOAD_RELEASE].family(product)]
     text = evidence.text
     if is_document(text):
         text = _NAME_AND_VERSION.sub(r"\1 \2", text)
@@ -45,14 +49,17 @@ def find_other_applications(evidence: Evidence, records: list[Found]) -> Iterato
         from supportable.evidence.names.running_releases import list_running
 
         for named_release in list_running(passage):
-            release = named_release.releases[0].get(RELEASE)
+            release = named_release.releases[0].get(WORKLOAD_RELEASE)
             if release not in known_values and product_of(release) in products and _AS_PEOPLE_WRITE.fullmatch(named_release.name):
                 yield Program(named_release.name, Source(evidence.name, line), Presence.MENTIONED)
 
 
 def _find_places(text: str, products: list[str]) -> Iterator[tuple[str, int]]:
     """Yield the words around each different place where a number follows a product, with their line."""
-    beginnings = {word[: len("Postgres")] for product in products for word in name_of(PRODUCT, product).split()} - {"Server", "Database"}
+    beginnings = {word[: len("Postgres")] for product in products for word in name_of(WORKLOAD_PRODUCT, product).split()} - {
+        "Server",
+        "Database",
+    }
     seen_passages = set()
     line, counted_to = 1, 0
     for match in re.finditer(rf"(?i)\b(?:MS)?(?:{'|'.join(sorted(beginnings))})[a-z ]{{0,30}} \d", text):

@@ -21,7 +21,7 @@ from supportable.evidence.names.written import read_value
 from supportable.evidence.phrases.features import WORDS_MAX, Meaning, read_words
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EXTENDED_RELEASES, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EXTENDED_RELEASES, OS_EXTENDED_SUPPORT
 from supportable.facts.fields import topic_called
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import tokens_of
@@ -86,7 +86,7 @@ def _read_purchase(key: str, value: str) -> Iterator[Meaning]:
     """Read the name of an offer that no phrase gives to the application. The operating system's comes first."""
     truth = truth_of(value)
     name = value if truth is None else key
-    fields = [field for field in (SYSTEM_EXTENDED_SUPPORT, APPLICATION_EXTENDED_SUPPORT) if is_read_whole(name, field)]
+    fields = [field for field in (OS_EXTENDED_SUPPORT, APPLICATION_EXTENDED_SUPPORT) if is_read_whole(name, field)]
     understood_words = list_words(name) | list_words(value)
     if fields and truth is False:
         yield Meaning(dict.fromkeys(fields, ABSENT), {}, read=understood_words)

@@ -14,7 +14,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Hint
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import LEVELS_ON_NODE, RELEASE
+from supportable.facts.field_names import LEVELS_ON_NODE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.pages.words import joined, shortened
 
@@ -73,4 +73,4 @@ def _group_by_version(records: Findings, servers: Mapping[Source, str]) -> list[
 def _version_sort_key(levels: Mapping[str, Observation]) -> list[int]:
     """Return a server's release and updates as numbers. A release counts by its place in the list of known releases."""
     values = [levels[field].value if field in levels else 0 for field in LEVELS_ON_NODE]
-    return [value if isinstance(value, int) else FIELDS[RELEASE].values.index(value) for value in values]
+    return [value if isinstance(value, int) else FIELDS[WORKLOAD_RELEASE].values.index(value) for value in values]

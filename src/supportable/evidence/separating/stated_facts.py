@@ -12,7 +12,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.facts.assembly import fact_of
 from supportable.facts.fact import Interpretation, Observation, Unknown
-from supportable.facts.field_names import NODES, PRODUCT, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import is_only_counted
 
@@ -46,13 +46,13 @@ class StatedFacts:
         """
         first, second = self._stated.get(one, {}), self._stated.get(other, {})
         fields = [field for field in first if field in second]
-        if SYSTEM not in fields:
+        if OS_RELEASE not in fields:
             # A file without an operating system may add settings to the other, or correct them.
             fields = [field for field in fields if field.endswith(_RELEASE_ENDINGS)]
         elif not nodes_may_differ and self._have_different_nodes(one, other):
             return True
         if nodes_may_differ:
-            fields = [field for field in fields if field.endswith(_RELEASE_ENDINGS) or field == PRODUCT]
+            fields = [field for field in fields if field.endswith(_RELEASE_ENDINGS) or field == WORKLOAD_PRODUCT]
             fields = [field for field in fields if not all(map(_is_about_node, (*first[field].values(), *second[field].values())))]
         return any(_values_conflict(field, first[field], second[field]) for field in fields)
 

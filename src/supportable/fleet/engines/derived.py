@@ -23,7 +23,7 @@ from numpy.typing import NDArray
 from supportable.facts.builds import NODE_BUILD, PREVIEW, VERSION, BuildLookup, numbers_of
 from supportable.facts.conditions import Is, Present
 from supportable.facts.derived import CLASHES, IS_HOST, NameLength, Quotient, Rule, list_signs_of_layers, rules, to_fixed_point
-from supportable.facts.field_names import LEVELS_ON_NODE, NODES, RELEASE, ROLLING
+from supportable.facts.field_names import LEVELS_ON_NODE, NODES, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, FOLLOWING_NODES, choose_value, list_differing_layers
 from supportable.facts.scopes import fits
 from supportable.facts.topic_fields import definitions
@@ -38,7 +38,7 @@ _UPGRADED = [field for fields in FIELDS_OF_LAYER.values() for field in fields]
 def input_columns() -> set[str]:
     """Return the columns from which facts can be derived."""
     fields = {field for rule in rules() for field, _ in rule.when} | {IS_HOST.field, *LEVELS_ON_NODE, *LEVELS_ON_NODE.values()}
-    fields |= {ROLLING, *_UPGRADED}
+    fields |= {ROLLING_UPGRADE, *_UPGRADED}
     for definition in definitions().values():
         fields |= {definition.topic, *(setting.field for setting in definition.says)}
     return {name for field in fields for name in (field, absent_column(field))} | {complete_column(NODES)}
@@ -104,9 +104,9 @@ def _apply_rules(rows: Rows) -> None:
 
 def _name_upgraded_layers(rows: Rows) -> None:
     """Where a row states a rolling upgrade but not of what, name the layer in which its nodes differ, such as the operating system."""
-    if ROLLING not in rows.whole.columns:
+    if ROLLING_UPGRADE not in rows.whole.columns:
         return
-    names_no_layer = rows.whole.test(ROLLING, Is(ROLLING, FOLLOWING_NODES))
+    names_no_layer = rows.whole.test(ROLLING_UPGRADE, Is(ROLLING_UPGRADE, FOLLOWING_NODES))
     deployment_values = rows.whole.list_values(LEVELS_ON_NODE, names_no_layer)
     node_values = iter(rows.nodes.list_values(_UPGRADED, rows.spread(NODE_BUILD, names_no_layer)) if rows.nodes else ())
     node_counts = np.diff(rows.offsets)[names_no_layer]
@@ -115,10 +115,12 @@ def _name_upgraded_layers(rows: Rows) -> None:
     for values, count in zip(deployment_values, node_counts, strict=True):
         layers.append([*list_differing_layers(values, list(islice(node_values, count)))])
     for rule in list_signs_of_layers():
-        matching_rows = reduce(np.logical_and, [rows.some(field, test) for field, test in rule.when if field != ROLLING], names_no_layer)
+        matching_rows = reduce(
+            np.logical_and, [rows.some(field, test) for field, test in rule.when if field != ROLLING_UPGRADE], names_no_layer
+        )
         for row in np.flatnonzero(matching_rows[names_no_layer]):
             layers[row].append(rule.value)
-    rows.whole.replace(ROLLING, list(map(choose_value, layers)), names_no_layer)
+    rows.whole.replace(ROLLING_UPGRADE, list(map(choose_value, layers)), names_no_layer)
 
 
 def _add_agreed_levels(rows: Rows) -> bool:
@@ -136,7 +138,7 @@ def _add_agreed_levels(rows: Rows) -> bool:
         column = rows.nodes.columns.get(node_field)
         if column is None or (column.null_count == len(column) and field in rows.whole.columns):
             continue
-        agreed_values = pa.nulls(rows.whole.rows, pa.string() if field == RELEASE else pa.int64())
+        agreed_values = pa.nulls(rows.whole.rows, pa.string() if field == WORKLOAD_RELEASE else pa.int64())
         for value in column.unique().drop_null().to_pylist():
             agreed_values = pc.if_else(pa.array(rows.every(node_field, Is(node_field, (value,)))), value, agreed_values)
         nodes_agree = as_flags(agreed_values.is_valid())

@@ -22,7 +22,7 @@ from supportable.answer.judgement import make_judgement
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.field_names import NODES, OF_CLUSTER, PRODUCT
+from supportable.facts.field_names import NODES, OF_CLUSTER, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.answered import STATUSES, EndOfSupport, ProblemCount, ranked
 from supportable.fleet.answers_counted import DeploymentGroup, merge_groups
@@ -183,11 +183,11 @@ class EndOfSupportCounter:
         columns = {
             name: batch.column(name).take(rows)
             for name in batch.schema.names
-            if name.partition("|")[0] in (PRODUCT, *self._deployment_fields)
+            if name.partition("|")[0] in (WORKLOAD_PRODUCT, *self._deployment_fields)
         }
         columns |= {part.name: items.field(part.name).take(members) for part in items.type if part.name.partition("|")[0] in OF_CLUSTER}
         for end_date, indices in self._ends_by_row(
-            pyarrow.record_batch(columns), [PRODUCT, *self._deployment_fields, *OF_CLUSTER], len(members)
+            pyarrow.record_batch(columns), [WORKLOAD_PRODUCT, *self._deployment_fields, *OF_CLUSTER], len(members)
         ):
             yield end_date, rows[indices]
 

@@ -14,7 +14,7 @@ from supportable.answer.programs.main_program import date_main_package, is_appli
 from supportable.answer.programs.sorting import sort_programs
 from supportable.evidence.names.main_application import read_program
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.engines.row_codes import distinct_rows
@@ -26,8 +26,8 @@ from supportable.program_dates.support import Standing
 End = Ending | Problem
 """An end that is still to come, or one that is past."""
 _Facts = tuple[tuple[str, Any], ...]
-_MACHINE_FIELDS = (SYSTEM, DISTRIBUTION_PACKAGES)
-_APPLICATION_FIELDS = (PRODUCT, RELEASE, DISTRIBUTION_PACKAGE)
+_MACHINE_FIELDS = (OS_RELEASE, DISTRIBUTION_PACKAGES)
+_APPLICATION_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, DISTRIBUTION_PACKAGE)
 
 
 class ProgramEnds:
@@ -40,7 +40,7 @@ class ProgramEnds:
     def of_main_packages(self, batch: Any) -> Iterator[tuple[list[End], Any]]:
         """Yield the ends of each main application that is its distribution's package, with the indices of its rows."""
         for application, machine, rows, _ in _group_machines(batch, _APPLICATION_FIELDS):
-            if RELEASE in application and (ends := self._list_packages_ends(application, machine)) is not None:
+            if WORKLOAD_RELEASE in application and (ends := self._list_packages_ends(application, machine)) is not None:
                 yield ends, rows
 
     def of_programs(self, batch: Any) -> Iterator[tuple[End, Any]]:
@@ -60,7 +60,7 @@ class ProgramEnds:
         if not sorted_programs.ruled:
             return _list_dated_ends(sorted_programs.dated, deployment)
         application = dict(read_program(program))
-        if RELEASE not in application:
+        if WORKLOAD_RELEASE not in application:
             return []
         ends = self._list_packages_ends(application, machine)
         return self._list_vendors_ends(application) if ends is None else ends

@@ -15,7 +15,7 @@ from typing import Any
 
 from supportable.answer.programs.main_program import is_appliance
 from supportable.evidence.names.release_names import read_release_name
-from supportable.facts.field_names import NODE_RELEASE, NODES, SYSTEM
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.facts.system_roles import is_foreign_role
 from supportable.fleet.inventory.cells import is_among
@@ -109,11 +109,11 @@ def _count_without_release(batch: Any, tally: Tally) -> int:
     if "nodes" in batch.schema.names:
         nodes = batch.column("nodes")
         items, parents = nodes.flatten(), pc.list_parent_indices(nodes)
-        for name in (SYSTEM, NODE_RELEASE, absent_column(SYSTEM), IS_HOST):
+        for name in (OS_RELEASE, NODE_WORKLOAD_RELEASE, absent_column(OS_RELEASE), IS_HOST):
             if items.type.get_field_index(name) < 0:
                 continue
             # The first two hold releases, and the others are true or false.
-            is_known = items.field(name).is_valid() if name in (SYSTEM, NODE_RELEASE) else items.field(name)
+            is_known = items.field(name).is_valid() if name in (OS_RELEASE, NODE_WORKLOAD_RELEASE) else items.field(name)
             has_release[parents.filter(is_known).to_numpy()] = True
     if not tally.disputed:
         return int((~has_release).sum())
@@ -127,7 +127,7 @@ def _has_release_in_doubts(marks: Collection[str], tally: Tally) -> bool:
 
     `marks` are its entries in the `|doubts` column, which may hold several operating systems or programs.
     """
-    disputed = disputed_mark(SYSTEM, "")
+    disputed = disputed_mark(OS_RELEASE, "")
     has_several_systems = any(mark in tally.release_sets or mark.startswith(disputed) for mark in marks)
     programs = [program for program in list_programs(" ".join(marks)) if program.presence is not Presence.MENTIONED]
     programs += [Program(name, INVENTORY) for name in list_unread_systems(" ".join(marks)) if is_appliance(name)]
@@ -144,9 +144,9 @@ def _doubt_foreign_roles(batch: Any, tally: Tally) -> None:
         return
     nodes = batch.column(NODES)
     items = nodes.flatten()
-    if items.type.get_field_index(SYSTEM) < 0:
+    if items.type.get_field_index(OS_RELEASE) < 0:
         return
-    systems = items.field(SYSTEM)
+    systems = items.field(OS_RELEASE)
     keys = batch.column(KEY).take(pc.list_parent_indices(nodes))
     os_releases = systems.drop_null().unique().to_pylist()
     for role, keys_with_role in tally.roles.items():

@@ -15,7 +15,7 @@ from functools import reduce
 from typing import Any
 
 from supportable.errors import Place
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import fold
 from supportable.fleet.inventory.cells import any_filled, count_texts, is_among, non_empty, text_column, texts_if_any
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
@@ -176,6 +176,6 @@ def _list_node_columns(mapping: InventoryMapping) -> list[str]:
     names = [column.name for column in mapping.columns if column.listing is not None]
     is_each_machine_a_system = mapping.machine in mapping.key
     if is_each_machine_a_system:
-        applications = [column for column in mapping.columns if column.main_field == PRODUCT]
+        applications = [column for column in mapping.columns if column.main_field == WORKLOAD_PRODUCT]
         names += [column.name for column in applications if not column.is_extra]
     return names

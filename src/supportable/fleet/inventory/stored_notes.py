@@ -15,7 +15,7 @@ from typing import Any
 
 from supportable.errors import InventoryError, MappingError
 from supportable.evidence.names.applications import split_list
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import fold
 from supportable.fleet.inventory.cells import list_texts, text_column
 from supportable.fleet.inventory.columns.shown_cells import list_releases
@@ -97,7 +97,7 @@ def _keep_facts(tables: Sequence[Any], mapping: InventoryMapping, name: str, tex
 def _is_brand_with_number(text: str, cell: CellValue) -> bool:
     """Whether a cell is one word with a product and a number that gives no release, like the passwords `oracle123` and `VMware1!`."""
     fields = (cell.facts or {}).keys()
-    has_only_brand = not fields.isdisjoint((PRODUCT, HYPERVISOR)) and fields.isdisjoint((RELEASE, SYSTEM))
+    has_only_brand = not fields.isdisjoint((WORKLOAD_PRODUCT, HYPERVISOR)) and fields.isdisjoint((WORKLOAD_RELEASE, OS_RELEASE))
     # Any number after a hypervisor reads as its version. With a space, only that of `vSphere7` is found as a release.
     spaced = _BEFORE_NUMBER.sub(" ", text)
     return has_only_brand and " " not in text and any(map(str.isdigit, text)) and not list_releases(spaced)

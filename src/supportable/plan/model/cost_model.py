@@ -17,7 +17,7 @@ from typing import NamedTuple
 from supportable.facts.conditions import Is, walk
 from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import MINOR
+from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, family_of
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.moves import Move as Move
@@ -110,7 +110,7 @@ class Model(NamedTuple):
         """Return the price of a move from one value to another; `None` is an unknown one. `known_distance` overrides the computed one."""
         work = self.work[move.work]
         distance = steps(move.field, old, new) if known_distance is None else known_distance
-        if move.field == MINOR:
+        if move.field == OS_MINOR_RELEASE:
             distance = min(distance, MINOR_STEPS_MAX)
         return work.price.plus(work.further.times(max(0, distance - 1)))
 
@@ -118,7 +118,7 @@ class Model(NamedTuple):
 def _is_in_force(rule: Rule, day: str, roadmap_day: str) -> bool:
     if not rule.before:
         return True
-    is_about_minors = any(isinstance(part, Is) and part.field == MINOR for part in walk(rule.requires))
+    is_about_minors = any(isinstance(part, Is) and part.field == OS_MINOR_RELEASE for part in walk(rule.requires))
     relevant_day = roadmap_day if is_about_minors else day
     return relevant_day < rule.before
 

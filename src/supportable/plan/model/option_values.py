@@ -15,7 +15,15 @@ from supportable.evidence.names.owned_values import name_releases, refuse_foreig
 from supportable.evidence.names.written import identifier_value, read_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OF_CLUSTER, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import (
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    OF_CLUSTER,
+    OS_RELEASE,
+    SERVICE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS, TOPICS, Field
 from supportable.facts.restating import OWNERS, product_of, restate
 from supportable.plan.model.program_limits import find_named_programs, name_product
@@ -33,10 +41,10 @@ def field_named(text: str, deployment: Deployment | None = None) -> str:
     # A plan brings all nodes to one version, so a limit on the nodes' version is a limit on the cluster's.
     field = OF_CLUSTER.get(field, field)
     # As in a deployment file, the operating system of a host is its hypervisor.
-    if field == SYSTEM and _has_no_os(deployment):
+    if field == OS_RELEASE and _has_no_os(deployment):
         return HYPERVISOR_VERSION
     # A plan never replaces the product, so `application` stands for its release.
-    return RELEASE if field == PRODUCT and text != PRODUCT else field
+    return WORKLOAD_RELEASE if field == WORKLOAD_PRODUCT and text != WORKLOAD_PRODUCT else field
 
 
 def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, deployment: Deployment | None = None) -> Allowed:
@@ -49,11 +57,11 @@ def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, depl
     typed_by_field = _split_arguments(texts, keep, option, deployment)
     program_limits = {key: tuple(typed_by_field.pop(key)) for key in list(typed_by_field) if key not in FIELDS}
     known_facts = _with_wanted_products(known_facts, typed_by_field)
-    if RELEASE in typed_by_field:
-        typed_by_field[RELEASE] = [_disambiguate_release(text, known_facts) for text in typed_by_field[RELEASE]]
+    if WORKLOAD_RELEASE in typed_by_field:
+        typed_by_field[WORKLOAD_RELEASE] = [_disambiguate_release(text, known_facts) for text in typed_by_field[WORKLOAD_RELEASE]]
     _refuse_foreign_details(typed_by_field, known_facts)
     by_field = {name: tuple(_parse_value(FIELDS[name], value, known_facts) for value in values) for name, values in typed_by_field.items()}
-    for name in (RELEASE, SYSTEM):
+    for name in (WORKLOAD_RELEASE, OS_RELEASE):
         if name not in typed_by_field:
             continue
         updates = _read_updates(name, typed_by_field[name], known_facts)
@@ -71,7 +79,7 @@ def values_by_field(texts: Iterable[str], keep: Sequence[str], option: str, depl
 def _with_wanted_products(known_facts: Mapping[str, Value], typed_by_field: Mapping[str, list[str]]) -> dict[str, Value]:
     """Return the known facts, with each product that the arguments replace by exactly one other. Its old versions are dropped."""
     owners = {}
-    for field in (PRODUCT, HYPERVISOR, SERVICE):
+    for field in (WORKLOAD_PRODUCT, HYPERVISOR, SERVICE):
         if len(typed_by_field.get(field, ())) == 1:
             owner = _parse_value(FIELDS[field], typed_by_field[field][0], known_facts)
             if not isinstance(owner, Absence):
@@ -82,13 +90,13 @@ def _with_wanted_products(known_facts: Mapping[str, Value], typed_by_field: Mapp
 
 def _disambiguate_release(text: str, known_facts: Mapping[str, Value]) -> str:
     """Return a typed release of the application in a form that cannot be mistaken for the identifier of another product's release."""
-    return str(name_releases({RELEASE: text}, known_facts)[RELEASE]) if product_of(text) else text
+    return str(name_releases({WORKLOAD_RELEASE: text}, known_facts)[WORKLOAD_RELEASE]) if product_of(text) else text
 
 
 def _refuse_foreign_details(typed_by_field: Mapping[str, list[str]], known_facts: Mapping[str, Value]) -> None:
     """Refuse a release or version of another product. A plan would give it to the installed one."""
     # A plan may move to another operating system, if the arguments name that.
-    unchanging_facts = {field: value for field, value in known_facts.items() if field != SYSTEM or SYSTEM not in typed_by_field}
+    unchanging_facts = {field: value for field, value in known_facts.items() if field != OS_RELEASE or OS_RELEASE not in typed_by_field}
     for field, texts in typed_by_field.items():
         if field in OWNERS:
             continue
@@ -109,7 +117,7 @@ def _split_arguments(texts: Iterable[str], keep: Sequence[str], option: str, dep
             target = name
             if name not in FIELDS and value[:1].isdigit():
                 value = f"{name} {value}"  # `MariaDB=11.4`
-            elif name in (RELEASE, SYSTEM) and find_named_programs(value, deployment):
+            elif name in (WORKLOAD_RELEASE, OS_RELEASE) and find_named_programs(value, deployment):
                 target = name_product(value)
             if target in keep:
                 raise UsageError(f"`{target}` is given to both `--keep` and `{option}`", hint="remove one of them")
@@ -119,7 +127,7 @@ def _split_arguments(texts: Iterable[str], keep: Sequence[str], option: str, dep
 
 def _has_no_os(deployment: Deployment | None) -> bool:
     """Whether the operating system is stated to be absent wherever it is stated, as it is for hypervisor hosts."""
-    os_releases = {value for field, value in _list_facts(deployment) if field == SYSTEM}
+    os_releases = {value for field, value in _list_facts(deployment) if field == OS_RELEASE}
     return os_releases == {ABSENT}
 
 
@@ -131,7 +139,7 @@ def _list_facts(deployment: Deployment | None) -> list[tuple[str, Value | Absenc
 
 def _read_updates(release: str, texts: Sequence[str], known_facts: Mapping[str, Value]) -> dict[str, list[Value]]:
     """Return the service packs and other updates that the names of releases include, by field."""
-    product = {PRODUCT: known_facts[PRODUCT]} if PRODUCT in known_facts else {}
+    product = {WORKLOAD_PRODUCT: known_facts[WORKLOAD_PRODUCT]} if WORKLOAD_PRODUCT in known_facts else {}
     updates: dict[str, list[Value]] = {}
     for text in texts:
         for field, value in read_value(text, release, product).stated.items():
@@ -158,7 +166,7 @@ def _parse_value(field: Field, text: str, known_facts: Mapping[str, Value]) -> V
         parsed = _parse_name(field, text, known_facts)
         if parsed is not None:
             return parsed
-        if field.name == SYSTEM and _parse_name(FIELDS[HYPERVISOR_VERSION], text, known_facts) is not None:
+        if field.name == OS_RELEASE and _parse_name(FIELDS[HYPERVISOR_VERSION], text, known_facts) is not None:
             raise UsageError(str(error), hint=f"for the release of a hypervisor, use `{HYPERVISOR_VERSION}`") from None
         family_names = ", ".join(name_of(field.name, value) for value in family_values)
         possible = family_names or ", ".join(field.values) or field.kind
@@ -185,7 +193,7 @@ def _parse_name(field: Field, text: str, known_facts: Mapping[str, Value]) -> Va
 
 def _list_installed_family(field: Field, known_facts: Mapping[str, Value]) -> tuple[str, ...]:
     """Return the releases of the installed product; none for a field without families."""
-    product = known_facts.get(PRODUCT) if field.name == RELEASE else None
+    product = known_facts.get(WORKLOAD_PRODUCT) if field.name == WORKLOAD_RELEASE else None
     for name, values in zip(field.family_names, field.families, strict=False):
         if name == product or known_facts.get(field.name) in values:
             return tuple(values)

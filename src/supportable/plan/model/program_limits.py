@@ -13,7 +13,7 @@ from supportable.evidence.names.applications import read_application
 from supportable.evidence.names.written import OTHER, read_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import EDITION, PRODUCT
+from supportable.facts.field_names import EDITION, WORKLOAD_PRODUCT
 from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Presence, Program
 
@@ -24,10 +24,10 @@ def name_product(name: str) -> str:
     >>> [name_product(name) for name in ("mariadb-11.4", "postgres", "Tomcat 9", "Acme 1")]
     ['MariaDB', 'PostgreSQL', 'Apache Tomcat', '']
     """
-    reading = read_value(name, PRODUCT)
-    product = read_application(name).get(PRODUCT) or reading.stated.get(PRODUCT, OTHER)
+    reading = read_value(name, WORKLOAD_PRODUCT)
+    product = read_application(name).get(WORKLOAD_PRODUCT) or reading.stated.get(WORKLOAD_PRODUCT, OTHER)
     if product not in (OTHER, ABSENT) and not reading.unread:
-        return name_of(PRODUCT, product)
+        return name_of(WORKLOAD_PRODUCT, product)
     match = table_in_use().match(name)
     return match.product.title if match else ""
 
@@ -48,7 +48,7 @@ def find_named_programs(name: str, deployment: Deployment | None) -> list[Progra
     if deployment is None or not programs:
         return []
     product = name_product(name)
-    if not product or product == name_of(PRODUCT, deployment.values.get(PRODUCT, OTHER)):
+    if not product or product == name_of(WORKLOAD_PRODUCT, deployment.values.get(WORKLOAD_PRODUCT, OTHER)):
         return []
     present = [program for program in programs if program.presence is not Presence.MENTIONED]
     return [program for program in present if name_product(program.full_name) == product]
@@ -57,4 +57,9 @@ def find_named_programs(name: str, deployment: Deployment | None) -> list[Progra
 def is_other_instance(program: Program, system: Deployment) -> bool:
     """Return whether a program is upgraded like the main application. It has the same product, and is no tool's database."""
     facts = read_application(program.full_name)
-    return bool(facts) and facts[PRODUCT] == system.values.get(PRODUCT) and facts.get(EDITION) != EXPRESS and not program.node
+    return (
+        bool(facts)
+        and facts[WORKLOAD_PRODUCT] == system.values.get(WORKLOAD_PRODUCT)
+        and facts.get(EDITION) != EXPRESS
+        and not program.node
+    )

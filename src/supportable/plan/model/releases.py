@@ -14,7 +14,7 @@ from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release
 from supportable.facts.conditions import All, Always, Any, Condition, Every, Is, Not, Order
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import TRUE
 from supportable.plan.model.cost_model import Model, Move, Rule
@@ -75,7 +75,7 @@ def without_unknown_updates(model: Model) -> Model:
     for table in builds_by_release().values():
         newest = table.first_with_newest(CUMULATIVE_UPDATE).named_level(CUMULATIVE_UPDATE) or 0
         if CUMULATIVE_UPDATE in table.levels:
-            later = All((Is(RELEASE, (table.release,)), Order(CUMULATIVE_UPDATE, "above", newest)))
+            later = All((Is(WORKLOAD_RELEASE, (table.release,)), Order(CUMULATIVE_UPDATE, "above", newest)))
             rules.append(_forbid(f"{table.release} after {newest}", later, (CUMULATIVE_UPDATE,)))
     return model._replace(rules=(*model.rules, *rules))
 
@@ -86,7 +86,7 @@ def without_false_resets(model: Model, deployment: Deployment) -> Model:
     if not separate:
         return model
     moves = dict(model.moves)
-    for field in moves.keys() & {SYSTEM, MINOR}:
+    for field in moves.keys() & {OS_RELEASE, OS_MINOR_RELEASE}:
         moves[field] = moves[field]._replace(resets=tuple(reset for reset in moves[field].resets if reset not in separate))
     return model._replace(moves=moves)
 
@@ -94,17 +94,17 @@ def without_false_resets(model: Model, deployment: Deployment) -> Model:
 def choose_new_minors(choice: Mapping[FactRef, Value | Absence], day: str) -> Iterator[tuple[FactRef, int]]:
     """Yield the minor release that comes with each newly installed operating system: its newest."""
     for (field, node), os_release in choice.items():
-        minors = minor_releases(family_of(os_release)) if field == SYSTEM else None
+        minors = minor_releases(family_of(os_release)) if field == OS_RELEASE else None
         newest = find_newest_minors(minors, as_of=day).get(str(os_release)) if minors else None
         if newest is not None:
-            yield (MINOR, node), newest
+            yield (OS_MINOR_RELEASE, node), newest
 
 
 def _forbid_later_minors(day: str) -> Iterator[Rule]:
     for minors in all_minor_releases():
         for os_release, newest in find_newest_minors(minors, as_of=day).items():
-            later = All((Is(SYSTEM, (os_release,)), Order(MINOR, "above", newest)))
-            yield _forbid(f"{os_release} after {newest}", later, (MINOR,))
+            later = All((Is(OS_RELEASE, (os_release,)), Order(OS_MINOR_RELEASE, "above", newest)))
+            yield _forbid(f"{os_release} after {newest}", later, (OS_MINOR_RELEASE,))
 
 
 def _forbid_unreleased(packs: Iterable[Pack]) -> Iterator[Rule]:

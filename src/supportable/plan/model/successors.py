@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.short_term import long_term_only
 from supportable.plan.model.changing import changed
@@ -17,15 +17,15 @@ from supportable.verdict.deciding import FactRef
 
 def on_successor(deployment: Deployment, model: Model) -> Deployment | None:
     """Return the deployment on the newest release of the family that replaces its own; `None` if that is not discontinued."""
-    move = model.moves.get(SYSTEM)
+    move = model.moves.get(OS_RELEASE)
     successors = dict(move.successors) if move is not None else {}
-    available = [value for value in long_term_only(SYSTEM, FIELDS[SYSTEM].values) if value not in model.not_yet.get(SYSTEM, ())]
+    available = [value for value in long_term_only(OS_RELEASE, FIELDS[OS_RELEASE].values) if value not in model.not_yet.get(OS_RELEASE, ())]
     newest = {family_of(value): value for value in available} if successors else {}
     chosen: dict[FactRef, Value] = {}
     for node in deployment.nodes:
-        successor = successors.get(family_of(node.values.get(SYSTEM)) or "")
+        successor = successors.get(family_of(node.values.get(OS_RELEASE)) or "")
         if successor is not None and successor in newest:
-            chosen[SYSTEM, node.name] = newest[successor]
+            chosen[OS_RELEASE, node.name] = newest[successor]
     if move is None or not chosen:
         return None
     reset = [(field, name) for _, name in chosen for field in move.resets if FIELDS[field].listing == "nodes"]
@@ -34,12 +34,12 @@ def on_successor(deployment: Deployment, model: Model) -> Deployment | None:
 
 def with_wanted_successor(model: Model, wanted: Sequence[Value | Absence]) -> Model:
     """Return the model in which a discontinued operating system is replaced by the one that the user wants."""
-    move = model.moves.get(SYSTEM)
+    move = model.moves.get(OS_RELEASE)
     family = family_of(wanted[0]) if len(wanted) == 1 else None
     if move is None or not family or family in dict(move.successors):
         return model
     successors = tuple((discontinued, family) for discontinued, _ in move.successors)
-    return model._replace(moves={**model.moves, SYSTEM: move._replace(successors=successors)})
+    return model._replace(moves={**model.moves, OS_RELEASE: move._replace(successors=successors)})
 
 
 def with_newest_software(deployment: Deployment, model: Model) -> Deployment | None:

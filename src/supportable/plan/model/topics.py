@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from supportable.facts.conditions import Condition, Is, Order
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.topic_spellings import fields_saying, fields_showing
 from supportable.plan.model.cost_model import Model, Move
@@ -19,7 +19,7 @@ from supportable.policy.engine.clauses import Pack, conditions_read
 from supportable.policy.engine.topics import topics_of, unused
 
 WORK = "change-of-use"
-_UPGRADED_FROM_PREFIXES = {SYSTEM: "uses.os-upgrade-from", RELEASE: "uses.upgrade-from"}
+_UPGRADED_FROM_PREFIXES = {OS_RELEASE: "uses.os-upgrade-from", WORKLOAD_RELEASE: "uses.upgrade-from"}
 """For each release field, the prefix of the topics that say from which release it was last upgraded."""
 
 

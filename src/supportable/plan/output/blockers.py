@@ -14,7 +14,7 @@ from supportable.answer.problem import Problem
 from supportable.evidence.names import name_of
 from supportable.facts.builds import VERSION
 from supportable.facts.conditions import Is, walk
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.pages.words import day_in_words, printable
 from supportable.plan.output.step_instructions import OMITTED_PAIR
 from supportable.plan.schedule.advice import Advice
@@ -86,7 +86,7 @@ def _explain_obstacles(blocked: Blocked, kept_by_user: Collection[str]) -> str:
     wanted = {value for condition in conditions for value in condition.values}
     required_fields = fields_required(clause, blocked.requirement.pack)
     # Asking for an update keeps its release too, and keeping a release its updates. The user typed no `--keep` for those.
-    kept_implicitly = {RELEASE, SYSTEM, VERSION, *UPDATES_OF}.difference(kept_by_user)
+    kept_implicitly = {WORKLOAD_RELEASE, OS_RELEASE, VERSION, *UPDATES_OF}.difference(kept_by_user)
     reasons = []
     for obstacle in blocked.obstacles:
         if obstacle.why == KEPT and obstacle.field in kept_implicitly:

@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.evidence.output.formatting import collect, shown
 from supportable.facts.fact import Fact, Known, Unknown
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.pages.levels import target_words
 from supportable.pages.words import and_more, counted, day_in_words, printable
@@ -153,7 +153,7 @@ def details_of(planned: Planned) -> PlanDetails:
     )
 
 
-IDENTIFYING_FIELDS = (PRODUCT, RELEASE, SERVICE, SYSTEM)
+IDENTIFYING_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE, OS_RELEASE)
 """The fields that identify a deployment. If one of them turns out differently, the whole plan is invalid."""
 
 

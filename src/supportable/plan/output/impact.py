@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
-from supportable.facts.field_names import HYPERVISOR, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.policy.engine.fixes import Effects, Impact
 from supportable.policy.tables.procedures import Procedure
@@ -66,7 +66,7 @@ def find_place(scheduled: ScheduledStep, *, is_single_machine: bool) -> Place:
     """Return where a change of release is made. The titles of the work on a new cluster say so themselves."""
     if scheduled.beside or not scheduled.changes_release:
         return Place.UNSAID
-    is_product = scheduled.program or scheduled.step.field in (SYSTEM, RELEASE, HYPERVISOR)
+    is_product = scheduled.program or scheduled.step.field in (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR)
     if scheduled.procedure is None and is_product and not scheduled.reinstalls:
         return Place.UNKNOWN
     if scheduled.reinstalls or (scheduled.procedure is not None and scheduled.procedure.reinstalls):
@@ -123,5 +123,5 @@ def _describe_effects(effects: Effects, *, is_single_machine: bool) -> Interrupt
 
 def moves_services(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> bool:
     """Whether a step on a new cluster is the one that migrates."""
-    has_new_release = any(other.beside and other.step.field == RELEASE for other in phase)
-    return scheduled.step.field == (RELEASE if has_new_release else SYSTEM)
+    has_new_release = any(other.beside and other.step.field == WORKLOAD_RELEASE for other in phase)
+    return scheduled.step.field == (WORKLOAD_RELEASE if has_new_release else OS_RELEASE)

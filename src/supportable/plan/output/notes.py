@@ -8,7 +8,7 @@ from supportable.answer.caveats import EndKind
 from supportable.answer.output.notes import advise_on_fixes
 from supportable.answer.stack_row import Layer
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import HYPERVISOR_VERSION, MINOR, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.pages.words import joined, printable
 from supportable.plan.model.program_limits import is_other_instance, name_product
 from supportable.plan.output.deadline_words import describe_deadline, title_phase
@@ -20,7 +20,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.successors import longest_lasting
 
-_RELEASE_FIELDS = {Layer.APPLICATION: RELEASE, Layer.OPERATING_SYSTEM: SYSTEM, Layer.PLATFORM: HYPERVISOR_VERSION}
+_RELEASE_FIELDS = {Layer.APPLICATION: WORKLOAD_RELEASE, Layer.OPERATING_SYSTEM: OS_RELEASE, Layer.PLATFORM: HYPERVISOR_VERSION}
 
 
 def list_notes(planned: Planned, advice: Advice, *, on_a_page: bool = False) -> Iterator[str]:
@@ -39,7 +39,7 @@ def _note_other_instances(planned: Planned, advice: Advice) -> Iterator[str]:
         if any(scheduled.beside for phase in advice.phases for scheduled in phase.steps):
             yield "Keep the old nodes until all instances have moved."
     if planned.unfit_systems:
-        os_names = " or ".join(name_of(SYSTEM, release) for release in planned.unfit_systems)
+        os_names = " or ".join(name_of(OS_RELEASE, release) for release in planned.unfit_systems)
         yield f"Upgrade the other instances before any move to {os_names}: not all are supported there."
 
 
@@ -73,11 +73,11 @@ def _note_guides(advice: Advice) -> Iterator[str]:
 
 def _note_other_targets(planned: Planned, advice: Advice, *, on_a_page: bool) -> Iterator[str]:
     for minor in advice.ended_fixes:
-        steps = f" For the steps, add `--want {MINOR}={minor.current.rpartition('.')[2]}`." if minor.current_fits else ""
+        steps = f" For the steps, add `--want {OS_MINOR_RELEASE}={minor.current.rpartition('.')[2]}`." if minor.current_fits else ""
         yield advise_on_fixes(minor) + ("" if on_a_page else steps)
-    if advice.newer is not None and RELEASE not in planned.limits.want:
-        how = "plan again with that target" if on_a_page else f"add `--want {RELEASE}={advice.newer}`"
-        yield f"For {name_of(RELEASE, advice.newer)} instead, {how}."
+    if advice.newer is not None and WORKLOAD_RELEASE not in planned.limits.want:
+        how = "plan again with that target" if on_a_page else f"add `--want {WORKLOAD_RELEASE}={advice.newer}`"
+        yield f"For {name_of(WORKLOAD_RELEASE, advice.newer)} instead, {how}."
 
 
 def _note_other_work(planned: Planned, advice: Advice) -> Iterator[str]:
@@ -97,7 +97,7 @@ def _note_other_work(planned: Planned, advice: Advice) -> Iterator[str]:
 def _options_behind(end: Deadline, planned: Planned, phase: Phase) -> list[str]:
     """Return the options that may be the reason for the end after a phase. A limit on the guests does not explain their hosts' end."""
     if ending := [row.program for row in phase.after.stack if row.program and row.until == end.day]:
-        keys = {RELEASE if is_other_instance(program, phase.result) else name_product(program.full_name) for program in ending}
+        keys = {WORKLOAD_RELEASE if is_other_instance(program, phase.result) else name_product(program.full_name) for program in ending}
         return [option for option, key in planned.limits.fields_by_option.items() if key in keys]
     if _ends_without_successor(end, phase, planned.as_of):
         return []

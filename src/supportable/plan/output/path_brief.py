@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 
 from supportable.evidence.names import issuer_name
-from supportable.facts.field_names import HYPERVISOR, SERVICE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.output.path_words import NUMBERS, deadlines, work_words
 from supportable.plan.output.words import inside, named
@@ -21,7 +21,7 @@ from supportable.plan.schedule.phases import MIGRATION_FIELDS
 from supportable.plan.schedule.schedule import ScheduledStep
 from supportable.upgrades.parts import State
 
-MACHINES = frozenset((SYSTEM, HYPERVISOR, SERVICE))
+MACHINES = frozenset((OS_RELEASE, HYPERVISOR, SERVICE))
 """Fields that are usually changed by building new machines."""
 
 
@@ -74,7 +74,7 @@ def _order_by_procedure(step: ScheduledStep) -> str:
     if step.reinstalls:
         return "Reinstall one node at a time, while the others keep the cluster running."
     if step.procedure is None:
-        is_unknown = step.step.field == SYSTEM and not step.beside
+        is_unknown = step.step.field == OS_RELEASE and not step.beside
         return "Ask the vendor whether the operating system can be changed one node at a time." if is_unknown else ""
     stops_the_cluster = step.in_place and step.stops_cluster
     return step.procedure.order or ("Stop the whole cluster for the upgrade." if stops_the_cluster else "")

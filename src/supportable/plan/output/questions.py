@@ -9,7 +9,7 @@ from supportable.answer.parts import OpenQuestion
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import OPEN
-from supportable.facts.field_names import ROLLING, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import OS_RELEASE, ROLLING_UPGRADE, TOPOLOGY
 from supportable.facts.scopes import fits
 from supportable.pages.words import joined
 from supportable.plan.schedule.advice import Advice
@@ -25,7 +25,7 @@ def list_open_questions(planned: Planned, advice: Advice) -> tuple[OpenQuestion,
         questions = (*questions, *_ask_for_topology(advice))
     says_to_finish = advice.finishes_upgrade or (planned.plan.met and find_unfinished_upgrade(advice.start))
     if says_to_finish:
-        return tuple(question for question in questions if question.fields != (ROLLING,))
+        return tuple(question for question in questions if question.fields != (ROLLING_UPGRADE,))
     return questions
 
 
@@ -51,7 +51,7 @@ def _list_questions_on_result(planned: Planned, advice: Advice) -> tuple[OpenQue
 def _ask_for_topology(advice: Advice) -> list[OpenQuestion]:
     """Ask for a topology that the steps only assume. The answer itself asks nothing else while the operating system is unknown."""
     node = advice.start.node_views()[0]
-    if TOPOLOGY in node or SYSTEM in node:
+    if TOPOLOGY in node or OS_RELEASE in node:
         return []
     asking_defaults = [default for default in defaults() if default.question and TOPOLOGY in default.values and fits(default.when, node)]
     return [open_question(default.question, (TOPOLOGY,), advice.start) for default in asking_defaults[:1]]

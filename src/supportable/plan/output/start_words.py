@@ -8,7 +8,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.output.stack_words import product_on_nodes
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import MINOR, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.pages.words import joined, printable
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.planned import Planned
@@ -25,8 +25,10 @@ def describe_start(stack: Sequence[StackRow], advice: Advice) -> str:
 
 def _with_minor_release(row: StackRow, advice: Advice) -> StackRow:
     nodes = [node for name, node in list_members(advice.start).items() if row.nodes is None or name in row.nodes]
-    nodes_with_minor = [node for node in nodes if MINOR in node and SYSTEM in node and name_of(SYSTEM, node[SYSTEM]) == row.product]
-    names = list(dict.fromkeys(release_name(MINOR, node) for node in nodes_with_minor))
+    nodes_with_minor = [
+        node for node in nodes if OS_MINOR_RELEASE in node and OS_RELEASE in node and name_of(OS_RELEASE, node[OS_RELEASE]) == row.product
+    ]
+    names = list(dict.fromkeys(release_name(OS_MINOR_RELEASE, node) for node in nodes_with_minor))
     return row._replace(product=joined(names) or row.product)
 
 

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.answer.problem import Problem
-from supportable.facts.field_names import HYPERVISOR, MINOR, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import USES
 from supportable.facts.scopes import Known
 from supportable.pages.words import printable
@@ -52,9 +52,9 @@ class StepFixes:
     def list_instructions(self, scheduled: ScheduledStep) -> Checklist:
         """Return the instructions of the rules that require a step. The heading has their impact."""
         step = scheduled.step
-        if step.field in (SYSTEM, RELEASE, ROLE) and (scheduled.beside or scheduled.procedure is not None):
+        if step.field in (OS_RELEASE, WORKLOAD_RELEASE, ROLE) and (scheduled.beside or scheduled.procedure is not None):
             return Checklist()  # A fix for the old node does not apply to its replacement.
-        if step.field == MINOR and scheduled.procedure is not None:
+        if step.field == OS_MINOR_RELEASE and scheduled.procedure is not None:
             return Checklist()  # The title and the procedure say the same.
         if topic_fix := self._find_topic_fix(scheduled):
             return self._complete_topic_fix(topic_fix, step)
@@ -100,7 +100,7 @@ class StepFixes:
     def _without_release(self, fix: Fix, scheduled: ScheduledStep) -> Fix:
         """Drop the release from a fix. The title names it already, and it may be another than the one that `check` names."""
         move = ""
-        if scheduled.step.field == MINOR:
+        if scheduled.step.field == OS_MINOR_RELEASE:
             move = next((problem.move for problem in self._problems if problem.remedy == fix), "")
         move = move or f"Update to {scheduled.name}."
         return fix._replace(text=fix.text.replace(f"{move} ", "", 1))
@@ -179,7 +179,7 @@ def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[Known
     shown = {problem.clause: problem.remedy for problem in problems}
     failing_first = sorted(step.needed, key=lambda rule: rule.clause.id not in shown)
     for rule in failing_first:
-        if step.field == SYSTEM and rule.clause.id in minor_release_rules():
+        if step.field == OS_RELEASE and rule.clause.id in minor_release_rules():
             continue  # Its fix says how to update within a major release.
         # A rule that only another step would break has no problem yet.
         fix = shown.get(rule.clause.id) or rule.clause.choose_fix(nodes)

@@ -9,7 +9,7 @@ from supportable.answer.status import OPEN, SUPPORTED
 from supportable.evidence.names import issuer_name, name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.builds import VERSION
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, SERVICE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT
 from supportable.pages.words import joined, printable
 from supportable.plan.model.cost_model import Model
 from supportable.plan.output.impact import moves_services
@@ -35,7 +35,7 @@ _FIND_CURRENT_DATA = (
 )
 _STORAGE = "storage"
 """The kind of work in which data moves."""
-_PRODUCT_OF = {VERSION: PRODUCT, "cluster.version": SERVICE, HYPERVISOR_VERSION: HYPERVISOR}
+_PRODUCT_OF = {VERSION: WORKLOAD_PRODUCT, "cluster.version": SERVICE, HYPERVISOR_VERSION: HYPERVISOR}
 
 
 def join_checklists(*checklists: Checklist) -> Checklist:
@@ -100,7 +100,7 @@ def _warn_of_mixed_nodes(scheduled: ScheduledStep) -> Iterator[str]:
 def list_other_ways(scheduled: ScheduledStep, migration: ScheduledStep, node_names: Sequence[str]) -> Checklist:
     """Return the cases in which a step is not needed, because the nodes that are ahead replace the others."""
     cases = []
-    builds_for_migration = scheduled.builds and (scheduled.step.field == SYSTEM or not scheduled.beside)
+    builds_for_migration = scheduled.builds and (scheduled.step.field == OS_RELEASE or not scheduled.beside)
     ahead = named([name for name in node_names if name not in migration.behind])
     if builds_for_migration and migration.behind and ahead:
         cases.append(f"The new release already runs on {joined(ahead)}. If you are migrating there, build no further machines.")
@@ -113,14 +113,14 @@ def ask_about_pair(scheduled: ScheduledStep, *, has_unknown_application: bool) -
     """Return what to confirm if no table has the application's release on the operating system."""
     if scheduled.pair is Pair.NO_TABLE and (scheduled.after is None or scheduled.after.status != SUPPORTED):
         return Checklist(before=(UNCONFIRMED_PAIR,))
-    if scheduled.pair is not Pair.OMITTED and scheduled.step.field == SYSTEM and has_unknown_application:
+    if scheduled.pair is not Pair.OMITTED and scheduled.step.field == OS_RELEASE and has_unknown_application:
         return Checklist(before=(UNKNOWN_PAIR,))
     return Checklist()
 
 
 def list_backup(scheduled: ScheduledStep, *, is_single_machine: bool) -> Checklist:
     """Return what a change of release begins with. One backup precedes all work on a new cluster."""
-    if scheduled.changes_release and (not scheduled.beside or scheduled.step.field == SYSTEM):
+    if scheduled.changes_release and (not scheduled.beside or scheduled.step.field == OS_RELEASE):
         return Checklist(before=(BACK_UP_MACHINE if is_single_machine else BACK_UP,))
     return Checklist()
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.evidence.names.keys import label
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import MINOR, RELEASE, SERVICE, SYSTEM, TOPOLOGY, VIRTUAL
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.single_server import UNNAMED_NODES
@@ -85,16 +85,16 @@ def write_title(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machin
 
 def _name_new_cluster_work(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machines: Machines, *, value: str, action: str) -> str:
     field, new = scheduled.step.field, "machine" if machines.is_single else "cluster"
-    if field == SYSTEM:
+    if field == OS_RELEASE:
         old = machines.name(scheduled.step.items)
         title = f"Build a new {new} on {value}" + (f" to replace {old}" if old else "")
-        has_migration_step = any(other.beside and other.step.field == RELEASE for other in phase)
+        has_migration_step = any(other.beside and other.step.field == WORKLOAD_RELEASE for other in phase)
         return title if has_migration_step else f"{title}, and migrate"
     if field == ROLE:
         return f"Make the new {'machine a member server' if machines.is_single else 'machines member servers'} of the domain"
     if field == SERVICE:
         return f"On the new {new}, use {value}"
-    if field == RELEASE:
+    if field == WORKLOAD_RELEASE:
         return f"Migrate to {value}"
     work = f"install {value}" if scheduled.name else inside(action)
     return f"On the new {new}, before the cutover: {work}"
@@ -109,7 +109,7 @@ def _name_work(scheduled: ScheduledStep, machines: Machines, *, value: str, acti
         return f"Upgrade the hosts to {value}"
     if scheduled.hosts:
         return f"Upgrade {'the hosts of ' if scheduled.facts.get(VIRTUAL) else ''}{targets} to {value}"
-    if scheduled.step.field == SYSTEM:
+    if scheduled.step.field == OS_RELEASE:
         return f"Move {targets} to {value}"
     if scheduled.name:
         return f"Update {targets} to {value}" if items else f"Update to {value}"
@@ -137,16 +137,16 @@ def _belongs_in_title(step: Step) -> bool:
     if FIELDS[step.field].kind == "version" or target is ABSENT:
         return False
     # Service pack 0 means no service pack, but minor release 0 may be the only one that fits.
-    return target != 0 or step.field == MINOR
+    return target != 0 or step.field == OS_MINOR_RELEASE
 
 
 def _describe_update(main: Step, update: Step) -> str:
     """Return what an update adds to the name of a release: `.4`, or ` SP7`."""
     value = update.values[0]
-    if main.field == SYSTEM == UPDATES_OF[update.field]:
+    if main.field == OS_RELEASE == UPDATES_OF[update.field]:
         # The vendor may number its service packs like minor releases.
-        release = done_words("{value}", SYSTEM, main.values[0])
-        full_name = release_name(update.field, {SYSTEM: main.values[0], update.field: value})
+        release = done_words("{value}", OS_RELEASE, main.values[0])
+        full_name = release_name(update.field, {OS_RELEASE: main.values[0], update.field: value})
         if full_name.startswith(release):
             return full_name.removeprefix(release)
-    return f".{value}" if update.field == MINOR else f" {done_words('', update.field, value)}"
+    return f".{value}" if update.field == OS_MINOR_RELEASE else f" {done_words('', update.field, value)}"

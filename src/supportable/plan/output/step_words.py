@@ -9,7 +9,7 @@ from supportable.answer.output.headline import warning_of
 from supportable.answer.stack_row import Layer, RowStatus
 from supportable.answer.status import NOT_COVERED, OPEN, SUPPORTED
 from supportable.evidence.names import issuer_name
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.pages.status import label_of
 from supportable.pages.words import day_in_words, joined, printable
 from supportable.plan.model.estimates import takes
@@ -59,7 +59,7 @@ class StepWords:
         scheduled = instructions.place_cutover(scheduled, phase)
 
         leading = _find_leading_step(scheduled, phase)
-        procedure = scheduled.procedure or (leading.procedure if scheduled.step.field == SYSTEM else None)
+        procedure = scheduled.procedure or (leading.procedure if scheduled.step.field == OS_RELEASE else None)
         minimums = list(find_minimums(scheduled, phase, self._packs))
         source, cited = cite_step(scheduled, procedure, minimums)
 
@@ -160,7 +160,7 @@ class StepWords:
 
 def _find_leading_step(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> ScheduledStep:
     """Return the step whose procedure counts. A new cluster for a new release is built by the procedure for that release."""
-    migrations = (other for other in phase if other.beside and other.step.field == RELEASE)
+    migrations = (other for other in phase if other.beside and other.step.field == WORKLOAD_RELEASE)
     return next(migrations, scheduled) if scheduled.beside else scheduled
 
 
@@ -190,7 +190,7 @@ def _give_reason(scheduled: ScheduledStep) -> str:
 def _has_unknown_application(answer: Answer) -> bool:
     """Return whether the application's release was not given, or no rule covers the application."""
     # The answer "supported" already names the release that it assumes, as its condition.
-    if answer.status != SUPPORTED and any(RELEASE in question.fields for question in answer.questions):
+    if answer.status != SUPPORTED and any(WORKLOAD_RELEASE in question.fields for question in answer.questions):
         return True
     return any(row.layer is Layer.APPLICATION and row.status is RowStatus.NOT_CHECKED and not row.program for row in answer.stack)
 

@@ -17,7 +17,7 @@ from supportable.facts.conditions import InMatrix, Matrix, Row, holds, walk
 from supportable.facts.dates import NO_DATE, Dates, add_days, next_date
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Known, Unknown, Value
-from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.plan.search.search_space import Requirement, Requirements
@@ -26,7 +26,7 @@ from supportable.policy.engine.compile import CODE_FALSE, NOT_APPLICABLE, Listin
 from supportable.policy.tables.products import minor_release_rules, release_fields
 from supportable.verdict.pack_history import PackDays
 
-RELEASES = (RELEASE, SYSTEM, HYPERVISOR_VERSION)
+RELEASES = (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION)
 CACHED_MAX = 10_000
 """The most value combinations whose dates are cached per pack."""
 STATES_MAX = 300

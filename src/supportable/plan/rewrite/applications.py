@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.names.applications import OF_A_RELEASE, name_application
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 from supportable.facts.scopes import Known
 from supportable.plan.rewrite.deployment import LocatedFile, opened
@@ -24,7 +24,7 @@ def list_fields_in_name(text: str, file: str) -> set[str]:
     names = {
         observation.written
         for observation in observations
-        if observation.field == RELEASE and _find_value(located, observation.written or "", observation.source.line)
+        if observation.field == WORKLOAD_RELEASE and _find_value(located, observation.written or "", observation.source.line)
     }
     stated_apart = {observation.field for observation in observations if observation.written not in names}
     return set(OF_A_RELEASE) - stated_apart if names else set()
@@ -39,7 +39,7 @@ def with_new_names(text: str, file: str, programs: Sequence[Program], steps: Seq
         if after != program and _find_value(located, program.name, program.source.line):
             text = _rename(located, program.full_name, after.name, program.source.line)
     for observation in observations if main_facts else ():
-        if observation.field == RELEASE:
+        if observation.field == WORKLOAD_RELEASE:
             text = _rename(opened(text, file), observation.written or "", name_application(main_facts), observation.source.line)
     return text
 

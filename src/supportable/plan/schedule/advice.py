@@ -16,7 +16,7 @@ from supportable.answer.status import NOT_SUPPORTED
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
-from supportable.facts.field_names import RELEASE, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import OS_SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster, is_machine, is_single_server
 from supportable.plan.model.estimates import HOURS_A_DAY
@@ -192,13 +192,13 @@ def _is_worth_offering(offer: Offer, phases: Sequence[Phase], before: Answer, mi
 
 def _find_newer_release(solution: Alternative | None, planner: Planner) -> Value | None:
     """Return the newest release of the application that would do too, if the plan chooses an earlier one."""
-    fact_ref = (RELEASE, None)
-    if solution is None or fact_ref not in planner.direct_changes(solution.choice) or RELEASE in planner.space.allow:
+    fact_ref = (WORKLOAD_RELEASE, None)
+    if solution is None or fact_ref not in planner.direct_changes(solution.choice) or WORKLOAD_RELEASE in planner.space.allow:
         return None
-    for release in reversed(FIELDS[RELEASE].values):
-        if not is_later(RELEASE, solution.choice[fact_ref], release) or release in planner.space.avoided(fact_ref):
+    for release in reversed(FIELDS[WORKLOAD_RELEASE].values):
+        if not is_later(WORKLOAD_RELEASE, solution.choice[fact_ref], release) or release in planner.space.avoided(fact_ref):
             continue
-        if release in planner.space.not_yet(RELEASE) or planner.space.requirement_set.is_placeholder(RELEASE, release):
+        if release in planner.space.not_yet(WORKLOAD_RELEASE) or planner.space.requirement_set.is_placeholder(WORKLOAD_RELEASE, release):
             continue
         if settled(planner, {**solution.choice, fact_ref: release}) is not None:
             return release
@@ -306,7 +306,7 @@ def _estimate_finish(steps: Sequence[ScheduledStep], *, node_count: int, start: 
         hours += scheduled.price.effort * times
         if scheduled.builds:
             lead_days = BUILD_LEAD_DAYS
-        elif scheduled.hosts or scheduled.step.field in (*MIGRATION_FIELDS, SYSTEM_SERVICE_PACK):
+        elif scheduled.hosts or scheduled.step.field in (*MIGRATION_FIELDS, OS_SERVICE_PACK):
             lead_days = max(lead_days, UPGRADE_LEAD_DAYS)
     working_days = hours // HOURS_A_DAY
     return add_days(start, lead_days + working_days * 7 // 5)

@@ -23,7 +23,7 @@ from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import Frame, put_into_words
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import MINOR
+from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.pages.words import joined
 from supportable.plan.path.deadlines import ExpiryFinder, LastDay, state_of
 from supportable.plan.search.requirements import Requirement
@@ -111,7 +111,7 @@ class ResultEvaluator:
 
     def stream_end(self, deployment: Deployment) -> EndDate | None:
         """Return the first day on which the nodes' minor release stops getting fixes that a later one still gets."""
-        if all(MINOR not in node.values for node in deployment.nodes):
+        if all(OS_MINOR_RELEASE not in node.values for node in deployment.nodes):
             return None
         deadlines = self._assess(deployment, self._key(deployment)).list_deadlines(self.as_of)
         return next((end for end in deadlines if end.kind is EndKind.STREAM), None)

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from supportable.answer.life_cycle.general_fixes import dated_field
 from supportable.facts.dates import add_days
-from supportable.facts.field_names import SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE
 from supportable.facts.single_server import is_single_server
 from supportable.plan.schedule.carrying_out import carry_out, fork_after
 from supportable.plan.schedule.due_dates import end_of_replaced
@@ -30,10 +30,10 @@ def alternative_in_place(at_start: Schedule, due: DueWork, planned: Sequence[Sch
     """Return the upgrades in place that can replace the steps of a phase that need new machines, if `--in-place` can plan them."""
     upgrades = _find_upgrades_in_place(at_start, due, planned)
     today = at_start.planner.space.deployment
-    for step in (scheduled.step for scheduled in upgrades if scheduled.step.field == SYSTEM):
+    for step in (scheduled.step for scheduled in upgrades if scheduled.step.field == OS_RELEASE):
         # Nodes count as they are today: with GFS2, say, even if an earlier step would remove it.
         upgraded = today.with_nodes(node for node in today.nodes if node.name in step.items)
-        if find_barrier(upgraded.node_views(), SYSTEM, new_value(step)) is not None:
+        if find_barrier(upgraded.node_views(), OS_RELEASE, new_value(step)) is not None:
             return ()
     return upgrades
 
@@ -48,7 +48,7 @@ def _find_upgrades_in_place(at_start: Schedule, due: DueWork, planned: Sequence[
 
     replaced = [step for step in due.steps if step.field in rebuilt_fields]
     migration = list_migration_steps(replaced)
-    if [step.field for step in migration] == [SYSTEM]:
+    if [step.field for step in migration] == [OS_RELEASE]:
         (os_step,) = migration
         if rolling := rolling_upgrade(schedule.fork(), os_step, due.by):
             return rolling
@@ -59,7 +59,7 @@ def _find_upgrades_in_place(at_start: Schedule, due: DueWork, planned: Sequence[
 def alternative_on_new_cluster(at_start: Schedule, due: DueWork, planned: Sequence[ScheduledStep]) -> tuple[ScheduledStep, ...]:
     """Return the move that can replace a phase's upgrade of all nodes' operating system in place, if the vendor documents one."""
     final_steps = [scheduled.step for scheduled in planned if not scheduled.interim]
-    os_steps = [step for step in final_steps if step.field == SYSTEM]
+    os_steps = [step for step in final_steps if step.field == OS_RELEASE]
     if len(os_steps) != 1 or any(scheduled.builds for scheduled in planned):
         return ()
     if not at_start.route.offers_new_cluster or is_single_server(at_start.answers.read):
@@ -69,7 +69,7 @@ def alternative_on_new_cluster(at_start: Schedule, due: DueWork, planned: Sequen
     is_documented = procedure is not None and procedure.source.vendor
     if not is_documented or len(os_step.items) < len(at_start.planner.space.deployment.nodes):
         return ()
-    schedule = _fork_after_other_steps(at_start, due, planned, without={SYSTEM}).fork(ON_NEW_MACHINES)
+    schedule = _fork_after_other_steps(at_start, due, planned, without={OS_RELEASE}).fork(ON_NEW_MACHINES)
     return tuple(schedule.judge(scheduled) for scheduled in carry_out(schedule, [os_step]))
 
 

@@ -10,10 +10,10 @@ from collections.abc import Iterator, Sequence
 
 from supportable.facts.fact import ABSENT, Known
 from supportable.facts.field_names import (
-    MINOR,
-    RELEASE,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
     RELEASES_OF_A_NODE,
-    SYSTEM,
+    WORKLOAD_RELEASE,
 )
 from supportable.plan.schedule.migration import (
     ARCHITECTURE,
@@ -67,13 +67,13 @@ def fork_until(schedule: Schedule, day: str, steps: Sequence[Step]) -> Schedule:
 
 def needs_new_cluster(schedule: Schedule, phase: Sequence[Step]) -> bool:
     """Return whether the steps of a phase replace the cluster."""
-    os_steps = [step for step in phase if step.field == SYSTEM]
+    os_steps = [step for step in phase if step.field == OS_RELEASE]
     if not os_steps or schedule.route.in_place:
         return False
     if schedule.route.rebuilds or any(has_step_for(ARCHITECTURE, schedule.changed_along(step)) for step in os_steps):
         return True
     methods = [schedule.way_of(step, phase).method for step in os_steps]
-    nodes_ahead = schedule.nodes.count_having(SYSTEM, new_value(os_steps[0]))
+    nodes_ahead = schedule.nodes.count_having(OS_RELEASE, new_value(os_steps[0]))
     if nodes_ahead:
         # A majority that has the new operating system already keeps the cluster running, while the other nodes are installed anew.
         is_majority_ahead = 2 * nodes_ahead > len(schedule.nodes.views)
@@ -86,9 +86,9 @@ def _arrange_move(schedule: Schedule, phase: Sequence[Step]) -> tuple[list[Step]
     steps = move_together(phase, new_cluster=True)
 
     def is_on_new_cluster(step: Step) -> bool:
-        if step.field == RELEASE and step not in from_system_on(steps):
+        if step.field == WORKLOAD_RELEASE and step not in from_system_on(steps):
             return False  # The application is upgraded in place, before the move.
-        return step.field == SYSTEM or is_for_new_system(step, steps, planner=schedule.planner)
+        return step.field == OS_RELEASE or is_for_new_system(step, steps, planner=schedule.planner)
 
     on_new_cluster = [step for step in steps if is_on_new_cluster(step)]
     # An update that the vendor wants installed on the new cluster directly follows its operating system.
@@ -98,7 +98,7 @@ def _arrange_move(schedule: Schedule, phase: Sequence[Step]) -> tuple[list[Step]
     for step in steps:
         if step not in moved_updates:
             ordered.append(step)
-        if step.field == SYSTEM:
+        if step.field == OS_RELEASE:
             ordered += moved_updates
     return ordered, on_new_cluster + moved_updates
 
@@ -117,7 +117,7 @@ def _prepare_old_cluster(schedule: Schedule, on_new_cluster: Sequence[Step], pha
 def _prepare_in_place(schedule: Schedule, step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
     """Yield all that comes before the last hop of a step on the present machines."""
     yield from _catch_up(schedule, step)
-    if schedule.route.in_place and step.field == RELEASE:
+    if schedule.route.in_place and step.field == WORKLOAD_RELEASE:
         yield from _upgrade_os_for(schedule, step, phase)
     yield from go_to_first_stop(schedule, step)
     for hop in schedule.way_of(step, phase).through:
@@ -126,7 +126,7 @@ def _prepare_in_place(schedule: Schedule, step: Step, phase: Sequence[Step]) -> 
 
 def _catch_up(schedule: Schedule, step: Step) -> Iterator[ScheduledStep]:
     """Bring the nodes of a step to one release before any of them goes further. Minor releases may be skipped."""
-    if step.field not in RELEASES_OF_A_NODE or step.field == MINOR:
+    if step.field not in RELEASES_OF_A_NODE or step.field == OS_MINOR_RELEASE:
         return
     views = {name: schedule.nodes.views[name] for name in step.items}
     catch_up = find_catch_up_among(UPDATES_OF.get(step.field, step.field), views, in_place=schedule.route.in_place)
@@ -161,7 +161,7 @@ def _upgrade_os_for(schedule: Schedule, release_step: Step, phase: Sequence[Step
     """Upgrade the operating system until the new release of the application runs on it."""
     if _hops_to_first_stop(schedule, release_step):
         return  # `check` has tried the application's first stop on the present operating system.
-    os_steps = [step for step in schedule.left_of(phase) if step.field == SYSTEM]
+    os_steps = [step for step in schedule.left_of(phase) if step.field == OS_RELEASE]
     for os_step in os_steps:
         yield from _catch_up(schedule, os_step)
         if not schedule.runs_on_system(release_step):
@@ -170,7 +170,7 @@ def _upgrade_os_for(schedule: Schedule, release_step: Step, phase: Sequence[Step
             hop = _next_os_hop(schedule, os_step)
             if hop is None:
                 break
-            is_last_hop = hop.change.get(SYSTEM) == new_value(os_step) and not schedule.way_of(os_step).through
+            is_last_hop = hop.change.get(OS_RELEASE) == new_value(os_step) and not schedule.way_of(os_step).through
             if is_last_hop:
                 yield from schedule.finish(os_step)
             else:
@@ -180,7 +180,7 @@ def _upgrade_os_for(schedule: Schedule, release_step: Step, phase: Sequence[Step
 def _update_application(schedule: Schedule, release_step: Step, phase: Sequence[Step]) -> Iterator[ScheduledStep]:
     """Install the updates that begin the upgrade path to a release. Without them, the present one may run on no later OS."""
     for hop in schedule.way_of(release_step, phase).through:
-        is_update = UPDATES_OF.get(changed_field(hop.change)) == RELEASE
+        is_update = UPDATES_OF.get(changed_field(hop.change)) == WORKLOAD_RELEASE
         if not is_update or not _runs_after(schedule, hop, release_step):
             return
         yield schedule.on_the_way(hop, release_step)
@@ -192,8 +192,8 @@ def _next_os_hop(schedule: Schedule, os_step: Step) -> Hop | None:
     if not hops or not schedule.left_of([os_step]):
         return None
     longest = hops[0]
-    skipped = releases_between(SYSTEM, schedule.facts(os_step.items), longest.change.get(SYSTEM, ABSENT))
-    shorter = [schedule.way_to({SYSTEM: release}, os_step.items).hops[0] for release in reversed(skipped)]
+    skipped = releases_between(OS_RELEASE, schedule.facts(os_step.items), longest.change.get(OS_RELEASE, ABSENT))
+    shorter = [schedule.way_to({OS_RELEASE: release}, os_step.items).hops[0] for release in reversed(skipped)]
     for hop in (longest, *shorter):
         if hop.is_in_place and _runs_after(schedule, hop, os_step):
             return hop
@@ -220,7 +220,7 @@ def move_together(steps: Sequence[Step], *, new_cluster: bool = False) -> list[S
             if _is_older(step, other):
                 merged[position] = _merge_steps(step, other)
                 break
-            if _is_older(other, step) or (new_cluster and step.field == SYSTEM):
+            if _is_older(other, step) or (new_cluster and step.field == OS_RELEASE):
                 merged[position] = _merge_steps(other, step)
                 break
         else:

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from supportable.facts.builds import VERSION
 from supportable.facts.field_names import (
-    NODE_RELEASE,
-    RELEASE,
+    NODE_WORKLOAD_RELEASE,
     TOPOLOGY,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS
 from supportable.plan.schedule.node_states import NodeStates
@@ -37,7 +37,7 @@ def list_chosen_with(step: Step, solution: Alternative, space: SearchSpace) -> l
 def list_changed_along(step: Step, solution: Alternative, space: SearchSpace, nodes: NodeStates) -> list[Step]:
     """Return what changes along with a step: the topology, the updates of a new release, and choices that replace a known value."""
     along = []
-    if step.field == RELEASE:
+    if step.field == WORKLOAD_RELEASE:
         along = [other for other in solution.steps if other.field == TOPOLOGY and other.kind is StepKind.CHANGE]
     for choice_step in list_chosen_with(step, solution, space):
         value = new_value(choice_step)
@@ -53,7 +53,7 @@ def list_changed_along(step: Step, solution: Alternative, space: SearchSpace, no
 def is_relied_on(choice_step: Step, space: SearchSpace) -> bool:
     """Return whether the result relies on a choice for a field whose present value is neither known nor assumed."""
     is_yes_for_each_node = bool(choice_step.items) and new_value(choice_step) is True
-    if is_yes_for_each_node or choice_step.field == NODE_RELEASE:
+    if is_yes_for_each_node or choice_step.field == NODE_WORKLOAD_RELEASE:
         return False  # That only restates what the work achieves.
     return any(space.current_value(fact_ref) is None and fact_ref not in space.exceptions.usual for fact_ref in slots_of(choice_step))
 
@@ -64,10 +64,10 @@ def is_left_open(step: Step, solution: Alternative) -> bool:
         return True
     if step.kind is not StepKind.CHOOSE or step.field != VERSION:
         return False
-    new_release = solution.choice.get((RELEASE, None))
+    new_release = solution.choice.get((WORKLOAD_RELEASE, None))
     if not isinstance(new_release, str):
         return False
     # The search knows only the versions that rules name, so it may have chosen one that the new release cannot have.
-    earlier_releases = [release for release in FIELDS[RELEASE].values if is_later(RELEASE, release, new_release)]
+    earlier_releases = [release for release in FIELDS[WORKLOAD_RELEASE].values if is_later(WORKLOAD_RELEASE, release, new_release)]
     earlier_majors = {numbers_in(release)[:1] for release in earlier_releases} - {numbers_in(new_release)[:1]}
     return numbers_in(str(new_value(step)))[:1] in earlier_majors

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from supportable.answer.life_cycle.general_fixes import dated_field
 from supportable.answer.moved_deployment import moved
-from supportable.facts.field_names import HYPERVISOR, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.plan.model.option_values import Allowed
 from supportable.plan.schedule.after import ResultEvaluator
@@ -25,7 +25,7 @@ class EndedTarget(NamedTuple):
 def find_ended_targets(want: Allowed, evaluator: ResultEvaluator) -> tuple[EndedTarget, ...]:
     """Return each field whose wanted releases have all ended. To want the installed one is to keep it."""
     ended: list[EndedTarget] = []
-    for field in (RELEASE, SYSTEM, *sorted(host_fields()), *UPDATES_OF):
+    for field in (WORKLOAD_RELEASE, OS_RELEASE, *sorted(host_fields()), *UPDATES_OF):
         if field not in without_ended(want, ended):
             continue
         parent = HYPERVISOR if field in host_fields() else UPDATES_OF.get(field, "")

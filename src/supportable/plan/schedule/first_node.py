@@ -17,7 +17,7 @@ from supportable.answer.status import OPEN
 from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT, fact_for
-from supportable.facts.field_names import IN_PROGRESS, LEVELS_ON_NODE, RELEASES_OF_A_NODE, ROLLING
+from supportable.facts.field_names import IN_PROGRESS, LEVELS_ON_NODE, RELEASES_OF_A_NODE, ROLLING_UPGRADE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER
 from supportable.facts.truth import FALSE, TRUE
 from supportable.plan.schedule.after import ResultEvaluator
@@ -49,7 +49,7 @@ def _find_problems(scheduled: ScheduledStep, mixed: Deployment, evaluator: Resul
     field = LEVELS_ON_NODE.get(scheduled.step.field, scheduled.step.field)
     layer_fields = next((fields for fields in FIELDS_OF_LAYER.values() if field in fields), (field,))
     fields = set(layer_fields[layer_fields.index(field) :])  # The nodes differ in these: a new release also has other updates.
-    during_upgrade = derive(mixed.with_facts({ROLLING: fact_for(IN_PROGRESS)}))
+    during_upgrade = derive(mixed.with_facts({ROLLING_UPGRADE: fact_for(IN_PROGRESS)}))
     # Checking the whole state takes long, so the few rules on mixed nodes go first. They lack the rules on topics, which matter
     # if the procedure stops the cluster.
     doubtful = set(_list_doubtful_rules(fields, during_upgrade, evaluator))
@@ -61,7 +61,7 @@ def _find_problems(scheduled: ScheduledStep, mixed: Deployment, evaluator: Resul
     undecided = doubtful - {failure.judged.clause.id for failure in failures}
     if undecided:
         # The rule has an exception for upgrades, but its document leaves open which. What would fail without it is shown as open.
-        unstated = mixed.with_facts({ROLLING: fact_for(ABSENT)})
+        unstated = mixed.with_facts({ROLLING_UPGRADE: fact_for(ABSENT)})
         for failure in _list_failures(fields, unstated, evaluator):
             if failure.judged.clause.id in undecided:
                 yield problem_of(failure, Evaluator(unstated))._replace(status=OPEN)
@@ -94,7 +94,7 @@ def _is_about_mixing(fields: set[str], clause: Clause) -> bool:
 
 
 def _applies_to_upgrades(clause: Clause) -> bool:
-    return ROLLING in fields_in(clause.applies, ())
+    return ROLLING_UPGRADE in fields_in(clause.applies, ())
 
 
 def _list_compared(clause: Clause) -> list[str]:

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import (
-    SYSTEM,
+    OS_RELEASE,
 )
 from supportable.plan.model.cost_model import Model, Price
 from supportable.plan.search.search_space import SearchSpace
@@ -65,6 +65,6 @@ def price_of(step: Step, procedure: Procedure | None, model: Model, *, beside: b
     if beside and not is_cutover:
         # The new cluster serves nobody yet.
         return price._replace(downtime=0, risk=0), per_node
-    if beside and step.field == SYSTEM:
+    if beside and step.field == OS_RELEASE:
         return model.work["migration"].price.plus(Price(effort=step.price.effort)), False
     return price, per_node

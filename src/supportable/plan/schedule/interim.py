@@ -13,7 +13,7 @@ from supportable.answer.life_cycle.minor_fixes import minors_with_fixes
 from supportable.answer.status import SUPPORTED
 from supportable.facts.dates import add_days
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.pages.words import joined, printable
 from supportable.plan.schedule.carrying_out import fork_after
@@ -40,9 +40,9 @@ def minor_update(schedule: Schedule, *, template: Step) -> ScheduledStep | None:
     planner, choice = schedule.planner, schedule.choice()
     unmet_now = set(planner.unmet_after(choice))
     for minor in minors:
-        if unmet_now.issuperset(planner.unmet_after({**choice, **{(MINOR, name): minor for name in behind}})):
-            hop = schedule.way_to({MINOR: minor}, behind).hops[-1]
-            return schedule.on_the_way(hop, template._replace(field=SYSTEM, items=behind))
+        if unmet_now.issuperset(planner.unmet_after({**choice, **{(OS_MINOR_RELEASE, name): minor for name in behind}})):
+            hop = schedule.way_to({OS_MINOR_RELEASE: minor}, behind).hops[-1]
+            return schedule.on_the_way(hop, template._replace(field=OS_RELEASE, items=behind))
     return None
 
 
@@ -60,7 +60,7 @@ def postponing_update(schedule: Schedule, migration: Step, *, along: Sequence[St
     behind, minors = _possible_updates(schedule)
     for minor in minors:
         updated = schedule.fork()
-        scheduled = updated.on_the_way(schedule.way_to({MINOR: minor}, behind).hops[-1], migration._replace(items=behind))
+        scheduled = updated.on_the_way(schedule.way_to({OS_MINOR_RELEASE: minor}, behind).hops[-1], migration._replace(items=behind))
         scheduled = updated.judge(scheduled)
         after = updated.answer()
         if after.findings:
@@ -80,9 +80,9 @@ def _possible_updates(schedule: Schedule) -> tuple[tuple[str, ...], list[int]]:
     for node in space.deployment.nodes:
         facts = schedule.facts([node.name])
         minors = minors_with_fixes(dict(facts), schedule.answers.packs, as_of=schedule.answers.as_of)
-        if minors and facts.get(MINOR) not in minors:
+        if minors and facts.get(OS_MINOR_RELEASE) not in minors:
             minors_by_node[node.name] = minors[::-1]
-    is_restricted = space.move(MINOR) is None or MINOR in space.allow
+    is_restricted = space.move(OS_MINOR_RELEASE) is None or OS_MINOR_RELEASE in space.allow
     if not minors_by_node or is_restricted:
         return (), []
     first, *others = minors_by_node.values()
@@ -96,9 +96,9 @@ def rolling_upgrade(schedule: Schedule, step: Step, by: str | None) -> tuple[Sch
     today = schedule.answers.as_of
     upgrades: list[ScheduledStep] = []
     goal = new_value(step)
-    for release in (*releases_between(SYSTEM, schedule.facts(step.items), goal), goal):
-        upgrade_path = schedule.way_to({SYSTEM: release}, step.items)
-        needs_other_release = any(hop.change.keys() != {MINOR} for hop in upgrade_path.through)
+    for release in (*releases_between(OS_RELEASE, schedule.facts(step.items), goal), goal):
+        upgrade_path = schedule.way_to({OS_RELEASE: release}, step.items)
+        needs_other_release = any(hop.change.keys() != {OS_MINOR_RELEASE} for hop in upgrade_path.through)
         if needs_other_release or upgrade_path.method in (Method.UNKNOWN, Method.NEW_CLUSTER, Method.OFFLINE):
             break
         if release == goal and upgrades and not step.is_wanted:
@@ -128,9 +128,9 @@ def upgrades_of_check(schedule: Schedule, replaced: Sequence[Step]) -> tuple[Sch
         return ()
     wanted = [step for step in replaced if step.is_wanted]
     goals: list[Known] = [dict(target.facts) for target in targets]
-    goals += [new_values([step]) for step in wanted if step.field in (RELEASE, SYSTEM)]
+    goals += [new_values([step]) for step in wanted if step.field in (WORKLOAD_RELEASE, OS_RELEASE)]
     # The application goes first, because `check` tries it on the present system.
-    goals.sort(key=lambda goal: changed_field(goal) != RELEASE)
+    goals.sort(key=lambda goal: changed_field(goal) != WORKLOAD_RELEASE)
     upgrades = []
     for goal in goals:
         # A goal lists its own release first, and then the releases of other products that must be there before it.
@@ -148,10 +148,10 @@ def upgrades_of_check(schedule: Schedule, replaced: Sequence[Step]) -> tuple[Sch
 
 def _without_nodes_ahead(hop: Hop, schedule: Schedule) -> Hop:
     """Add the prerequisite that nodes with a later release leave the cluster, which would otherwise have three releases."""
-    if SYSTEM not in hop.change:
+    if OS_RELEASE not in hop.change:
         return hop
     names = [node.name for node in schedule.planner.space.deployment.nodes]
-    ahead = [name for name in names if is_later(SYSTEM, hop.change[SYSTEM], schedule.facts([name]).get(SYSTEM, ABSENT))]
+    ahead = [name for name in names if is_later(OS_RELEASE, hop.change[OS_RELEASE], schedule.facts([name]).get(OS_RELEASE, ABSENT))]
     if not ahead or hop.procedure is None:
         return hop
     says = f"Before you begin, remove the nodes with a later release from the cluster: {printable(joined(ahead))}."

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import Known
 from supportable.plan.model.option_values import Allowed
@@ -58,7 +58,7 @@ class Limits(NamedTuple):
     def kept_updates(self) -> dict[str, str]:
         """Each update field, such as a service pack, that stays because its release is kept, with that release. An option overrides it."""
         limited = self.fields_by_option.values()
-        updates = {**UPDATES_OF, VERSION: RELEASE}
+        updates = {**UPDATES_OF, VERSION: WORKLOAD_RELEASE}
         return {update: release for update, release in updates.items() if release in self.keep and update not in limited}
 
     def without_programs(self) -> Limits:

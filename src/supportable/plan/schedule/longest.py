@@ -11,7 +11,7 @@ from collections.abc import Collection
 
 from supportable.answer.status import SUPPORTED
 from supportable.facts.dates import add_days, next_date
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.plan.model.future_rules import is_later
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import expiry_of
@@ -92,14 +92,14 @@ class LongestSearch:
 
     def _has_longer_release(self, plan: TargetResult, other: TargetResult) -> bool:
         """Whether the same work leads to a release of the application that lasts much longer, even if something else ends first."""
-        if RELEASE not in plan.changed_fields or plan.changed_fields != other.changed_fields:
+        if WORKLOAD_RELEASE not in plan.changed_fields or plan.changed_fields != other.changed_fields:
             return False
         end, other_end = self._end_of_release(plan), self._end_of_release(other)
         return end is not None and other_end is not None and end >= add_days(other_end, GAIN_DAYS)
 
     def _end_of_release(self, plan: TargetResult) -> str | None:
         ends = self.evaluator.end_dates(result_of(self.evaluator.read, plan.planner, plan.choice))
-        return next((end.day for end in ends if end.field == RELEASE), None)
+        return next((end.day for end in ends if end.field == WORKLOAD_RELEASE), None)
 
     def _fields_read_by(self, clauses: frozenset[str]) -> set[str]:
         rules = [rule for rule in self.search.requirement_set.requirements if rule.clause.id in clauses]

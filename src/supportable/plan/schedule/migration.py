@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import dropwhile
 
-from supportable.facts.field_names import RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.plan.schedule.partial_work import unmet_today
 from supportable.plan.search.search import Planner
 from supportable.plan.search.steps import Step
 
 ROLE, VALIDATION, CLUSTER_VERSION = "nodes.domain_role", "cluster.validation", "cluster.version"
 ARCHITECTURE = "nodes.os.architecture"
-MIGRATION_FIELDS = (SYSTEM, SERVICE, RELEASE)
+MIGRATION_FIELDS = (OS_RELEASE, SERVICE, WORKLOAD_RELEASE)
 """The fields whose change is a migration, lowest layer first."""
 
 
@@ -32,17 +32,17 @@ def list_migration_steps(steps: Iterable[Step]) -> list[Step]:
 
 def from_system_on(phase: Sequence[Step]) -> list[Step]:
     """Return the change of the operating system in an ordered phase, and the steps after it."""
-    return list(dropwhile(lambda step: step.field != SYSTEM, phase))
+    return list(dropwhile(lambda step: step.field != OS_RELEASE, phase))
 
 
 def migrates_application(phase: Sequence[Step]) -> bool:
     """Whether an ordered phase installs a new release of the application on its new operating system."""
-    return has_step_for(RELEASE, from_system_on(phase))
+    return has_step_for(WORKLOAD_RELEASE, from_system_on(phase))
 
 
 def is_for_new_system(step: Step, phase: Iterable[Step], *, planner: Planner) -> bool:
     """Whether a step is part of setting up its phase's new operating system, rather than a change to the old one."""
-    if step.field == SYSTEM or not has_step_for(SYSTEM, phase):
+    if step.field == OS_RELEASE or not has_step_for(OS_RELEASE, phase):
         return False
     if step.field in (*MIGRATION_FIELDS, ROLE, VALIDATION):
         return True
@@ -57,4 +57,4 @@ def is_needed_for(requirement_numbers: set[int], step: Step) -> bool:
 def is_for_new_application(step: Step) -> bool:
     """Whether a step updates the cluster software only because a new release of the application needs that."""
     fields = {field for requirement in step.needed for field in requirement.fields}
-    return step.field == CLUSTER_VERSION and RELEASE in fields and SYSTEM not in fields
+    return step.field == CLUSTER_VERSION and WORKLOAD_RELEASE in fields and OS_RELEASE not in fields

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from supportable.answer.life_cycle.minor_fixes import minors_with_fixes
 from supportable.facts.fact import Value
-from supportable.facts.field_names import MINOR
+from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline
 from supportable.plan.schedule.result import result_of
@@ -26,17 +26,21 @@ def find_due_update(choice: Choice, planner: Planner, evaluator: ResultEvaluator
     """Return the update that the result of a choice needs before a day, if a release for it is out and the user allows it."""
     result, space = result_of(evaluator.read, planner, choice), planner.space
     end = evaluator.stream_end(result)
-    if end is None or end.day >= before or space.move(MINOR) is None:
+    if end is None or end.day >= before or space.move(OS_MINOR_RELEASE) is None:
         return None
     if end.rule.pack.tier(end.rule.clause.caps or "").level >= space.requirement_set.level:
         return None
     target = evaluator.update_outlasting(result, end.day)
     if target is None:
         return None
-    minor = dict(target.facts)[MINOR]
-    behind = [node.name for node in space.deployment.nodes if choice.get((MINOR, node.name), node.values.get(MINOR)) != minor]
-    updated: Choice = {**choice, **{(MINOR, name): minor for name in behind}}
-    is_allowed = MINOR not in space.allow or minor in space.allow[MINOR]
+    minor = dict(target.facts)[OS_MINOR_RELEASE]
+    behind = [
+        node.name
+        for node in space.deployment.nodes
+        if choice.get((OS_MINOR_RELEASE, node.name), node.values.get(OS_MINOR_RELEASE)) != minor
+    ]
+    updated: Choice = {**choice, **{(OS_MINOR_RELEASE, name): minor for name in behind}}
+    is_allowed = OS_MINOR_RELEASE not in space.allow or minor in space.allow[OS_MINOR_RELEASE]
     if not is_allowed or not set(planner.unmet_after(choice)).issuperset(planner.unmet_after(updated)):
         return None
     return DueUpdate(Deadline(end.day, end.text), tuple(behind), minor)
@@ -49,7 +53,7 @@ def with_due_update(plan: Plan, planner: Planner, evaluator: ResultEvaluator, un
     update = find_due_update({}, planner, evaluator, before=until) if plan.met or only_lacks_identity else None
     if update is None:
         return plan
-    solution = alternative_of(planner, {(MINOR, name): update.minor for name in update.nodes}, evaluator.packs, plan.issuers)
+    solution = alternative_of(planner, {(OS_MINOR_RELEASE, name): update.minor for name in update.nodes}, evaluator.packs, plan.issuers)
     # Any other value would meet today's rules too, but not last.
     solution = solution._replace(steps=tuple(step._replace(values=(update.minor,), other_values=()) for step in solution.steps))
     return plan._replace(met=False, first=(), proven=True, ways=(solution,), all_listed=False, at_least=solution.cost)
@@ -61,15 +65,15 @@ def prefer_newest_minor(search: TargetSearch, plan: TargetResult, as_of: str) ->
     The nearest one that meets the rules may have fixes only with an offer that was not bought.
     """
     has_ended = any(failure.judged.is_about_minor_updates for failure in search.baseline.failures)
-    if not has_ended or MINOR not in plan.changed_fields:
+    if not has_ended or OS_MINOR_RELEASE not in plan.changed_fields:
         return plan
-    nodes = [node for node in search.baseline.deployment.nodes if (MINOR, node.name) in plan.choice]
+    nodes = [node for node in search.baseline.deployment.nodes if (OS_MINOR_RELEASE, node.name) in plan.choice]
     excluded_before = search.excluded
     minors = minors_with_fixes({**search.baseline.deployment.values, **nodes[0].values}, search.packs, as_of=as_of)
     while minors:
         best = minors.pop()
         worse = {*range(best), *minors}
-        search.excluded = excluded_before | {((MINOR, node.name), minor) for node in nodes for minor in worse}
+        search.excluded = excluded_before | {((OS_MINOR_RELEASE, node.name), minor) for node in nodes for minor in worse}
         newer = search.cheapest(inconclusive=plan.opened)
         if newer.exists and newer.changed_fields == plan.changed_fields:
             return newer

@@ -14,9 +14,9 @@ from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.field_names import (
     LEVELS_ON_NODE,
-    RELEASE,
     RELEASES_OF_A_NODE,
     SERVICE,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.scopes import Known
 from supportable.facts.single_server import is_machine
@@ -72,7 +72,7 @@ class NodeStates(NamedTuple):
         present = self.views_of(())[0]
         versions: dict[str, Known] = {}
         for name, view in self.at_start.items():
-            if find_lag(present, view, RELEASE):
+            if find_lag(present, view, WORKLOAD_RELEASE):
                 versions[name] = {field: view[field] for field in LEVELS_ON_NODE if field in view}
         return versions
 

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from supportable.answer.problems.sentences import names_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import RELEASE, SYSTEM, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import OS_RELEASE, OS_SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.pages.words import joined
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
@@ -34,7 +34,7 @@ class Offer(NamedTuple):
     bought: bool = False
     lifts: tuple[str, ...] = ()
     """The clauses that may fail for a customer who has it."""
-    field: str = SYSTEM
+    field: str = OS_RELEASE
     """The field that has the product's release."""
 
     def is_replaced_in(self, result: Deployment) -> bool:
@@ -95,7 +95,7 @@ def _find_extension(clause: Clause, pack: Pack, deployment: Deployment, today: s
     served_rows = [(row, node) for row, node in rows if node in served_nodes]
 
     fields = fields_read(clause, pack.matrices)
-    field = SYSTEM if SYSTEM in fields else RELEASE
+    field = OS_RELEASE if OS_RELEASE in fields else WORKLOAD_RELEASE
     product = _name_oldest_release(deployment, field, served_nodes)
     if field in fields and not product:
         return None  # The release is not known, so the rows are those of any release.
@@ -111,13 +111,13 @@ def _name_oldest_release(deployment: Deployment, field: str, names: Collection[s
     all_values = [deployment.values, *(node.values for node in named_nodes or deployment.nodes)]
     releases = names_of(field, [values[field] for values in all_values if field in values])
     oldest = joined(releases[:1])
-    if field != SYSTEM:
+    if field != OS_RELEASE:
         return oldest
     numbers = []
     for values in all_values:
         has_other_release = field in values and oldest not in names_of(field, [values[field]])
-        number = values.get(SYSTEM_SERVICE_PACK)
+        number = values.get(OS_SERVICE_PACK)
         if not has_other_release and isinstance(number, int) and number != 0:
             numbers.append(number)
-    service_packs = names_of(SYSTEM_SERVICE_PACK, numbers)
+    service_packs = names_of(OS_SERVICE_PACK, numbers)
     return f"{oldest} {service_packs[0]}" if len(service_packs) == 1 else oldest

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import RELEASE, TOPOLOGY
+from supportable.facts.field_names import TOPOLOGY, WORKLOAD_RELEASE
 from supportable.plan.model.future_rules import is_later
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
@@ -42,7 +42,7 @@ def unmet_today(planner: Planner, choice: Choice) -> set[int]:
 def part_of(planner: Planner, choice: Choice, steps: Sequence[Step]) -> Choice:
     """Return the part of a plan's choice that holds once these steps are done."""
     finished = {fact_ref for step in steps for fact_ref in slots_of(step)}
-    if any(step.field == RELEASE for step in steps):
+    if any(step.field == WORKLOAD_RELEASE for step in steps):
         # The topology is configured as part of installing a new release.
         finished.add((TOPOLOGY, None))
     space = planner.space

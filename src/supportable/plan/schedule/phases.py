@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.facts.builds import VERSION
 from supportable.facts.dates import add_days
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.truth import UNKNOWN
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.due_dates import Deadline, deadline_of, earliest, first_deadline
@@ -85,9 +85,9 @@ def phases_of(
             return migration_deadline if joins_migration else own_deadline
         # A step without a deadline of its own goes with the upgrade that needs it.
         if are_separate and is_for_new_application(step):
-            return deadline_by_field.get(RELEASE) or migration_deadline
+            return deadline_by_field.get(WORKLOAD_RELEASE) or migration_deadline
         if are_separate and is_for_new_system(step, later, planner=planner):
-            return deadline_by_field[SYSTEM] or migration_deadline
+            return deadline_by_field[OS_RELEASE] or migration_deadline
         return migration_deadline
 
     steps_by_deadline: dict[Deadline | None, list[Step]] = {None: list(due_today)}
@@ -153,15 +153,18 @@ def _can_upgrade_separately(
 
     `deadlines` lacks the fields that are due today.
     """
-    if {step.field for step in list_migration_steps(work)} != {SYSTEM, RELEASE}:
+    if {step.field for step in list_migration_steps(work)} != {OS_RELEASE, WORKLOAD_RELEASE}:
         return False
     days = {field: deadline.day for field, deadline in deadlines.items() if deadline is not None}
-    if any(field in deadlines and field not in days for field in (SYSTEM, RELEASE)):
+    if any(field in deadlines and field not in days for field in (OS_RELEASE, WORKLOAD_RELEASE)):
         return False  # One of the two has no deadline, and changes only because the other does.
-    is_os_due_first = days.get(SYSTEM, "") < days.get(RELEASE, "")
+    is_os_due_first = days.get(OS_RELEASE, "") < days.get(WORKLOAD_RELEASE, "")
     if is_os_due_first:
-        first_steps = [step for step in work if step.field != RELEASE]
-    elif any(main_fact(target) == (RELEASE, choice[RELEASE, None]) and SYSTEM not in dict(target.facts) for target in route.targets):
+        first_steps = [step for step in work if step.field != WORKLOAD_RELEASE]
+    elif any(
+        main_fact(target) == (WORKLOAD_RELEASE, choice[WORKLOAD_RELEASE, None]) and OS_RELEASE not in dict(target.facts)
+        for target in route.targets
+    ):
         return True  # `check` names the chosen release as a target that needs no new operating system.
     else:
         first_steps = [step for step in work if _can_precede_new_os(step, work, planner)]
@@ -169,9 +172,9 @@ def _can_upgrade_separately(
 
 
 def _can_precede_new_os(step: Step, work: Sequence[Step], planner: Planner) -> bool:
-    if step.field == RELEASE or is_for_new_application(step):
+    if step.field == WORKLOAD_RELEASE or is_for_new_application(step):
         return True
-    return step.field != SYSTEM and not is_for_new_system(step, work, planner=planner)
+    return step.field != OS_RELEASE and not is_for_new_system(step, work, planner=planner)
 
 
 def _should_migrate_at_once(
@@ -181,5 +184,5 @@ def _should_migrate_at_once(
     if not list_migration_steps(due_today) or not list_migration_steps(later):
         return False
     # Servers that are built today get the operating system that the plan leads to, or they would be replaced again.
-    rebuilds_twice = has_step_for(SYSTEM, later) and any(step in on_new_servers for step in due_today)
+    rebuilds_twice = has_step_for(OS_RELEASE, later) and any(step in on_new_servers for step in due_today)
     return is_soon or rebuilds_twice or route.rebuilds

@@ -12,7 +12,7 @@ from supportable.facts.builds import NODE_BUILD
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import rules
 from supportable.facts.fact import ABSENT, INFERRED, fact_for
-from supportable.facts.field_names import EXTENDED_RELEASES, RELEASE, ROLLING, SERVICE, SYSTEM
+from supportable.facts.field_names import EXTENDED_RELEASES, OS_RELEASE, ROLLING_UPGRADE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.fields import LISTINGS, topics_in
 from supportable.facts.scopes import fits
 from supportable.facts.unsettled import list_unread_values
@@ -53,9 +53,9 @@ def result_of(deployment: Deployment, planner: Planner, choice: Choice, settings
     result = changed(result, chosen)
     result = derive_again(result, newer=chosen_fields, before=before)
     result = _keep_cluster_software(result, before)
-    if ROLLING not in chosen_fields and find_unfinished_upgrade(before) and not find_unfinished_upgrade(result):
+    if ROLLING_UPGRADE not in chosen_fields and find_unfinished_upgrade(before) and not find_unfinished_upgrade(result):
         # The work has finished the upgrade that was said to be in progress.
-        result = result.without([ROLLING])
+        result = result.without([ROLLING_UPGRADE])
     # A topic that no step can change ends with its causes. Its rules stay in the plan's packs, and would ask for it.
     result = with_unused(result, topics_of(before).intersection(space.model.given))
 
@@ -83,7 +83,7 @@ def _keep_cluster_software(result: Deployment, before: Deployment) -> Deployment
 def _outdated_by_upgrades(chosen: Choice, space: SearchSpace) -> list[FactRef]:
     """Return the facts whose facts belonged to the releases that are replaced."""
     outdated: list[FactRef] = []
-    for upgraded in (RELEASE, SYSTEM, *UPDATES_OF):
+    for upgraded in (WORKLOAD_RELEASE, OS_RELEASE, *UPDATES_OF):
         chosen_owners = [owner for field, owner in chosen if field == upgraded]
         owners = {owner for owner in chosen_owners if space.is_change((upgraded, owner))}
         if not owners:

@@ -13,8 +13,8 @@ from supportable.answer.answer import Answer
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
     LEVELS_ON_NODE,
-    RELEASE,
-    SYSTEM,
+    OS_RELEASE,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.scopes import Known, fits
 from supportable.plan.schedule.after import ResultEvaluator
@@ -38,7 +38,7 @@ from supportable.upgrades.way import view_after, way_between
 
 __all__ = ["Schedule", "ScheduledStep"]
 
-_APPLICATION_FIELDS = frozenset((RELEASE, *(field for field in RELEASE_SPECIFIC if field.startswith("workload."))))
+_APPLICATION_FIELDS = frozenset((WORKLOAD_RELEASE, *(field for field in RELEASE_SPECIFIC if field.startswith("workload."))))
 """The fields that say which release and update of the application is installed."""
 
 
@@ -99,7 +99,7 @@ class Schedule:
         unmet = self.planner.space.requirements(unmet_today(self.planner, choice))
         if look_up_pair({**self.facts(), **new_values(upgrades)}, self.answers.packs) is Pair.OMITTED:
             return False
-        os_rules = [rule for rule in unmet if SYSTEM in rule.fields]
+        os_rules = [rule for rule in unmet if OS_RELEASE in rule.fields]
         # Rules that do not read the application say nothing about the pair. A `--want` for a later operating system is one of them.
         pair_rules = [rule for rule in os_rules if not _APPLICATION_FIELDS.isdisjoint(rule.fields)]
         return all(rule.clause.life_cycle for rule in pair_rules)
@@ -110,16 +110,16 @@ class Schedule:
         With `beside`, the change is made on a new cluster.
         """
         views = self.nodes.views_of(items)
-        if RELEASE in change:
+        if WORKLOAD_RELEASE in change:
             views += [view_after(views[0], version) for version in self.nodes.find_versions_ahead().values()]
-        has_begun = SYSTEM in change and self.nodes.count_having(SYSTEM, change[SYSTEM]) > 0
+        has_begun = OS_RELEASE in change and self.nodes.count_having(OS_RELEASE, change[OS_RELEASE]) > 0
         find_path = partial(way_between, node_count=self.nodes.node_count, in_place=self.route.in_place, assumed=self.nodes.assumed_fields)
         return find_path(views, change, goal=new_values(phase), new_cluster=beside, any_source=has_begun)
 
     def way_of(self, step: Step, phase: Sequence[Step] = (), *, beside: bool = False) -> Way:
         """Return the upgrade path to a step's value, and to the update that was chosen with it."""
         updates = [chosen for chosen in self._chosen_with(step) if UPDATES_OF.get(chosen.field) == step.field]
-        if self.route.rebuilds and step.field == RELEASE:
+        if self.route.rebuilds and step.field == WORKLOAD_RELEASE:
             beside = True
         return self.way_to(new_values([step, *updates]), step.items, phase, beside=beside)
 
@@ -198,7 +198,7 @@ class Schedule:
         moves_with_application = beside and migrates_application(phase)
         procedure, reinstalls = hop.procedure, False
         settings: tuple[Setting, ...] = ()
-        if step.field == SYSTEM:
+        if step.field == OS_RELEASE:
             # If the vendor knows only a new cluster, but these nodes stay in theirs, they are installed anew.
             reinstalls = hop.method is Method.NEW_CLUSTER and not beside
             if reinstalls or moves_with_application:
@@ -207,11 +207,11 @@ class Schedule:
             settings = tuple(setting for setting in new_system_settings() if fits(setting.after, after_phase))
             self._settings = {**self._settings, **{(setting.field, node): setting.value for setting in settings for node in step.items}}
 
-        cutover_field = RELEASE if moves_with_application else SYSTEM
+        cutover_field = WORKLOAD_RELEASE if moves_with_application else OS_RELEASE
         price, per_node = price_of(step, procedure, self.planner.space.model, beside=beside, is_cutover=step.field == cutover_field)
         releases = releases_for(step.field, before)
         # The old application is never installed on a new cluster that gets a new one.
-        is_new_pair = step.field == RELEASE or (step.field == SYSTEM and not moves_with_application)
+        is_new_pair = step.field == WORKLOAD_RELEASE or (step.field == OS_RELEASE and not moves_with_application)
         pair = look_up_pair(after, self.answers.packs) if is_new_pair else None
         behind = self.nodes.list_behind(change, before) if step.field in LEVELS_ON_NODE else ()
         return ScheduledStep(

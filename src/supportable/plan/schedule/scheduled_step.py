@@ -14,9 +14,9 @@ from supportable.answer.problems.findings import Failure
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
     HYPERVISOR,
-    MINOR,
-    NODE_RELEASE,
-    SYSTEM,
+    NODE_WORKLOAD_RELEASE,
+    OS_MINOR_RELEASE,
+    OS_RELEASE,
 )
 from supportable.facts.programs import Presence, Program
 from supportable.facts.scopes import Known
@@ -100,7 +100,7 @@ class ScheduledStep(NamedTuple):
     def in_place(self) -> bool:
         """Whether it changes what is installed. Otherwise it is done on new servers, or a node is installed anew."""
         if self.procedure is None:
-            return not self.beside and self.step.field != SYSTEM
+            return not self.beside and self.step.field != OS_RELEASE
         return not self.beside and not self.procedure.beside
 
     @property
@@ -117,12 +117,14 @@ class ScheduledStep(NamedTuple):
     def changes_release(self) -> bool:
         """Whether it installs other software, or another release or update of it."""
         field = self.step.field
-        return field in (*MIGRATION_FIELDS, NODE_RELEASE, *RELEASE_SPECIFIC, HYPERVISOR) or bool(self.program or numbered_releases(field))
+        return field in (*MIGRATION_FIELDS, NODE_WORKLOAD_RELEASE, *RELEASE_SPECIFIC, HYPERVISOR) or bool(
+            self.program or numbered_releases(field)
+        )
 
     @property
     def optional(self) -> bool:
         """Whether it is a minor release update that neither a rule nor an upgrade path requires."""
-        if not self.interim or self.step.field != MINOR:
+        if not self.interim or self.step.field != OS_MINOR_RELEASE:
             return False
         is_required = self.path is not None or bool(self.step.needed) or self.is_due
         return not is_required

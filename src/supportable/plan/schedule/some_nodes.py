@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import fact_for
-from supportable.facts.field_names import LEVELS_ON_NODE, PRODUCT, RELEASE
+from supportable.facts.field_names import LEVELS_ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.updating import derive_again
 
@@ -32,8 +32,10 @@ def _with_versions_on_nodes(deployment: Deployment) -> Deployment:
     for node, view in zip(deployment.nodes, deployment.member_views(), strict=True):
         version = {node_field: fact_for(view[field]) for field, node_field in LEVELS_ON_NODE.items() if field in view}
         facts_by_node.append({**node.facts, **version})
-    cluster_facts = {field: fact for field, fact in deployment.facts.items() if field not in (RELEASE, *list_finer_fields(RELEASE))}
-    if PRODUCT in deployment.values:
+    cluster_facts = {
+        field: fact for field, fact in deployment.facts.items() if field not in (WORKLOAD_RELEASE, *list_finer_fields(WORKLOAD_RELEASE))
+    }
+    if WORKLOAD_PRODUCT in deployment.values:
         # It may have been derived from the release.
-        cluster_facts[PRODUCT] = fact_for(deployment.values[PRODUCT])
+        cluster_facts[WORKLOAD_PRODUCT] = fact_for(deployment.values[WORKLOAD_PRODUCT])
     return deployment.with_own_facts(cluster_facts).with_node_facts(facts_by_node)

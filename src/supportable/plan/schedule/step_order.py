@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from enum import IntEnum, auto
 
-from supportable.facts.field_names import RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.plan.schedule.migration import (
     VALIDATION,
     has_step_for,
@@ -62,12 +62,17 @@ def order_steps(planner: Planner, choice: Choice, steps: Sequence[Step], *, appl
 
 
 def _rank_fields(steps: Sequence[Step], less_urgent: Sequence[Step], *, application_first: bool) -> dict[str, _Rank]:
-    ranks = {SYSTEM: _Rank.NEW_OS, SERVICE: _Rank.CLUSTER_SOFTWARE, VALIDATION: _Rank.CLUSTER_VALIDATION, RELEASE: _Rank.APPLICATION}
-    if application_first and has_step_for(SYSTEM, steps):
-        ranks[RELEASE] = _Rank.APPLICATION_ON_OLD_OS
+    ranks = {
+        OS_RELEASE: _Rank.NEW_OS,
+        SERVICE: _Rank.CLUSTER_SOFTWARE,
+        VALIDATION: _Rank.CLUSTER_VALIDATION,
+        WORKLOAD_RELEASE: _Rank.APPLICATION,
+    }
+    if application_first and has_step_for(OS_RELEASE, steps):
+        ranks[WORKLOAD_RELEASE] = _Rank.APPLICATION_ON_OLD_OS
         ranks |= {step.field: _Rank.SMALL_CHANGE for step in steps if is_for_new_application(step)}
     # A new operating system is installed on hosts that are already upgraded, and a validation follows their upgrade.
-    if not has_step_for(SYSTEM, steps) and not has_step_for(VALIDATION, steps):
+    if not has_step_for(OS_RELEASE, steps) and not has_step_for(VALIDATION, steps):
         ranks |= {step.field: _Rank.HOSTS_THAT_CAN_WAIT for step in less_urgent if step.field in host_fields()}
     return ranks
 

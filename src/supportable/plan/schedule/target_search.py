@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import HYPERVISOR, NODE_RELEASE, RELEASE, SERVICE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.plan.model.changing import changed
 from supportable.plan.model.cost_model import Model
 from supportable.plan.model.future_rules import is_later, later_packs
@@ -147,7 +147,7 @@ class TargetSearch:
         """Keep later searches to the releases that can be reached in place."""
         space = self.planner(day=None, inconclusive=frozenset()).space
         nodes = self.baseline.deployment.node_views()
-        for field in (SYSTEM, RELEASE, *PLATFORMS, *host_fields()):
+        for field in (OS_RELEASE, WORKLOAD_RELEASE, *PLATFORMS, *host_fields()):
             unreachable = list_unreachable(nodes, field)
             for fact_ref in filter(space.is_change, space.slots_of((field,))):
                 self.excluded |= {(fact_ref, release) for release in unreachable if release != space.current_value(fact_ref)}
@@ -175,7 +175,7 @@ class TargetSearch:
         if on_listed_pair.exists:
             return on_listed_pair
         # The unlisted pair is accepted as the only fix for today, as what the user wants, or as the move that `check` names.
-        is_named = self.destinations.keys() >= result.changed_fields.intersection((RELEASE, SYSTEM))
+        is_named = self.destinations.keys() >= result.changed_fields.intersection((WORKLOAD_RELEASE, OS_RELEASE))
         if day is None or self.terms.wanted or is_named:
             return result
         return on_listed_pair  # No plan: merely to last longer is not worth an unlisted pair.
@@ -190,16 +190,16 @@ class TargetSearch:
     def _allowing_unlisted_pair(self, result: TargetResult) -> set[int]:
         """Return the requirements that may stay unknown, and so let a plan end on an application and OS that their table omits."""
         space = result.planner.space
-        releases = {field: value for (field, _), value in result.choice.items() if field in (RELEASE, SYSTEM)}
+        releases = {field: value for (field, _), value in result.choice.items() if field in (WORKLOAD_RELEASE, OS_RELEASE)}
         if not releases or look_up_pair({**space.deployment.node_views()[0], **releases}, self.packs) is not Pair.OMITTED:
             return set()
-        about_pairs = [rule for rule in space.requirements(space.exceptions.open) if {RELEASE, SYSTEM}.issubset(rule.fields)]
+        about_pairs = [rule for rule in space.requirements(space.exceptions.open) if {WORKLOAD_RELEASE, OS_RELEASE}.issubset(rule.fields)]
         return {rule.number for rule in about_pairs if may_be_silent(rule)}
 
     def _lapsed_extended_support(self, result: TargetResult, day: str | None) -> set[int]:
         """Return the lifted requirements that a plan must meet after all: extended support does not carry over to the next release."""
         space = result.planner.space
-        new_releases = {field for field, _ in result.choice}.intersection((RELEASE, SYSTEM))
+        new_releases = {field for field, _ in result.choice}.intersection((WORKLOAD_RELEASE, OS_RELEASE))
         lapsed = set()
         for rule in space.requirements(space.exceptions.lifted):
             if new_releases.isdisjoint(rule.fields) or rule.clause.id in self.blockers:
@@ -243,9 +243,9 @@ class TargetSearch:
         start = changed(self.baseline.deployment, {fact_ref: value for fact_ref, value in choice.items() if fact_ref in usual})
         work = {fact_ref: value for fact_ref, value in choice.items() if fact_ref not in usual}
         # A new release of the application reaches the nodes one by one.
-        if (RELEASE, None) in work:
+        if (WORKLOAD_RELEASE, None) in work:
             for release, nodes in changed(start, work).nodes_by_release().items():
-                work |= {(NODE_RELEASE, node.name): release for node in nodes if (NODE_RELEASE, node.name) not in usual}
+                work |= {(NODE_WORKLOAD_RELEASE, node.name): release for node in nodes if (NODE_WORKLOAD_RELEASE, node.name) not in usual}
         moves = dict(constraints.model.moves)
         for field in moves.keys() & MIGRATION_FIELDS:
             moves[field] = moves[field]._replace(after=(*moves[field].after, *first))

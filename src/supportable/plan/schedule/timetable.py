@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import MINOR, RELEASE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.alternatives import alternative_in_place, alternative_on_new_cluster
 from supportable.plan.schedule.carrying_out import carry_out, go_to_first_stop, move_together
@@ -78,7 +78,7 @@ def schedule_phases(
 ) -> Iterator[Phase]:
     """Yield the phases of a plan, with the procedure and resulting status of each step."""
     work = _list_changes(solution)
-    if has_step_for(RELEASE, work):
+    if has_step_for(WORKLOAD_RELEASE, work):
         # The topology is configured as part of installing a new release.
         work = [step for step in work if step.field != TOPOLOGY]
     bought = [offer for offer in offers if offer.bought]
@@ -99,7 +99,7 @@ def schedule_phases(
             update, schedule, waiting = postponement
             yield update
         due, *waiting = waiting
-        if due.by is not None and not has_step_for(MINOR, due.steps):
+        if due.by is not None and not has_step_for(OS_MINOR_RELEASE, due.steps):
             yield from _update_in_time(schedule, template=work[0], before=due.by)
         phase, waiting = _carry_out_phase(schedule, due, waiting, work)
         if phase is not None:
@@ -130,7 +130,7 @@ def _carry_out_phase(schedule: Schedule, due: DueWork, later: list[DueWork], wor
     at_latest = None
     if due.by is None:
         at_latest = _find_imminent_end(steps, schedule)
-        keeps_os = not has_step_for(MINOR, work) and not has_step_for(SYSTEM, due.steps)
+        keeps_os = not has_step_for(OS_MINOR_RELEASE, work) and not has_step_for(OS_RELEASE, due.steps)
         # A minor update that has a deadline gets a phase of its own instead, from `_update_in_time`.
         if keeps_os and schedule.answers.stream_end(schedule.result()) is None:
             update = minor_update(schedule, template=work[0])
@@ -185,8 +185,8 @@ def _update_in_time(schedule: Schedule, *, template: Step, before: str) -> Itera
     """Apply and yield the update of a minor release whose fixes end before a day. Its step is made from a copy of `template`."""
     update = find_due_update(schedule.choice(), schedule.planner, schedule.answers, before=before)
     if update is not None:
-        hop = schedule.way_to({MINOR: update.minor}, update.nodes).hops[-1]
-        scheduled = schedule.on_the_way(hop, template._replace(field=SYSTEM, items=update.nodes))
+        hop = schedule.way_to({OS_MINOR_RELEASE: update.minor}, update.nodes).hops[-1]
+        scheduled = schedule.on_the_way(hop, template._replace(field=OS_RELEASE, items=update.nodes))
         yield _make_phase([scheduled._replace(is_due=True)], schedule)._replace(by=update.deadline.day, because=update.deadline.because)
 
 
@@ -205,11 +205,11 @@ def _update_before_migration(schedule: Schedule, waiting: Sequence[DueWork]) -> 
     trial = schedule.fork()
     first_steps, later = _carry_out_urgent(trial, due._replace(steps=urgent), later, answer_each=True)
     for step in migration:
-        if UPDATES_OF.get(step.field) == RELEASE:
+        if UPDATES_OF.get(step.field) == WORKLOAD_RELEASE:
             # The update of the application that `check` names may be all that is needed on the present OS.
             first_steps += [trial.judge(scheduled) for scheduled in go_to_first_stop(trial, step)]
 
-    joining_fields = (*UPDATES_OF, SYSTEM) if trial.route.keeps_cluster else (*UPDATES_OF, *MIGRATION_FIELDS)
+    joining_fields = (*UPDATES_OF, OS_RELEASE) if trial.route.keeps_cluster else (*UPDATES_OF, *MIGRATION_FIELDS)
     later_steps = [step for phase in later for step in phase.steps]
     joining = [step for step in later_steps if step.field in joining_fields]
     postponement = postponing_update(trial, os_step, along=[*migration, *joining])
@@ -237,4 +237,4 @@ def _update_at_stream_end(schedule: Schedule, waiting: Sequence[DueWork]) -> _Po
 
 
 def _find_os_step(due: DueWork) -> Step | None:
-    return next((step for step in due.steps if step.field == SYSTEM), None)
+    return next((step for step in due.steps if step.field == OS_RELEASE), None)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from supportable.answer.answer import Answer
 from supportable.facts.conditions import Count
-from supportable.facts.field_names import MINOR
+from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.plan.schedule.after import ResultEvaluator
 from supportable.plan.schedule.escapes import find_escapes, follow_fixes, keep_features
 from supportable.plan.schedule.minor_updates import prefer_newest_minor
@@ -37,11 +37,13 @@ def plan_for_today(search: TargetSearch, evaluator: ResultEvaluator, before: Ans
         result = _cheapest_fix(search)
         if not result.exists:
             break
-        if len({value for (field, _), value in result.choice.items() if field == MINOR}) > 1:
+        if len({value for (field, _), value in result.choice.items() if field == OS_MINOR_RELEASE}) > 1:
             # Minor releases of equal cost may be mixed, which would raise a question of its own.
             result = result._replace(found=result.found._replace(choice=simplified(result.planner, result.choice)))
         changed_fact_refs = result.planner.direct_changes(result.choice)
-        new_platforms = {(fact_ref, result.choice[fact_ref]) for fact_ref in changed_fact_refs if fact_ref[0] in (*PLATFORMS, MINOR)}
+        new_platforms = {
+            (fact_ref, result.choice[fact_ref]) for fact_ref in changed_fact_refs if fact_ref[0] in (*PLATFORMS, OS_MINOR_RELEASE)
+        }
         # A single candidate needs no answer for comparison.
         has_rivals = bool(new_platforms or candidates)
         is_less_covered = has_rivals and len(result.answer(evaluator).not_covered) > len(before.not_covered)

@@ -15,10 +15,10 @@ from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.derived import is_derived, rules
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.field_names import (
-    PRODUCT,
-    RELEASE,
+    OS_RELEASE,
     SERVICE,
-    SYSTEM,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import atoms_of, fits, is_family_test
@@ -34,7 +34,7 @@ DefaultSlots = dict[str, list[tuple[FactRef, tuple[Default, ...]]]]
 
 SlotValues = dict[FactRef, tuple[Value | Absence, ...]]
 
-RELEASES = (RELEASE, SYSTEM)
+RELEASES = (WORKLOAD_RELEASE, OS_RELEASE)
 """The fields that plans change most often. After such a change, the new release's defaults apply."""
 
 SETTINGS = ("setting", "cluster-setting", "fencing", "offline-setting", "update")
@@ -115,7 +115,7 @@ def _derived_fields() -> frozenset[str]:
         if tests and not is_lasting_estimate:
             fields.add(rule.field)
     # The product is derived from the release, but no upgrade changes it.
-    return frozenset(fields - {PRODUCT})
+    return frozenset(fields - {WORKLOAD_PRODUCT})
 
 
 def find_usual_values(

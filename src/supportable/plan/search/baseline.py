@@ -26,15 +26,15 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import rules
 from supportable.facts.fact import ABSENT, INFERRED, Absence, Value, fact_for
 from supportable.facts.field_names import (
-    LAYER_OF_APPLICATION,
-    LAYER_OF_SYSTEM,
-    NODE_RELEASE,
-    RELEASE,
-    ROLLING,
+    NODE_WORKLOAD_RELEASE,
+    OS_EXTENDED_SUPPORT,
+    OS_LAYER,
+    OS_RELEASE,
+    OS_SERVICE_PACK,
+    ROLLING_UPGRADE,
     SERVICE,
-    SYSTEM,
-    SYSTEM_EXTENDED_SUPPORT,
-    SYSTEM_SERVICE_PACK,
+    WORKLOAD_LAYER,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import list_stated_layers
@@ -108,7 +108,7 @@ def baseline_of(
     """
     assessment = assessment_of(judgement, memory)
     known, context = assessment.stated, assessment.context
-    if RELEASE not in known.values and known.nodes_by_release():
+    if WORKLOAD_RELEASE not in known.values and known.nodes_by_release():
         known = _on_oldest_release(known)
         context = assessment.normalised.context_for(known)
     doubted = frozenset(find_doubted_fields(known, model, certain)).difference(wanted)
@@ -152,17 +152,17 @@ def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]
     That fact excuses nodes on different releases. It stays if the upgrade itself breaks a rule, which the plan must resolve, or if nothing
     fails and no procedure finishes the upgrade.
     """
-    layers = list_stated_layers(deployment.values.get(ROLLING))
-    if ROLLING in deployment.values:
-        upgrade = find_unfinished_upgrade(deployment) if LAYER_OF_SYSTEM in layers else None
-        breaks_a_rule = any(ROLLING in failure.judged.fields for failure in failures)
+    layers = list_stated_layers(deployment.values.get(ROLLING_UPGRADE))
+    if ROLLING_UPGRADE in deployment.values:
+        upgrade = find_unfinished_upgrade(deployment) if OS_LAYER in layers else None
+        breaks_a_rule = any(ROLLING_UPGRADE in failure.judged.fields for failure in failures)
         must_end = upgrade is not None and bool(upgrade.how or failures) and not breaks_a_rule
     else:
-        must_end = differ_in(deployment, SYSTEM)
+        must_end = differ_in(deployment, OS_RELEASE)
     if not must_end:
         return deployment
-    remaining_layer = LAYER_OF_APPLICATION if LAYER_OF_APPLICATION in layers else ABSENT
-    return deployment.with_facts({ROLLING: fact_for(remaining_layer, INFERRED)})
+    remaining_layer = WORKLOAD_LAYER if WORKLOAD_LAYER in layers else ABSENT
+    return deployment.with_facts({ROLLING_UPGRADE: fact_for(remaining_layer, INFERRED)})
 
 
 def _find_derived_faults(assessment: Assessment) -> Iterator[str]:
@@ -174,7 +174,7 @@ def _find_derived_faults(assessment: Assessment) -> Iterator[str]:
             continue
         follows_switch = any(FIELDS[field].kind == "boolean" for field, _ in rule.when if field in FIELDS)
         for node in nodes:
-            follows_absence = any(node.get(field) is ABSENT for field, _ in rule.when if field not in (SERVICE, SYSTEM))
+            follows_absence = any(node.get(field) is ABSENT for field, _ in rule.when if field not in (SERVICE, OS_RELEASE))
             if not (follows_switch or follows_absence):
                 continue
             if all(fits(test, node) for _, test in rule.when):
@@ -187,11 +187,11 @@ def _on_oldest_release(deployment: Deployment) -> Deployment:
     nodes = deployment.nodes_by_release()
 
     def is_oldest(release: Value) -> bool:
-        return not any(is_later(RELEASE, other, release) for other in nodes)
+        return not any(is_later(WORKLOAD_RELEASE, other, release) for other in nodes)
 
     oldest = next(filter(is_oldest, nodes))
-    fact = nodes[oldest][0].fact(NODE_RELEASE)
-    return derive(deployment.with_own_facts({**deployment.facts, RELEASE: fact}))
+    fact = nodes[oldest][0].fact(NODE_WORKLOAD_RELEASE)
+    return derive(deployment.with_own_facts({**deployment.facts, WORKLOAD_RELEASE: fact}))
 
 
 def _expand_to_all_nodes(known: Deployment, with_defaults: WithDefaults, unassumed: Collection[str]) -> Deployment:
@@ -256,14 +256,14 @@ def _numbers_of(requirements: Iterable[Requirement]) -> set[int]:
 
 def find_extended_life_cycles(want: Allowed, baseline: Baseline, requirement_set: Requirements) -> set[str]:
     """Return the life cycles that have ended for a wanted service pack, and that the system's edition extends."""
-    if len(want.get(SYSTEM_SERVICE_PACK, ())) != 1:
+    if len(want.get(OS_SERVICE_PACK, ())) != 1:
         return set()
-    target = {field: want[field][0] for field in (SYSTEM, SYSTEM_SERVICE_PACK) if field in want}
+    target = {field: want[field][0] for field in (OS_RELEASE, OS_SERVICE_PACK) if field in want}
     # Extended support that was bought for the current service pack does not cover the wanted one.
-    on_target = moved(baseline.deployment.without([SYSTEM_EXTENDED_SUPPORT]), target)
+    on_target = moved(baseline.deployment.without([OS_EXTENDED_SUPPORT]), target)
     _, lifted = find_unknown_and_lifted(on_target, requirement_set)
     lifted_requirements = [requirement for requirement in requirement_set.requirements if requirement.number in lifted]
-    return {requirement.clause.id for requirement in lifted_requirements if SYSTEM_SERVICE_PACK in requirement.fields}
+    return {requirement.clause.id for requirement in lifted_requirements if OS_SERVICE_PACK in requirement.fields}
 
 
 def _failures_on_oldest_release(baseline: Baseline) -> list[Failure]:
@@ -305,5 +305,5 @@ def _list_possible_fixes(clause: Clause, deployment: Deployment) -> Iterator[Fix
         return
     yield clause.choose_fix(nodes)
     for when, fix in clause.fix_for:
-        if any(atom.field in (SYSTEM, RELEASE) for atom in atoms_of(when)):
+        if any(atom.field in (OS_RELEASE, WORKLOAD_RELEASE) for atom in atoms_of(when)):
             yield fix

@@ -13,9 +13,9 @@ from supportable.answer.problems.findings import failures
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
-    MINOR,
-    NODE_RELEASE,
-    RELEASE,
+    NODE_WORKLOAD_RELEASE,
+    OS_MINOR_RELEASE,
+    WORKLOAD_RELEASE,
 )
 from supportable.plan.model.future_rules import day_of
 from supportable.plan.search.search_space import YOU, Requirement, Requirements
@@ -52,9 +52,9 @@ def find_unknown_and_lifted(
     for number, outcome in failed.items():
         failure = failures(deployment, [outcome], offers_by_day[day_of(outcome.pack)])[0]
         is_packaged = bool(packaged_until) and day_of(outcome.pack) <= packaged_until
-        if failure.bought or (is_packaged and outcome.gives_end_date and release_field(outcome) == RELEASE):
+        if failure.bought or (is_packaged and outcome.gives_end_date and release_field(outcome) == WORKLOAD_RELEASE):
             lifted.append(number)
-    if all(is_assumed(node.fact(MINOR)) for node in deployment.nodes):
+    if all(is_assumed(node.fact(OS_MINOR_RELEASE)) for node in deployment.nodes):
         # The assumed minor release is the lowest that another rule accepts. It stands in for a current one, so it needs no update.
         lifted += [number for number, outcome in failed.items() if outcome.is_about_minor_updates]
     return unknown, lifted
@@ -70,7 +70,7 @@ def needs_more_nodes(requirement: Requirement) -> bool:
 def reads_reset_fact(requirement: Requirement) -> bool:
     """Whether a requirement reads a fact that becomes unknown in the search when the application is upgraded."""
     # The nodes' releases become unknown, although the application's new release later sets them.
-    if NODE_RELEASE in requirement.fields and requirement.pack.issuer != YOU:
+    if NODE_WORKLOAD_RELEASE in requirement.fields and requirement.pack.issuer != YOU:
         return True
     # So does the version. The search would choose one of the old release, only to escape the rules on old versions.
     return requirement.is_for_some_versions or requirement.clause.id in minor_release_rules()

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, Field
 from supportable.plan.model.changing import Current
 from supportable.plan.model.cost_model import family, reaches, steps
@@ -73,9 +73,11 @@ class OptionFinder:
             if self.is_reset and self._survives_reset():
                 # The current number represents all that no document distinguishes from it.
                 values.insert(0, self.current)
-        if self.field == RELEASE:
+        if self.field == WORKLOAD_RELEASE:
             # No node may go back to an earlier release.
-            values = [value for value in values if not any(is_later(RELEASE, value, release) for release in self.slots.node_releases)]
+            values = [
+                value for value in values if not any(is_later(WORKLOAD_RELEASE, value, release) for release in self.slots.node_releases)
+            ]
         left_out = self.slots.not_yet(self.field) | self.slots.avoided(self.slot)
         return [value for value in values if value not in left_out]
 

@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.changing import Current, changed
 from supportable.plan.model.cost_model import Model, Move
@@ -55,7 +55,7 @@ class SearchSpace(Slots):
         self._unshared_fact_refs = {*exceptions.usual, *exceptions.doubted}
         self._unshared_fields = {*LISTINGS, *self.keep, *self.allow, *exceptions.supposed, *exceptions.fixed}
         if self.node_releases:
-            self._unshared_fields.add(RELEASE)
+            self._unshared_fields.add(WORKLOAD_RELEASE)
 
         self._options: dict[tuple[FactRef, bool], tuple[Option, ...]] = {}
         self._states: dict[FactRef, tuple[Current, ...]] = {}

@@ -16,7 +16,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.assuming.oldest_node import only_nodes, with_oldest_version
 from supportable.facts.builds import CUMULATIVE_UPDATE
-from supportable.facts.field_names import EDITION, MINOR, RELEASE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import EDITION, OS_MINOR_RELEASE, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.scopes import Known
 from supportable.plan.schedule.advice import Advice, Order, Phase, advice_of, list_offers, schedule_at_once
 from supportable.plan.schedule.hazards import is_new_failure
@@ -54,7 +54,7 @@ class Finishing(NamedTuple):
 def finish_upgrade(request: Request, scope: Scope) -> Finishing | None:
     """Return the steps for the first product whose nodes can catch up in place, safely and within the limits."""
     members = list_members(scope.start.baseline.deployment.keeping(lambda _, fact: not is_assumed(fact)))
-    for field in (RELEASE, SYSTEM, *sorted(host_fields())):
+    for field in (WORKLOAD_RELEASE, OS_RELEASE, *sorted(host_fields())):
         catch_up = find_catch_up_among(field, members, in_place=scope.search.terms.in_place)
         if catch_up is None or not catch_up.is_in_place:
             continue
@@ -139,7 +139,7 @@ def _is_detour(phase: Phase, catch_up: CatchUp, members: Mapping[str, Known], as
     is_out_of_date = any(main_field in failure.judged.required for failure in phase.steps[-1].failures)
     if not is_out_of_date:
         return False
-    if main_field in (MINOR, CUMULATIVE_UPDATE):
+    if main_field in (OS_MINOR_RELEASE, CUMULATIVE_UPDATE):
         return True
     newest_node = members[catch_up.done[0]]
     target = longest_lasting(main_field, newest_node, as_of)
@@ -153,9 +153,9 @@ def change_edition_first(targets: Targets) -> Finishing | None:
     to get the edition, although the current release is still supported.
     """
     scope, today, long_term = targets.scope, targets.today, targets.lasting
-    if _EDITION_REF not in today.planner.direct_changes(today.choice) or RELEASE in today.changed_fields:
+    if _EDITION_REF not in today.planner.direct_changes(today.choice) or WORKLOAD_RELEASE in today.changed_fields:
         return None
-    if RELEASE not in long_term.changed_fields or long_term.choice.get(_EDITION_REF) != today.choice[_EDITION_REF]:
+    if WORKLOAD_RELEASE not in long_term.changed_fields or long_term.choice.get(_EDITION_REF) != today.choice[_EDITION_REF]:
         return None
     return _schedule_now({_EDITION_REF: today.choice[_EDITION_REF]}, today.planner, scope)
 

@@ -10,14 +10,14 @@ from __future__ import annotations
 
 from supportable.answer.next_step import NOTICE_DAYS
 from supportable.facts.dates import add_days
-from supportable.facts.field_names import RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.plan.schedule.advice import Order
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.targets import Targets
 
 # The releases of the application and of the operating system, as opposed to that of a hypervisor.
-_GUEST_FIELDS = (RELEASE, SYSTEM)
+_GUEST_FIELDS = (WORKLOAD_RELEASE, OS_RELEASE)
 
 
 def find_nearer_horizon(request: Request, targets: Targets, order: Order) -> str:

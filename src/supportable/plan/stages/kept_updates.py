@@ -6,7 +6,7 @@ SAP HANA 2.0 SPS 08 needs a later service pack than SLES 15 SP3. With `--keep os
 from __future__ import annotations
 
 from supportable.answer.evaluation.required_questions import fields_required
-from supportable.facts.field_names import MINOR
+from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.plan.schedule.advice import Order
 from supportable.plan.schedule.partial_work import slots_of
 from supportable.plan.search.obstacles import KEPT
@@ -67,6 +67,6 @@ def find_kept_obstacles(targets: Targets) -> set[str]:
         if end.field in kept_fields and end.day < targets.scope.until and can_be_updated(end.field):
             fields.update(update for update, release in UPDATES_OF.items() if release == end.field)
     stream_end = evaluator.stream_end(evaluator.read)
-    if stream_end is not None and stream_end.day < targets.scope.until and MINOR in kept_fields:
-        fields.add(MINOR)
+    if stream_end is not None and stream_end.day < targets.scope.until and OS_MINOR_RELEASE in kept_fields:
+        fields.add(OS_MINOR_RELEASE)
     return fields

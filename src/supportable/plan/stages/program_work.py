@@ -24,7 +24,7 @@ from supportable.evidence.names.applications import OF_A_RELEASE, name_applicati
 from supportable.evidence.names.main_application import make_main
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import OF_THE_SYSTEM, PRODUCT, RELEASE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import OS_PREFIX, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.programs import Program
@@ -49,7 +49,7 @@ PlanMain = Callable[..., Planned]
 """A function that plans for a request and a deployment as if it had no programs. It also takes `among_many`."""
 NOW = Deadline(day="", because="")
 """The deadline of what is due now. It sorts before every day."""
-_MAIN_APPLICATION_FIELDS = (PRODUCT, TOPOLOGY, *OWN_FIELDS)
+_MAIN_APPLICATION_FIELDS = (WORKLOAD_PRODUCT, TOPOLOGY, *OWN_FIELDS)
 _NEEDS_NEW_OS = "The new release needs the new operating system."
 
 
@@ -101,7 +101,7 @@ class ProgramPlanner:
         forgotten = [field for field in start.values if FIELDS[field].runs_on and field not in last.values]
         last = last.with_facts({field: start.facts[field] for field in forgotten})
         # A release that ends after that of the nodes would get no row.
-        others = last.keeping(lambda field, _: not field.startswith(OF_THE_SYSTEM) and field not in _MAIN_APPLICATION_FIELDS)
+        others = last.keeping(lambda field, _: not field.startswith(OS_PREFIX) and field not in _MAIN_APPLICATION_FIELDS)
         for placed in place_other_machines(last):
             program, node = placed.program, placed.alone.node_views()[0]
             need = self._read_need(program, self._answers.answer_for(others))
@@ -173,7 +173,9 @@ class ProgramPlanner:
             return ProgramWork(position, need.due)
         if isinstance(judged_program, DatedProgram):
             target = _choose_target(judged_program, limits)
-            steps_without_procedure = (_make_step_without_procedure(program, target, need, field=RELEASE, value=target),) if target else ()
+            steps_without_procedure = (
+                (_make_step_without_procedure(program, target, need, field=WORKLOAD_RELEASE, value=target),) if target else ()
+            )
             return ProgramWork(position, need.due, steps_without_procedure)
 
         assert isinstance(judged_program, RuledProgram), "a program is judged by its dates or by rules"
@@ -190,7 +192,7 @@ class ProgramPlanner:
                 break  # A further upgrade has its own deadline and position.
         if len(steps) == 1 and self._is_due_with_move(position, need.due):
             steps = [_as_part_of_move(steps[0], advice.start)]
-        return ProgramWork(position, need.due, tuple(steps), tuple(offer for offer in advice.offers if offer.field == RELEASE))
+        return ProgramWork(position, need.due, tuple(steps), tuple(offer for offer in advice.offers if offer.field == WORKLOAD_RELEASE))
 
     def _plan_alone(self, program: Program, alone: Deployment, position: int, limits: Limits) -> Advice:
         state, application = self._states[position], read_application(program.full_name)
@@ -200,16 +202,16 @@ class ProgramPlanner:
         allow = dict(limits.allow)
         # The target must also run on each operating system that follows.
         later_parts = enumerate(self._parts[position:], position + 1)
-        later_positions = [later for later, part in later_parts if any(step.step.field.startswith(OF_THE_SYSTEM) for step in part.steps)]
+        later_positions = [later for later, part in later_parts if any(step.step.field.startswith(OS_PREFIX) for step in part.steps)]
         if later_positions:
-            family = long_term_only(RELEASE, FIELDS[RELEASE].family(str(application[PRODUCT])))
-            releases = limits.want.get(RELEASE) or allow.get(RELEASE) or family
-            candidates = {release: Program(name_of(RELEASE, release), program.source) for release in releases}
+            family = long_term_only(WORKLOAD_RELEASE, FIELDS[WORKLOAD_RELEASE].family(str(application[WORKLOAD_PRODUCT])))
+            releases = limits.want.get(WORKLOAD_RELEASE) or allow.get(WORKLOAD_RELEASE) or family
+            candidates = {release: Program(name_of(WORKLOAD_RELEASE, release), program.source) for release in releases}
             for later in later_positions:
                 answer = self._answers.answer_for(self._state_with_programs(list(candidates.values()), later))
                 candidates = {release: target for release, target in candidates.items() if not self._select_problems(target, answer)}
-            allow[RELEASE] = tuple(candidates)
-        request = self._shared.request._replace(keep=(SYSTEM,), allow=allow, want=limits.want, issuers=(), path=False, reasons=False)
+            allow[WORKLOAD_RELEASE] = tuple(candidates)
+        request = self._shared.request._replace(keep=(OS_RELEASE,), allow=allow, want=limits.want, issuers=(), path=False, reasons=False)
         return self._plan_main(request, alone).advice
 
     def _is_due_with_move(self, position: int, due: Deadline) -> bool:
@@ -217,7 +219,7 @@ class ProgramPlanner:
         if not position:
             return False
         part = self._parts[position - 1]
-        return due.day <= (part.by or "") and any(step.builds and step.step.field == SYSTEM for step in part.steps)
+        return due.day <= (part.by or "") and any(step.builds and step.step.field == OS_RELEASE for step in part.steps)
 
 
 def find_first_end(stack: Iterable[StackRow]) -> Deadline | None:
@@ -228,7 +230,7 @@ def find_first_end(stack: Iterable[StackRow]) -> Deadline | None:
 
 def is_as_wanted(program: Program, limits: Limits) -> bool:
     """Return whether a program has what `--want` names."""
-    facts = read_application(program.full_name) or {RELEASE: name_release(program.full_name)}
+    facts = read_application(program.full_name) or {WORKLOAD_RELEASE: name_release(program.full_name)}
     return all(facts.get(field) in values for field, values in limits.want.items())
 
 
@@ -238,7 +240,7 @@ def _describe_problem(problem: Problem) -> str:
 
 def _choose_target(judged_program: DatedProgram, limits: Limits) -> str:
     """Return the release to move to for a program that has only end dates; empty if it has that already."""
-    if requested := limits.want.get(RELEASE) or limits.allow.get(RELEASE):
+    if requested := limits.want.get(WORKLOAD_RELEASE) or limits.allow.get(WORKLOAD_RELEASE):
         return "" if judged_program.name in requested or name_release(judged_program.name) in requested else str(requested[-1])
     target = judged_program.support.target
     # A date of the distribution holds only for its own package.
@@ -256,6 +258,6 @@ def _make_step_without_procedure(program: Program, name: str, need: _Need, *, fi
 def _as_part_of_move(upgrade: ScheduledStep, start: Deployment) -> ScheduledStep:
     """Return an upgrade as a part of the move to new machines, if one migration reaches its release."""
     hops = way_between(start.node_views(), {upgrade.step.field: upgrade.step.values[0]}, new_cluster=True).hops
-    if len(hops) != 1 or upgrade.step.field != RELEASE:
+    if len(hops) != 1 or upgrade.step.field != WORKLOAD_RELEASE:
         return upgrade
     return upgrade._replace(beside=True, procedure=hops[0].procedure, prerequisites=hops[0].prerequisites)

@@ -16,7 +16,7 @@ from supportable.evidence.names.applications import read_application
 from supportable.evidence.names.main_application import make_main
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import INFERRED, fact_for
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Program
 from supportable.facts.short_term import long_term_only
@@ -50,7 +50,7 @@ def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Depl
         return _add_programs(shared, plan_main, plan_main(main_request, whole_system.with_programs(()), among_many=among_many), evaluator)
 
     planned = plan_allowing({})
-    if SYSTEM not in limits.fields_by_option.values():
+    if OS_RELEASE not in limits.fields_by_option.values():
         planned = _avoid_unfit_os(planned, plan_allowing)
     if among_many or shared.question.documents:
         before, warnings = evaluator.answer_for(whole_system), tuple[str, ...]()
@@ -62,18 +62,18 @@ def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Depl
 
 def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[Allowed], Planned]) -> Planned:
     """If a program does not run on the plan's new operating system, return the plan with an earlier one on which it does."""
-    os_releases, attempt = list(long_term_only(SYSTEM, FIELDS[SYSTEM].values)), planned
+    os_releases, attempt = list(long_term_only(OS_RELEASE, FIELDS[OS_RELEASE].values)), planned
     while attempt.advice.phases:
         advice = attempt.advice
         problems = [problem for problem in attempt.remaining_problems if problem.application]
         old_rules = {problem.clause for problem in advice.before.findings}
         if all(problem.clause in old_rules for problem in problems):
             return attempt
-        reached = advice.phases[-1].result.node_views()[0].get(SYSTEM)
+        reached = advice.phases[-1].result.node_views()[0].get(OS_RELEASE)
         if reached not in os_releases:
             break
         os_releases.remove(reached)
-        attempt = plan_allowing({SYSTEM: tuple(os_releases)})
+        attempt = plan_allowing({OS_RELEASE: tuple(os_releases)})
     return planned
 
 
@@ -153,18 +153,22 @@ def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> 
     product = name_product(program.full_name)
     if is_other_instance(program, whole_system):
         # Another instance goes to the release that was chosen for the main one, but only by its own deadline.
-        releases = limits.want.get(RELEASE) or limits.allow.get(RELEASE)
-        return Limits(keep=(RELEASE,) if RELEASE in limits.keep else (), allow={RELEASE: releases} if releases else {})
+        releases = limits.want.get(WORKLOAD_RELEASE) or limits.allow.get(WORKLOAD_RELEASE)
+        return Limits(
+            keep=(WORKLOAD_RELEASE,) if WORKLOAD_RELEASE in limits.keep else (), allow={WORKLOAD_RELEASE: releases} if releases else {}
+        )
 
     def parse_limit(option: str, values_by_product: Allowed) -> Allowed:
         if product not in values_by_product:
             return {}
         if not read_application(program.full_name):
-            return {RELEASE: tuple(name_release(str(name)) for name in values_by_product[product])}
-        return values_by_field([f"{RELEASE}={name}" for name in values_by_product[product]], (), option, make_main(Deployment(""), program))
+            return {WORKLOAD_RELEASE: tuple(name_release(str(name)) for name in values_by_product[product])}
+        return values_by_field(
+            [f"{WORKLOAD_RELEASE}={name}" for name in values_by_product[product]], (), option, make_main(Deployment(""), program)
+        )
 
     return Limits(
-        keep=(RELEASE,) if product in limits.keep else (),
+        keep=(WORKLOAD_RELEASE,) if product in limits.keep else (),
         allow=parse_limit("--allow", limits.allow),
         want=parse_limit("--want", limits.want),
     )

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from itertools import takewhile
 
 from supportable.answer.life_cycle.minor_fixes import find_ended_fixes
-from supportable.facts.field_names import MINOR, SYSTEM
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.plan.path.path import Path, path_to
 from supportable.plan.schedule.advice import (
     Advice,
@@ -61,9 +61,9 @@ def _keeps_minor_release(advice: Advice) -> bool:
         return False
     for phase in advice.phases:
         is_due_now = phase.by is None
-        if is_due_now and any(scheduled.step.field == SYSTEM for scheduled in phase.steps):
+        if is_due_now and any(scheduled.step.field == OS_RELEASE for scheduled in phase.steps):
             return False
-    return all(scheduled.step.field != MINOR for scheduled in advice.steps)
+    return all(scheduled.step.field != OS_MINOR_RELEASE for scheduled in advice.steps)
 
 
 def without_steps(planned: Planned) -> Planned:
@@ -78,11 +78,11 @@ def order_rollout(
 ) -> Path:
     """Order the work that is due first, node by node. Later work is ordered by the plan that is made then."""
     choice = advice.leading.choice if advice.leading is not None else solution.choice
-    starts_with_update = any(step.field == MINOR for step in advice.first)
+    starts_with_update = any(step.field == OS_MINOR_RELEASE for step in advice.first)
     due_values = {}
     for fact_ref, value in choice.items():
         field, _ = fact_ref
-        is_added_update = field == MINOR and fact_ref not in solution.choice
+        is_added_update = field == OS_MINOR_RELEASE and fact_ref not in solution.choice
         if starts_with_update or not is_added_update:
             due_values[fact_ref] = value
     before_migration = takewhile(lambda step: step.field not in MIGRATION_FIELDS, advice.first)

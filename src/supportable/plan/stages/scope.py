@@ -17,7 +17,7 @@ from supportable.facts.conditions import Any, Condition, Every, Is, Not, Same
 from supportable.facts.dates import years_after
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, MINOR, NODES, RELEASE, SYSTEM, SYSTEM_EDITION
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODES, OS_EDITION, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import short_term_releases
 from supportable.plan.model.carried_rules import find_carried_rules
@@ -105,7 +105,7 @@ def _exclude_unwanted_changes(search: TargetSearch, request: Request, start: Sta
     """Narrow a new search by what the options imply."""
     if extended := find_extended_life_cycles({**request.allow, **request.want}, start.baseline, search.requirement_set):
         search.blockers |= extended
-        search.terms = search.terms._replace(keep=(*search.terms.keep, SYSTEM_EDITION))
+        search.terms = search.terms._replace(keep=(*search.terms.keep, OS_EDITION))
     if search.terms.in_place:
         search.exclude_new_machines()
     limited_fields = request.limits.fields_by_option.values()
@@ -123,19 +123,21 @@ def _require_same_release(request: Request, start: Start) -> Iterator[Condition]
     limited_releases = {UPDATES_OF.get(field, field) for field in request.limits.fields_by_option.values()}
 
     # The application ends on the release of the newest node, or on a later one.
-    catch_up = find_catch_up(RELEASE, stated)
-    if catch_up and RELEASE in catch_up.change and RELEASE not in limited_releases:
-        newest = catch_up.change[RELEASE]
-        avoided = short_term_releases(RELEASE).difference(request.want.get(RELEASE, ()), request.allow.get(RELEASE, ()))
-        later = [release for release in FIELDS[RELEASE].values if is_later(RELEASE, newest, release)]
-        yield Is(RELEASE, (newest, *(release for release in later if release not in avoided)))
+    catch_up = find_catch_up(WORKLOAD_RELEASE, stated)
+    if catch_up and WORKLOAD_RELEASE in catch_up.change and WORKLOAD_RELEASE not in limited_releases:
+        newest = catch_up.change[WORKLOAD_RELEASE]
+        avoided = short_term_releases(WORKLOAD_RELEASE).difference(
+            request.want.get(WORKLOAD_RELEASE, ()), request.allow.get(WORKLOAD_RELEASE, ())
+        )
+        later = [release for release in FIELDS[WORKLOAD_RELEASE].values if is_later(WORKLOAD_RELEASE, newest, release)]
+        yield Is(WORKLOAD_RELEASE, (newest, *(release for release in later if release not in avoided)))
 
     # Nodes that differ only in the minor release end on the same one, or all leave their operating system's release.
-    catch_up = find_catch_up(SYSTEM, stated)
-    differ_in_minor_only = catch_up is not None and catch_up.change.keys() == {MINOR}
-    os_releases = {node.get(SYSTEM, ABSENT) for node in stated.node_views()}
-    if differ_in_minor_only and len(os_releases) == 1 and SYSTEM not in limited_releases:
-        yield Any((Same(MINOR), Every(NODES, Not(Is(SYSTEM, tuple(os_releases))))))
+    catch_up = find_catch_up(OS_RELEASE, stated)
+    differ_in_minor_only = catch_up is not None and catch_up.change.keys() == {OS_MINOR_RELEASE}
+    os_releases = {node.get(OS_RELEASE, ABSENT) for node in stated.node_views()}
+    if differ_in_minor_only and len(os_releases) == 1 and OS_RELEASE not in limited_releases:
+        yield Any((Same(OS_MINOR_RELEASE), Every(NODES, Not(Is(OS_RELEASE, tuple(os_releases))))))
 
 
 def _build_constraints(request: Request, start: Start, same_release_conditions: tuple[Condition, ...], *, in_place: bool) -> Constraints:
@@ -168,9 +170,9 @@ def _find_last_day(shared: SharedWork, evaluator: ResultEvaluator) -> str:
 
 def _releases_of_wanted_updates(request: Request, deployment: Deployment) -> tuple[str, ...]:
     """Return the releases of which only an update is wanted. The same number means nothing in another release."""
-    updated = {RELEASE if field == VERSION else UPDATES_OF.get(field) for field in request.want}
+    updated = {WORKLOAD_RELEASE if field == VERSION else UPDATES_OF.get(field) for field in request.want}
     updated -= {*request.want, *request.allow}
-    return tuple(release for release in (RELEASE, SYSTEM) if release in updated and release in deployment.node_views()[0])
+    return tuple(release for release in (WORKLOAD_RELEASE, OS_RELEASE) if release in updated and release in deployment.node_views()[0])
 
 
 def _find_unplanned_versions(request: Request, deployment: Deployment, model: Model) -> Allowed:

@@ -16,7 +16,7 @@ from supportable.facts.asides import NO_ASIDES, Asides
 from supportable.facts.builds import CUMULATIVE_UPDATE
 from supportable.facts.dates import years_after
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.plan.model.dated_packs import PacksByDay
 from supportable.plan.model.loading import load_model
 from supportable.plan.model.quotients import with_quotients
@@ -55,7 +55,7 @@ class SharedWork:
         self.request, self.question, self._waivers, self._name = request, question, waivers, name
         self.asides = asides
         model = load_model(request.cost, min(question.as_of, question.known), roadmap_day=question.as_of)
-        model = with_wanted_successor(model, request.want.get(SYSTEM, ()))
+        model = with_wanted_successor(model, request.want.get(OS_RELEASE, ()))
         if CUMULATIVE_UPDATE not in (*request.want, *request.allow):
             model = without_unknown_updates(model)
         self.until = request.until or years_after(question.as_of, YEARS)

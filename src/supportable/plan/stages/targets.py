@@ -15,7 +15,7 @@ from supportable.answer.due_releases import find_next_steps
 from supportable.answer.evaluation.context import context_for_packs
 from supportable.answer.steps.decide import decide
 from supportable.facts.dates import years_after
-from supportable.facts.field_names import SYSTEM, SYSTEM_SERVICE_PACK
+from supportable.facts.field_names import OS_RELEASE, OS_SERVICE_PACK
 from supportable.plan.schedule.ended_targets import EndedTarget, find_ended_targets
 from supportable.plan.schedule.lasting import lasting_plan
 from supportable.plan.schedule.minor_updates import with_due_update
@@ -92,7 +92,7 @@ def _find_fix_for_today(shared: SharedWork, scope: Scope) -> tuple[Scope, Target
 
 def _list_vendors_after(fix: TargetResult, shared: SharedWork, scope: Scope) -> Sequence[str]:
     """Return the vendors after a move to another platform, operating system or service pack, unless the user named the vendors."""
-    if scope.search.terms.issuers or not fix.exists or fix.changed_fields.isdisjoint((*PLATFORMS, SYSTEM, SYSTEM_SERVICE_PACK)):
+    if scope.search.terms.issuers or not fix.exists or fix.changed_fields.isdisjoint((*PLATFORMS, OS_RELEASE, OS_SERVICE_PACK)):
         return ()
     result = result_of(scope.answers.read, fix.planner, fix.choice)
     return context_for_packs(result, shared.selected_packs, applying=()).involved

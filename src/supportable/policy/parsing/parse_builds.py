@@ -24,7 +24,7 @@ from supportable.facts.builds import (
 from supportable.facts.conditions import All, Condition, Is, Order
 from supportable.facts.derived import Rule
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
 from supportable.policy.parsing.parse_entries import names_of, table_entries
@@ -61,10 +61,10 @@ def parse_builds(file: Table, problems: Problems) -> list[ReleaseBuilds]:
 def parse_rules_of_builds(file: Table) -> Iterator[Rule]:
     """Yield the rules that derive the release, the updates and a preview from a build. `parse_builds` reports mistakes."""
     for release in parse_builds(file, Problems()):
-        is_product = (PRODUCT, Is(PRODUCT, (release.product,)))
+        is_product = (WORKLOAD_PRODUCT, Is(WORKLOAD_PRODUCT, (release.product,)))
         has_version = _match_range(VERSION, release.start, release.end)
-        yield _make_rule(RELEASE, (is_product, has_version), _RELEASE_REASONS)._replace(value=release.release)
-        is_release = (RELEASE, Is(RELEASE, (release.release,)))
+        yield _make_rule(WORKLOAD_RELEASE, (is_product, has_version), _RELEASE_REASONS)._replace(value=release.release)
+        is_release = (WORKLOAD_RELEASE, Is(WORKLOAD_RELEASE, (release.release,)))
         for field, reasons in _REASONS_BY_BUILD_FIELD.items():
             for target in (*release.levels, PREVIEW):
                 in_range = _match_range(field, release.start, _end_of_range(release, field, target))
@@ -76,7 +76,7 @@ def parse_newest_builds(file: Table) -> Iterator[Versions]:
     for release in parse_builds(file, Problems()):
         first = release.first_with_newest(release.levels[0])
         yield Versions(
-            when=Is(RELEASE, (release.release,)),
+            when=Is(WORKLOAD_RELEASE, (release.release,)),
             fields=tuple(_REASONS_BY_BUILD_FIELD),
             ranges=(Range(dotted(first.numbers[:3]), dotted(release.end)),),
             source=f"the builds known on {release.as_of}",
@@ -105,8 +105,8 @@ def _match_range(field: str, start: Numbers, end: Numbers) -> tuple[str, Conditi
 def _parse_release(entry: Table, problems: Problems) -> ReleaseBuilds | None:
     problems_before = len(problems)
     product, release, as_of = (text_of(entry, key, problems) for key in ("product", "release", "as_of"))
-    names_of(entry, "product", PRODUCT, problems)
-    names_of(entry, "release", RELEASE, problems)
+    names_of(entry, "product", WORKLOAD_PRODUCT, problems)
+    names_of(entry, "release", WORKLOAD_RELEASE, problems)
     check_day(text_or_empty(entry, "as_of"), entry, "as_of", problems)
     builds = sorted(_parse_build(row, problems) for row in tables_of(entry, "rows", problems))
     if len(problems) > problems_before or not builds:

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, USES, Field, ListingKind
 from supportable.facts.ways import ASK
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
@@ -171,7 +171,11 @@ def parse_topic(key: Scalar, entry: Table, problems: Problems) -> Field:
 
 def _parse_runs_on(entry: Table, problems: Problems) -> str:
     machine = text_or_empty(entry, "runs_on")
-    if machine and text_or_empty(entry, "like") not in (RELEASE, SYSTEM):
-        problems.add("only a release can run on another machine", place_of(entry, "runs_on"), f"add `like: {RELEASE}` or `like: {SYSTEM}`")
+    if machine and text_or_empty(entry, "like") not in (WORKLOAD_RELEASE, OS_RELEASE):
+        problems.add(
+            "only a release can run on another machine",
+            place_of(entry, "runs_on"),
+            f"add `like: {WORKLOAD_RELEASE}` or `like: {OS_RELEASE}`",
+        )
         return ""
     return machine

@@ -11,7 +11,7 @@ An entry is about a change of one `field`, from a deployment that fits `before` 
 from __future__ import annotations
 
 from supportable.facts.fact import Absence
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, place_of
 from supportable.files.yaml_nodes import Items, Table, as_list
@@ -225,7 +225,7 @@ def _parse_release(row: Table, field: str, name: str, problems: Problems) -> Rel
     if isinstance(value, Absence):
         return None
     os_node = row.get("ships_with")
-    ships_with = "" if os_node is None else str(value_of(SYSTEM, os_node, problems))
+    ships_with = "" if os_node is None else str(value_of(OS_RELEASE, os_node, problems))
     return Release(value, optional_text(row, "name") or name.replace("{release}", str(value)), release_date, ships_with)
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from supportable.facts.conditions import Condition
-from supportable.facts.field_names import SYSTEM, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.system_roles import SystemRole
 from supportable.files.yaml_checks import Problems
@@ -81,7 +81,7 @@ def parse_release_field(entry: Table, problems: Problems) -> ReleaseField:
 def parse_system_role(entry: Table, problems: Problems) -> SystemRole:
     """Return one entry of `system_roles`."""
     names = (text_of(entry, "name", problems), *texts_of(entry, "aliases", problems))
-    versions, families = tuple(texts_of(entry, "versions", problems)), families_of(entry, SYSTEM, problems)
+    versions, families = tuple(texts_of(entry, "versions", problems)), families_of(entry, OS_RELEASE, problems)
     return SystemRole(tuple(map(str.casefold, names)), versions, families)
 
 
@@ -111,7 +111,7 @@ def parse_minor_releases(entry: Table, problems: Problems) -> MinorReleases:
         name=text_of(entry, "name", problems),
         document=text_of(entry, "document", problems),
         table=text_of(entry, "table", problems),
-        offers=names_of(entry, "offers", SYSTEM_EXTENDED_SUPPORT, problems),
+        offers=names_of(entry, "offers", OS_EXTENDED_SUPPORT, problems),
         editions=_parse_included_offers(entry, problems),
         rule=text_or_empty(entry, "rule"),
         stream_rules=dict(text_pairs_of(entry, "stream_rules", problems)),
@@ -120,7 +120,7 @@ def parse_minor_releases(entry: Table, problems: Problems) -> MinorReleases:
 
 def _parse_included_offers(entry: Table, problems: Problems) -> dict[str, str]:
     pairs = mapping_or_empty(entry, "editions", problems).pairs
-    return {str(value_of("nodes.os.edition", key, problems)): str(value_of(SYSTEM_EXTENDED_SUPPORT, node, problems)) for key, node in pairs}
+    return {str(value_of("nodes.os.edition", key, problems)): str(value_of(OS_EXTENDED_SUPPORT, node, problems)) for key, node in pairs}
 
 
 def parse_impossible(file: Table, problems: Problems) -> list[Condition]:

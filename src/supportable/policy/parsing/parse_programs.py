@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.facts.dates import is_date
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
 from supportable.policy.parsing.parse_entries import table_entries
@@ -84,8 +84,8 @@ def _read_listed_families(file: Table) -> Iterator[OwnDates]:
     values = file.get("values")
     if not isinstance(values, Table):
         return
-    products = {text_or_empty(entry, "id"): entry for entry in _list_mappings(values, PRODUCT)}
-    for family in _list_mappings(values, RELEASE):
+    products = {text_or_empty(entry, "id"): entry for entry in _list_mappings(values, WORKLOAD_PRODUCT)}
+    for family in _list_mappings(values, WORKLOAD_RELEASE):
         listed_in, identifier = text_or_empty(family, "listed_in"), text_or_empty(family, "family")
         if not listed_in or identifier not in products:
             continue

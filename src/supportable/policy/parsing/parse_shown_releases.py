@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.shown_releases import ShownBy, ShownRelease
 from supportable.files.yaml_checks import Problems, known_keys, place_of
 from supportable.files.yaml_nodes import Table
@@ -23,8 +23,8 @@ def parse_shown_releases(file: Table, problems: Problems) -> list[ShownRelease]:
     for field, _ in values.pairs:
         for family in entries_of(values, field.text, "id", Problems()):
             family_releases = list(_parse_family(family, problems))
-            if family_releases and field.text != SYSTEM:
-                problems.add(f"`shown_as` is read only for `{SYSTEM}`", family.place, "remove it, or use `signs`")
+            if family_releases and field.text != OS_RELEASE:
+                problems.add(f"`shown_as` is read only for `{OS_RELEASE}`", family.place, "remove it, or use `signs`")
             releases += family_releases
     return releases
 

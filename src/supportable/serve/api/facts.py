@@ -7,7 +7,7 @@ from supportable.evidence.exported_values import values_from
 from supportable.evidence.names.main_application import can_be_main
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import NOT_UNDERSTOOD, USER_INPUT, Source, Unsettled
-from supportable.facts.field_names import RELEASE, SERVICE, TOPOLOGY
+from supportable.facts.field_names import SERVICE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.facts.fields import SOFTWARE
 
 _NO_SOFTWARE = Unsettled((SERVICE,), NOT_UNDERSTOOD, Source(USER_INPUT), words="cluster software not named")
@@ -24,6 +24,6 @@ def export_facts(deployment: Deployment) -> dict[str, object]:
     values = values_from(deployment)
     # No field is removed within v1, and this one had the further applications before `programs`.
     applications = [program.full_name for program in deployment.programs if can_be_main(program, deployment)]
-    if applications and RELEASE in deployment.values:
+    if applications and WORKLOAD_RELEASE in deployment.values:
         values[SOFTWARE] = applications
     return values

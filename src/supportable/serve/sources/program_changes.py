@@ -12,7 +12,7 @@ import re
 from collections.abc import Iterable
 
 from supportable.evidence.names.main_application import read_program
-from supportable.facts.field_names import NODES, PRODUCT
+from supportable.facts.field_names import NODES, WORKLOAD_PRODUCT
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
 from supportable.program_dates.table import shipped_table
@@ -28,7 +28,7 @@ def identify_program(program: Program) -> tuple[str, str, str]:
 def identify_product(program: Program) -> str:
     """Return a key that all releases of a program's product share. For an unknown one, that is its name without the version."""
     if facts := read_program(program):
-        return str(facts[PRODUCT])
+        return str(facts[WORKLOAD_PRODUCT])
     match = shipped_table().match(program.name, program.version)
     return match.product.id if match else _FROM_THE_VERSION_ON.sub("", program.name).casefold()
 

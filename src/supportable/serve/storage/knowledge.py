@@ -38,7 +38,7 @@ from supportable.facts.fact import (
     Unread,
     Unsettled,
 )
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.namesakes import mark_namesakes
 from supportable.facts.programs import Presence, Program
 from supportable.facts.snapshot import deployment_from, plain_of, plain_program, program_from
@@ -246,9 +246,9 @@ def _separate_installed(stored: Iterable[Observation]) -> tuple[tuple[Observatio
     for entry in stored:
         if entry.source.kind is not SourceKind.INSTALLED_PROGRAM:
             outsiders.append(entry)
-        elif entry.field == RELEASE:
+        elif entry.field == WORKLOAD_RELEASE:
             source = entry.source._replace(place=None)
-            installed.append(Program(name_of(RELEASE, entry.value), source, Presence.INSTALLED, node=entry.item or ""))
+            installed.append(Program(name_of(WORKLOAD_RELEASE, entry.value), source, Presence.INSTALLED, node=entry.item or ""))
     return tuple(outsiders), installed
 
 

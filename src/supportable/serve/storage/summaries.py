@@ -288,7 +288,7 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
 def _list_filter_names(row: StackRow) -> list[str]:
     """Return the product of a row and then its release, without the updates and the edition."""
     if facts := read_application(row.product):
-        return [name_of(field, facts[field]) for field in (field_names.PRODUCT, field_names.RELEASE)]
+        return [name_of(field, facts[field]) for field in (field_names.WORKLOAD_PRODUCT, field_names.WORKLOAD_RELEASE)]
     match = shipped_table().match(row.product)
     return [match.product.title, row.product] if match else [row.product]
 
@@ -477,5 +477,5 @@ def lost_information(before: Summary, after: Summary) -> str:
 def _is_of_replaced_release(field: str, before: Summary, after: Summary) -> bool:
     """Whether a field described an application or an operating system that has given way to another, such as its service pack."""
     if field.startswith("workload."):
-        return field_names.PRODUCT in dict(after.known.counts) and after.product not in (before.product, *before.products)
-    return field.startswith("nodes.os.") and field != field_names.SYSTEM and after.system not in ("", before.system)
+        return field_names.WORKLOAD_PRODUCT in dict(after.known.counts) and after.product not in (before.product, *before.products)
+    return field.startswith("nodes.os.") and field != field_names.OS_RELEASE and after.system not in ("", before.system)

@@ -20,7 +20,7 @@ from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment, deployment_of, derive
 from supportable.facts.fact import INFERRED, Absence, Value
-from supportable.facts.field_names import NODES, PRODUCT, RELEASE, SERVICE
+from supportable.facts.field_names import NODES, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.single_server import has_uncounted_nodes
 from supportable.pages.words import counted, joined
@@ -118,16 +118,16 @@ def _is_shown(deployment: Deployment, field: str) -> bool:
 
 
 def _refuse_contradiction(chosen: Sequence[Chosen], deployment: Deployment, source_says: str) -> None:
-    releases_beside = [read_program(program).get(RELEASE) for program in deployment.list_running_programs()]
+    releases_beside = [read_program(program).get(WORKLOAD_RELEASE) for program in deployment.list_running_programs()]
     for listed, choice in chosen:
-        if RELEASE in choice.facts and choice.facts[RELEASE] in releases_beside:
+        if WORKLOAD_RELEASE in choice.facts and choice.facts[WORKLOAD_RELEASE] in releases_beside:
             continue  # It runs too, although another became the main application.
         disputing = [words.words for words in deployment.words if words.disputed in choice.facts]
         other = next(iter(disputing), "") or _describe_other(choice, deployment)
         if other:
             message = f"you chose `{choice.text}`, but {source_says} `{other}`"
             hint = "correct the one that is wrong, or leave the list empty"
-            if PRODUCT in choice.facts:
+            if WORKLOAD_PRODUCT in choice.facts:
                 hint += '; if the system has both, write "It also runs" before the second'
             raise _make_refusal(listed, message, hint)
 

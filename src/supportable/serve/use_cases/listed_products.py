@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.ask.follow_up.choices import choices_for
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import HYPERVISOR_VERSION, PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.policy.tables.choices import Choice, choices_of
@@ -50,21 +50,21 @@ def list_choices(listed: Input, today: str) -> dict[str, Choice]:
 
 
 def _list_applications(today: str) -> Iterator[_Option]:
-    common = [str(choice.facts[PRODUCT]) for choice in choices_for(PRODUCT, {})]
-    products = dict.fromkeys([*common, *FIELDS[PRODUCT].values])
+    common = [str(choice.facts[WORKLOAD_PRODUCT]) for choice in choices_for(WORKLOAD_PRODUCT, {})]
+    products = dict.fromkeys([*common, *FIELDS[WORKLOAD_PRODUCT].values])
     for product in sorted(products, key=lambda product: product == "other"):  # "other" comes last.
-        releases = FIELDS[RELEASE].family(product)
+        releases = FIELDS[WORKLOAD_RELEASE].family(product)
         if not releases:
-            yield _Option(Choice(name_of(PRODUCT, product), {PRODUCT: product}))
+            yield _Option(Choice(name_of(WORKLOAD_PRODUCT, product), {WORKLOAD_PRODUCT: product}))
         for release in reversed(releases):
-            choice = Choice(name_of(RELEASE, release), {PRODUCT: product, RELEASE: release})
-            yield _Option(choice, _is_current(RELEASE, release, releases, today))
+            choice = Choice(name_of(WORKLOAD_RELEASE, release), {WORKLOAD_PRODUCT: product, WORKLOAD_RELEASE: release})
+            yield _Option(choice, _is_current(WORKLOAD_RELEASE, release, releases, today))
 
 
 def _list_operating_systems(today: str) -> Iterator[_Option]:
-    for family in FIELDS[SYSTEM].families:
+    for family in FIELDS[OS_RELEASE].families:
         for release in reversed(family):
-            yield _Option(Choice(name_of(SYSTEM, release), {SYSTEM: release}), _is_current(SYSTEM, release, family, today))
+            yield _Option(Choice(name_of(OS_RELEASE, release), {OS_RELEASE: release}), _is_current(OS_RELEASE, release, family, today))
 
 
 def _list_platforms(today: str) -> Iterator[_Option]:
@@ -75,7 +75,7 @@ def _list_platforms(today: str) -> Iterator[_Option]:
             # All hypervisors share one field for their version, so an entry is recognised by its release date (`out`) as well.
             entries = [entry for entry in _find_entries(HYPERVISOR_VERSION, release.value) if entry.out == release.out]
             if release.ships_with:
-                entries = _find_entries(SYSTEM, release.ships_with)
+                entries = _find_entries(OS_RELEASE, release.ships_with)
             choice = Choice(release.name, {**platform.facts, HYPERVISOR_VERSION: release.value})
             yield _Option(choice, any(_is_in_support(entry, today) for entry in entries))
 

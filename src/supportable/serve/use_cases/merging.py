@@ -22,7 +22,7 @@ from supportable.evidence.updating import with_reading
 from supportable.facts.asides import Asides
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of, values_of
 from supportable.facts.fact import ABSENT, PASTED_TEXT, Fact, ReportUse
-from supportable.facts.field_names import NODES, PRODUCT, RELEASE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import NODES, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import SOFTWARE, UNKNOWN_KEY
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
@@ -84,15 +84,15 @@ def _keep_main_application(reading: Reading, old: Deployment) -> Reading:
     new = reading.deployment
     is_listed = any(phrase.words.casefold().startswith(f"{SOFTWARE}:") for phrase in new.words)
     is_command_output = bool(reading.read) and not has_deployment_file(reading.read)
-    has_main = old.values.get(PRODUCT, OTHER) not in (OTHER, ABSENT) or list_names_of_other(old)
+    has_main = old.values.get(WORKLOAD_PRODUCT, OTHER) not in (OTHER, ABSENT) or list_names_of_other(old)
     if not (is_listed or is_command_output) or not has_main:
         return reading
     new = prefer_as_main(new, old.values)
-    is_same_product = new.values.get(PRODUCT) in (None, old.values[PRODUCT]) and not list_names_of_other(new)
+    is_same_product = new.values.get(WORKLOAD_PRODUCT) in (None, old.values[WORKLOAD_PRODUCT]) and not list_names_of_other(new)
     if is_same_product:
         return reading._replace(deployment=new)
     files = {file for file, _ in reading.read if file != PASTED_TEXT}
-    is_file_replaced = any(source.file in files for source in old.fact(PRODUCT).sources)
+    is_file_replaced = any(source.file in files for source in old.fact(WORKLOAD_PRODUCT).sources)
     return reading if is_file_replaced or TOPOLOGY in new.values else reading._replace(deployment=without_main(new))
 
 
@@ -106,7 +106,7 @@ def _merge_facts(
         earlier = without_assumed(earlier)
     sent_again = {file for file, _ in (*reading.read, *reading.unread)}
     earlier = earlier._replace(unsettled=tuple(record for record in earlier.unsettled if record.source.file not in sent_again))
-    if RELEASE in dict(list_entered(new)) and RELEASE not in dict(list_entered(earlier)):
+    if WORKLOAD_RELEASE in dict(list_entered(new)) and WORKLOAD_RELEASE not in dict(list_entered(earlier)):
         # The new release is from output outside any report, and the old one is not. Both are put on their nodes,
         # so that the output can contradict only the report of its own node.
         earlier, new = place_versions(earlier, new)
@@ -153,7 +153,7 @@ def _place_among_nodes(reading: Reading, old: Deployment) -> Reading:
 def _is_reported(node: Item) -> bool:
     """Whether a node's operating system is known from a report that the node itself sent to the server."""
     folder = report_folder(item_key(NODES, node.name))
-    return any(source.file.startswith(f"{folder}/") for source in node.fact(SYSTEM).sources)
+    return any(source.file.startswith(f"{folder}/") for source in node.fact(OS_RELEASE).sources)
 
 
 def apply_answers(evidence: Knowledge, answers: Answers) -> Knowledge:

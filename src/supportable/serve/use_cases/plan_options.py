@@ -13,7 +13,7 @@ from supportable.answer.evaluation.context import are_hosts
 from supportable.evidence.names.main_application import make_main, read_program
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import USER_INPUT, Value
-from supportable.facts.field_names import HYPERVISOR_VERSION, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.serve import clock
 from supportable.serve.refusals import Refusal
@@ -79,8 +79,8 @@ def _list_targets(option: Input, deployment: Deployment, today: str) -> dict[str
         lists = (_list_targets(APPLICATION, make_main(deployment, program), today) for program in aimable)
         return {name: target for targets in lists for name, target in targets.items()}
     nodes = derive(deployment).member_views()
-    field = RELEASE if option is APPLICATION else SYSTEM
-    if field == SYSTEM and are_hosts(deployment) and SYSTEM not in nodes[0]:
+    field = WORKLOAD_RELEASE if option is APPLICATION else OS_RELEASE
+    if field == OS_RELEASE and are_hosts(deployment) and OS_RELEASE not in nodes[0]:
         # The nodes are virtualisation hosts, so the hypervisor takes the place of the operating system.
         field = HYPERVISOR_VERSION
     targets = []

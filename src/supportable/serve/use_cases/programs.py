@@ -11,7 +11,7 @@ from supportable.evidence.names.applications import OF_A_RELEASE, split_list
 from supportable.evidence.names.main_application import can_be_main, is_main, make_main
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Source
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.programs import NAME_MAX, Presence, Program
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources.combining import with_deployment
@@ -67,7 +67,7 @@ def edit(call: Call) -> SavedDeployment:
     else:
         typed_programs = _read_form(call, deployment, chosen)
         known = set_programs(stored.known, [*others, *typed_programs])
-        lacks_application = PRODUCT not in deployment.facts and PRODUCT not in known.marked_unknown
+        lacks_application = WORKLOAD_PRODUCT not in deployment.facts and WORKLOAD_PRODUCT not in known.marked_unknown
         if is_addition and lacks_application and can_be_main(typed_programs[0], deployment):
             # The only application of a system is its main one, as in a file.
             known = _make_main(call, stored._replace(known=known), typed_programs[0])

@@ -24,7 +24,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.plain_values import Answers
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Value
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, written_question
 from supportable.facts.restating import product_of, restate
 from supportable.facts.updating import DEPENDENT_FIELDS
@@ -113,9 +113,9 @@ def _add_other_values(field: str, common: tuple[Choice, ...]) -> tuple[Choice, .
 
 def _with_product(choice: Choice) -> Choice:
     """Add the product to a release whose identifier is a number. Alone, that would mean a release of the system's application."""
-    for value in map(choice.facts.get, (RELEASE, NODE_RELEASE)):
+    for value in map(choice.facts.get, (WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)):
         if str(value)[:1].isdigit() and (product := product_of(value)):
-            return choice._replace(facts={PRODUCT: product, **choice.facts})
+            return choice._replace(facts={WORKLOAD_PRODUCT: product, **choice.facts})
     return choice
 
 

@@ -6,7 +6,7 @@ import openpyxl
 import pyarrow.parquet
 import pytest
 
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.fleet.inventory.formats.workbooks import read_all_sheets
 from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.judging import FleetQuestion, opened_fleet
@@ -24,7 +24,7 @@ def read(path, mapping=None):
         question.mapping.write_text(mapping)
     with opened_fleet(question) as (fleet, _):
         rows = [row for batch in fleet for row in batch.to_pylist()]
-        return {row["key"]: row["nodes"] and row["nodes"][0][SYSTEM] for row in rows}, fleet.report()
+        return {row["key"]: row["nodes"] and row["nodes"][0][OS_RELEASE] for row in rows}, fleet.report()
 
 
 def make_book(rows):

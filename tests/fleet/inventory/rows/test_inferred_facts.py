@@ -11,7 +11,7 @@ from supportable.ask.deployments.reading import deployment_of_words
 from supportable.errors import MappingError
 from supportable.evidence.names.written import read_value
 from supportable.facts.deployment import derive
-from supportable.facts.field_names import PRODUCT, RELEASE, SERVICE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.fleet import judging
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.mapping.load import read_mapping
@@ -96,17 +96,19 @@ def test_a_release_is_read_as_inventories_write_it(tmp_path):
     }
     systems = read(tmp_path, "Server,OS\n" + "".join(f"a{number},{text}\n" for number, text in enumerate(expected)))
 
-    assert [(system.nodes[0].values.get(SYSTEM), len(system.words)) for system in systems.values()] == list(expected.values())
+    assert [(system.nodes[0].values.get(OS_RELEASE), len(system.words)) for system in systems.values()] == list(expected.values())
     assert all(words.warning.startswith("assumed: ") for system in systems.values() for words in system.words)
     assert systems["a4"].nodes[0].values["nodes.os.kernel"] == "5.14.21-150500.55.39-default"
-    assert {key: system.values[RELEASE] for key, system in systems.items() if RELEASE in system.values} == {"a7": "mysql-8.0"}
+    assert {key: system.values[WORKLOAD_RELEASE] for key, system in systems.items() if WORKLOAD_RELEASE in system.values} == {
+        "a7": "mysql-8.0"
+    }
 
 
 @pytest.mark.parametrize(
     "text", ["Ubuntu 23", "Ubuntu 22.07", "Ubuntu 2207", "Ubuntu 20/22", "RHEL 9 4.18.0-513.el8", "Linux 3.10.0-1.el7"]
 )
 def test_a_doubtful_release_is_not_guessed(text):
-    assert read_value(text, SYSTEM).unread
+    assert read_value(text, OS_RELEASE).unread
 
 
 def test_a_file_shows_the_assumption_too(tmp_path, command):
@@ -117,4 +119,4 @@ def test_a_file_shows_the_assumption_too(tmp_path, command):
 @pytest.mark.parametrize(("header", "product"), [("HasSQLServer", "sql-server"), ("MySQL installed", "mysql"), ("SQL backup", None)])
 def test_a_flag_shows_an_application_without_its_release(tmp_path, header, product):
     systems = read(tmp_path, f"Server,OS,{header}\na,Windows Server 2022,Yes\nb,Windows Server 2022,No\nc,RHEL 9,3\nd,RHEL 9,-1\n")
-    assert [system.values.get(PRODUCT) for system in systems.values()] == [product, None, product, None]
+    assert [system.values.get(WORKLOAD_PRODUCT) for system in systems.values()] == [product, None, product, None]

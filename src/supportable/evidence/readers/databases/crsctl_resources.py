@@ -22,7 +22,7 @@ from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader, head_has
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 
 # With `_OWN_RESOURCE`, recognises text with the table's header, or with one of Oracle's own resources above a row of states.
 _HEADER = re.compile(r"(?im)^[ \t]{0,12}Name +Target +State +Server +State[ _]details\b")
@@ -73,7 +73,7 @@ def _database_facts(rows: list[_InstanceRow]) -> Iterator[Found]:
     for row in rows:
         first_row = first_rows.setdefault(row.resource, row)
         if row is first_row:
-            yield Hint(PRODUCT, _APPLICATION, row.source, applications=(_APPLICATION,))
+            yield Hint(WORKLOAD_PRODUCT, _APPLICATION, row.source, applications=(_APPLICATION,))
         # A database that fails over, or RAC One Node, has one instance. Tables from before and after a move repeat its number.
         elif row.instance and first_row.instance and row.instance != first_row.instance:
             yield Observation("cluster.service", "oracle-clusterware", row.source)

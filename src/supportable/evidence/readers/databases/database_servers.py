@@ -15,7 +15,7 @@ from typing import NamedTuple
 from supportable.facts.build_levels import find_levels
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
-from supportable.facts.field_names import ON_NODE, RELEASE
+from supportable.facts.field_names import ON_NODE, WORKLOAD_RELEASE
 from supportable.facts.item_names import placeholder_name
 
 _SERVERS_MAX = 500
@@ -38,7 +38,7 @@ def product_facts(product: str, version: str, source: Source, *, exact: bool = T
     yield Observation("workload.product", product, source)
     if exact:
         yield Observation("workload.version", version, source)
-    if release := find_levels(product, version).get(RELEASE):
+    if release := find_levels(product, version).get(WORKLOAD_RELEASE):
         yield Observation(field="workload.release", value=release, source=source, written=version)
 
 
@@ -58,7 +58,7 @@ def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> It
         for field, observation in server.facts.items():
             if field.startswith("nodes."):
                 yield observation._replace(item=machine)
-            elif machine and field in (RELEASE, VERSION):
+            elif machine and field in (WORKLOAD_RELEASE, VERSION):
                 yield observation._replace(field=ON_NODE[field], item=machine)
 
 

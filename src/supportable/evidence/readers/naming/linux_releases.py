@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.shown_releases import ShownBy, shown_releases
 from supportable.facts.vocabulary import per_catalogue
@@ -56,10 +56,10 @@ def linux_releases() -> dict[str, LinuxRelease]:
     releases: dict[str, LinuxRelease] = {}
     for family in shown_releases(ShownBy.OS_RELEASE):
         edition = {"nodes.os.edition": _EDITIONS[family.text]} if family.text in _EDITIONS else {}
-        for release in FIELDS[SYSTEM].values:
+        for release in FIELDS[OS_RELEASE].values:
             version = release.removeprefix(family.release)
             if release.startswith(family.release) and _VERSION.fullmatch(version):
-                releases.setdefault(f"{family.text} {version}", LinuxRelease({SYSTEM: release, **edition}, family.minor_field))
+                releases.setdefault(f"{family.text} {version}", LinuxRelease({OS_RELEASE: release, **edition}, family.minor_field))
     return releases
 
 

@@ -13,14 +13,14 @@ from supportable.evidence.names.newer import newer_releases_in
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.naming.machines import plain_words
 from supportable.facts.fact import Observation, Obstacle, Source, Unsettled
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 
 
 def read_system_name(words: str, source: Source, *, machine: str) -> list[Observation | Unsettled]:
     """Return the facts in a name that gives one release, and otherwise the record that the release is unknown."""
-    value = read_value(plain_words(words) or "", SYSTEM)
+    value = read_value(plain_words(words) or "", OS_RELEASE)
     is_inexact = value.unread or value.has_typo or value.assumption
-    if SYSTEM not in value.stated or is_inexact:
+    if OS_RELEASE not in value.stated or is_inexact:
         return [other_system(words, source, machine=machine)]
     facts = {field: fact for field, fact in value.stated.items() if field.startswith("nodes.os.")}
     return [Observation(field, fact, source, item=machine, written=words) for field, fact in facts.items()]
@@ -31,7 +31,7 @@ def other_system(words: str, source: Source, *, machine: str) -> Unsettled:
     os_name = plain_words(words) or ""
     if newer_release := next(newer_releases_in(os_name), None):
         return Unsettled(
-            (SYSTEM,),
+            (OS_RELEASE,),
             newer_release.sentence.removesuffix("."),
             source,
             item=machine,
@@ -40,8 +40,8 @@ def other_system(words: str, source: Source, *, machine: str) -> Unsettled:
         )
     subject = f"`{os_name}`" if os_name else "its operating system"
     reason = f"{subject} is not a release that any known policy mentions"
-    unknown = Unsettled((SYSTEM,), reason, source, item=machine, words=os_name, obstacle=Obstacle.UNKNOWN_VALUE)
-    unread = read_value(os_name, SYSTEM).unread
+    unknown = Unsettled((OS_RELEASE,), reason, source, item=machine, words=os_name, obstacle=Obstacle.UNKNOWN_VALUE)
+    unread = read_value(os_name, OS_RELEASE).unread
     if len(unread) == 1 and unread[0].meanings:
         # The name may stand for several known releases.
         return unknown._replace(choices=describe_choices(unread[0].meanings))
@@ -52,5 +52,5 @@ def or_other_system(release_facts: Iterable[Observation], words: str, *, source:
     """Yield the observations, followed by what the name says if they include no release."""
     observations = list(release_facts)
     yield from observations
-    if all(observation.field != SYSTEM for observation in observations):
+    if all(observation.field != OS_RELEASE for observation in observations):
         yield from read_system_name(words, source, machine=machine)

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, Hint
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Value
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.patterns import matches
 from supportable.facts.signs import Sign, signs_named
@@ -79,7 +79,7 @@ def shown_by(
 def no_application(source: Source, *, runs_others: bool = False) -> Hint:
     """Return the hint that a list of resources is complete, so that an application which is only installed is not the cluster's."""
     source = source._replace(place="no resource of an application with rules of its own")
-    return Hint(PRODUCT, NO_RULES, source, rank=SECONDARY, applications=(NO_RULES,) if runs_others else (), from_absence=True)
+    return Hint(WORKLOAD_PRODUCT, NO_RULES, source, rank=SECONDARY, applications=(NO_RULES,) if runs_others else (), from_absence=True)
 
 
 def _fits(sign: Sign, entry: Named, signs: Iterable[Sign]) -> bool:
@@ -138,7 +138,7 @@ def _records_of_sign(sign: Sign, facts: _Facts, name: str, source: Source, machi
     else:
         rank = RUNS
     if sign.applications:
-        product = Observation(PRODUCT, sign.applications[0], source, written=name, named_by=sign.source)
+        product = Observation(WORKLOAD_PRODUCT, sign.applications[0], source, written=name, named_by=sign.source)
         yield Hint(*product[:6], rank=rank, applications=sign.applications, needs=sign.when)
     for field, value in facts:
         item = machine if FIELDS[field].listing else None

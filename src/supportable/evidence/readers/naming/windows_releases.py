@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.shown_releases import ShownBy, shown_releases
 from supportable.facts.vocabulary import per_catalogue
@@ -100,7 +100,7 @@ def release_in(caption: str) -> str | None:
     if match[3]:
         return "windows-2000"
     release = f"windows-server-{match[1]}" + ("-r2" if match[2] else "")
-    return release if release in FIELDS[SYSTEM].values else None
+    return release if release in FIELDS[OS_RELEASE].values else None
 
 
 def edition_in(caption: str) -> str | None:

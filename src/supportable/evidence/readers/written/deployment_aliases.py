@@ -42,18 +42,23 @@ from supportable.facts.field_names import (
     HYPERVISOR,
     HYPERVISOR_VERSION,
     NODES,
-    PRODUCT,
-    RELEASE,
+    OS_RELEASE,
     SERVES,
     SERVICE,
-    SYSTEM,
     VIRTUAL,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS, LOOSE_VERSION, THIRD_PARTY, UNKNOWN_KEY
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
-_VERSION_FIELD_BY_NAME_FIELD = {PRODUCT: "workload.version", SERVICE: "cluster.version", SYSTEM: SYSTEM, HYPERVISOR: HYPERVISOR_VERSION}
+_VERSION_FIELD_BY_NAME_FIELD = {
+    WORKLOAD_PRODUCT: "workload.version",
+    SERVICE: "cluster.version",
+    OS_RELEASE: OS_RELEASE,
+    HYPERVISOR: HYPERVISOR_VERSION,
+}
 _KEYWORD_BY_HIDDEN_FIELD = {"cluster.name": "name", "replication.timing": "replication", "replication.mechanism": "replication"}
 """Fields that no row of the answer shows, each with the word that makes it obvious that a key means it."""
 _NUMBERED_NAME = re.compile(r"[A-Za-z][\w-]*(?<!\d)0\d{1,2}")
@@ -182,8 +187,8 @@ class FileRewriter:
             if line.field == "cluster.name" and not services and _states_field_exactly(line, SERVICE):
                 yield line.rewrite(SERVICE)
             is_guessed_name = line.field == NAME and line.key.text != NAME
-            if is_guessed_name and not self.has_application and _states_field_exactly(line, RELEASE):
-                yield line.rewrite(PRODUCT)
+            if is_guessed_name and not self.has_application and _states_field_exactly(line, WORKLOAD_RELEASE):
+                yield line.rewrite(WORKLOAD_PRODUCT)
 
     def _set_other_applications_aside(self, lines: list[KeyLine], file_lines: Sequence[KeyLine] = (), node: str = "") -> list[KeyLine]:
         """Return the lines without the programs that run beside the main application."""
@@ -197,7 +202,7 @@ class FileRewriter:
 
         An application that databases are known to serve, such as SAP NetWeaver, stays as the field `SERVES`.
         """
-        product_lines = [line for line in lines if line.field == PRODUCT]
+        product_lines = [line for line in lines if line.field == WORKLOAD_PRODUCT]
         product_by_name = {line.text: _product_of(line) for line in product_lines}
         # `application` is a usual key, whereas one such as `database` has been renamed.
         renamed_lines = [line for line in product_lines if line.is_renamed]
@@ -205,10 +210,10 @@ class FileRewriter:
         if database is None:
             return lines
         # A key with other meanings too, such as `app`, displaces only an application that is unknown.
-        is_database_key = meanings_of(database.key.text) == (PRODUCT,)
+        is_database_key = meanings_of(database.key.text) == (WORKLOAD_PRODUCT,)
         kept_lines = []
         for line in lines:
-            is_application = line.field == PRODUCT and line.text and not line.is_renamed
+            is_application = line.field == WORKLOAD_PRODUCT and line.text and not line.is_renamed
             if not is_application:
                 kept_lines.append(line)
                 continue
@@ -231,7 +236,7 @@ class FileRewriter:
     def _keep_products_with_release(self, lines: Sequence[KeyLine]) -> Iterator[KeyLine]:
         """Leave a product without a release unread if another has one. It would replace the product that the release only implies."""
         for line in lines:
-            product = _product_of(line) if line.field == PRODUCT else None
+            product = _product_of(line) if line.field == WORKLOAD_PRODUCT else None
             if product is not None and self.products_with_release and product not in self.products_with_release:
                 self._leave_unread(line.shown, line, UNKNOWN_KEY)
             else:
@@ -265,7 +270,7 @@ class FileRewriter:
             if not line.detail or line.field:
                 yield line
             elif line.detail == EDITION:
-                editions = EDITIONS if self.has_application and SYSTEM not in line.about else EDITIONS[::-1]
+                editions = EDITIONS if self.has_application and OS_RELEASE not in line.about else EDITIONS[::-1]
                 yield line.rewrite(choose_field(line.text, editions) or editions[0])
             elif line.detail == VERSION and line.about and line.about[0] in _VERSION_FIELD_BY_NAME_FIELD:
                 yield line.rewrite(_VERSION_FIELD_BY_NAME_FIELD[line.about[0]])
@@ -283,17 +288,17 @@ class FileRewriter:
             # Hosts are physical machines that do have a hypervisor.
             return line.rewrite(VIRTUAL)
         # `platform: ESXi 8` is below the nodes if they run something else. `os: ESXi 8` never is.
-        may_be_platform = line.field == SYSTEM and line.named == HYPERVISOR and letters_of(line.key.text) != "os"
+        may_be_platform = line.field == OS_RELEASE and line.named == HYPERVISOR and letters_of(line.key.text) != "os"
         if may_be_platform and self.has_guests:
             return line.rewrite(HYPERVISOR)
         if line.field != HYPERVISOR or not choose_field(line.text, (HYPERVISOR,)):
             return line
         may_be_hosts = self.lists_hosts or line.is_renamed
         if may_be_hosts and self.node_lists and not self.has_guests:
-            return line.rewrite(SYSTEM)
-        if self.lists_hosts and not self.has_application and _states_field_exactly(line, PRODUCT):
+            return line.rewrite(OS_RELEASE)
+        if self.lists_hosts and not self.has_application and _states_field_exactly(line, WORKLOAD_PRODUCT):
             # Beside `hosts: 3` and `os: Windows Server 2022`, `hypervisor: Hyper-V` is the application.
-            return line.rewrite(PRODUCT)
+            return line.rewrite(WORKLOAD_PRODUCT)
         return line
 
 
@@ -345,7 +350,7 @@ def _is_cluster_name(line: KeyLine, *, has_service: bool) -> bool:
 
 
 def _product_of(line: KeyLine) -> object:
-    return read_value(line.text, PRODUCT).facts.get(PRODUCT) if line.text else None
+    return read_value(line.text, WORKLOAD_PRODUCT).facts.get(WORKLOAD_PRODUCT) if line.text else None
 
 
 def _list_products_with_release(lines: Sequence[KeyLine]) -> set[object]:
@@ -353,23 +358,23 @@ def _list_products_with_release(lines: Sequence[KeyLine]) -> set[object]:
     products: set[object] = set()
     for line in lines:
         if line.field in APPLICATION_FIELDS and line.text[:1].isalpha():
-            facts = read_value(line.text, PRODUCT).facts
-            if RELEASE in facts and PRODUCT in facts:
-                products.add(facts[PRODUCT])
+            facts = read_value(line.text, WORKLOAD_PRODUCT).facts
+            if WORKLOAD_RELEASE in facts and WORKLOAD_PRODUCT in facts:
+                products.add(facts[WORKLOAD_PRODUCT])
     return products
 
 
 def _has_release_elsewhere(line: KeyLine, lines: Sequence[KeyLine]) -> bool:
     """Whether a line names an OS without its release, and another line names one of its releases: `os: RHEL` and `rhel: 9.4`."""
-    if line.field != SYSTEM or not line.text:
+    if line.field != OS_RELEASE or not line.text:
         return False
     for other in lines:
-        is_renamed_os = other.field == SYSTEM and other.text and other.is_renamed
+        is_renamed_os = other.field == OS_RELEASE and other.text and other.is_renamed
         if other is line or not is_renamed_os:
             continue
-        value = read_value(line.text, SYSTEM)
-        release = read_value(other.text, SYSTEM).stated.get(SYSTEM)
-        if not value.facts and len(value.unread) == 1 and {SYSTEM: release} in value.unread[0].meanings:
+        value = read_value(line.text, OS_RELEASE)
+        release = read_value(other.text, OS_RELEASE).stated.get(OS_RELEASE)
+        if not value.facts and len(value.unread) == 1 and {OS_RELEASE: release} in value.unread[0].meanings:
             return True
     return False
 

@@ -36,12 +36,12 @@ from supportable.evidence.readers.written.deployment_software import (
 )
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import SOFTWARE
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Scalar
 
-_APPLICATION_NAME_FIELDS = (PRODUCT, NODE_RELEASE)
+_APPLICATION_NAME_FIELDS = (WORKLOAD_PRODUCT, NODE_WORKLOAD_RELEASE)
 
 
 class Separated(NamedTuple):
@@ -70,18 +70,18 @@ def choose_among_nodes(lines: Sequence[KeyLine], node_lines: Sequence[KeyLine]) 
     """Return the line of a node that names the main application, if the file has none and its nodes name different products."""
     applications = [line for line in node_lines if line.field in _APPLICATION_NAME_FIELDS]
     release_lines = [line for line in applications if read_application(line.text)]
-    products = {read_application(line.text)[PRODUCT] for line in release_lines}
-    if len(products) < 2 or any(line.field in (PRODUCT, RELEASE) for line in lines):
+    products = {read_application(line.text)[WORKLOAD_PRODUCT] for line in release_lines}
+    if len(products) < 2 or any(line.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) for line in lines):
         return []
     main = choose_main([line.text for line in release_lines], _read_fields(lines, DESIGN))
-    return [next(line.rewrite(PRODUCT) for line in release_lines if read_application(line.text) == main)]
+    return [next(line.rewrite(WORKLOAD_PRODUCT) for line in release_lines if read_application(line.text) == main)]
 
 
 def _list_other_releases(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the lines with a release that a pack knows, and that runs beside the main application."""
-    if sum(line.field in (*_APPLICATION_NAME_FIELDS, RELEASE) for line in (*file_lines, *lines)) < 2:
+    if sum(line.field in (*_APPLICATION_NAME_FIELDS, WORKLOAD_RELEASE) for line in (*file_lines, *lines)) < 2:
         return []
-    fields = _APPLICATION_NAME_FIELDS if file_lines else (PRODUCT,)
+    fields = _APPLICATION_NAME_FIELDS if file_lines else (WORKLOAD_PRODUCT,)
     applications = [line for line in lines if line.field in fields]
     release_lines = [line for line in applications if read_application(line.text)]
     if not release_lines:
@@ -96,27 +96,27 @@ def _list_other_releases(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine]
 
 def _drop_denials(lines: list[KeyLine]) -> list[KeyLine]:
     """Leave out `database: none` beside `application: Exchange 2019`, where it only says that there is no further application."""
-    applications = [line for line in lines if line.field in (PRODUCT, NODE_RELEASE)]
+    applications = [line for line in lines if line.field in (WORKLOAD_PRODUCT, NODE_WORKLOAD_RELEASE)]
     if len(applications) < 2 or not any(read_application(line.text) for line in applications):
         return lines
-    denials = [line for line in applications if read_value(line.text, PRODUCT).stated.get(PRODUCT) is ABSENT]
+    denials = [line for line in applications if read_value(line.text, WORKLOAD_PRODUCT).stated.get(WORKLOAD_PRODUCT) is ABSENT]
     return [line for line in lines if line not in denials]
 
 
 def _split_line(line: KeyLine) -> Iterator[KeyLine]:
     """Yield a line for each application, if the line lists releases. Otherwise yield the line."""
-    if line.field not in (PRODUCT, *COUNTS_OF_APPLICATIONS):
+    if line.field not in (WORKLOAD_PRODUCT, *COUNTS_OF_APPLICATIONS):
         yield line
         return
     items = line.value.items if isinstance(line.value, Items) else [line.value]
     names = [item for item in items if isinstance(item, Scalar)]
     pieces = [piece for name in names for piece in _split_name(name)]
-    is_single_product = line.field == PRODUCT and len(pieces) == 1
+    is_single_product = line.field == WORKLOAD_PRODUCT and len(pieces) == 1
     if is_single_product or len(names) < len(items) or not _lists_releases(line, pieces):
         yield line
         return
     for piece in pieces:
-        yield line._replace(value=piece, written="").rewrite(PRODUCT)
+        yield line._replace(value=piece, written="").rewrite(WORKLOAD_PRODUCT)
 
 
 def _split_name(name: Scalar) -> list[Scalar]:
@@ -139,8 +139,8 @@ def _find_stated_main(file_lines: Sequence[KeyLine], lines: Sequence[KeyLine]) -
     For a node, it is the application of the whole file (`file_lines`). Otherwise it is the one whose release has a line of its own.
     """
     if file_lines:
-        naming_lines = [line for line in file_lines if line.field in (PRODUCT, RELEASE)]
-    elif any(line.field in (RELEASE, NODE_RELEASE, VERSION) and line.text for line in lines):
+        naming_lines = [line for line in file_lines if line.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)]
+    elif any(line.field in (WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE, VERSION) and line.text for line in lines):
         naming_lines = [line for line in lines if _has_part_of_a_name(line)]
     else:
         return {}
@@ -149,20 +149,20 @@ def _find_stated_main(file_lines: Sequence[KeyLine], lines: Sequence[KeyLine]) -
         # `2019` alone is a release of Exchange and of SQL Server.
         if line.text[:1].isalpha():
             facts |= read_application(line.text) or read_value(line.text, line.field).facts
-    if PRODUCT not in facts:
+    if WORKLOAD_PRODUCT not in facts:
         return {}
     for line in naming_lines:
         if line.text[:1].isdigit():
-            facts |= read_application(f"{name_of(PRODUCT, facts[PRODUCT])} {line.text}")
+            facts |= read_application(f"{name_of(WORKLOAD_PRODUCT, facts[WORKLOAD_PRODUCT])} {line.text}")
     # Another instance may differ only in its service pack or edition.
-    return {**_read_fields(file_lines or lines, set(OF_A_RELEASE) - {PRODUCT, RELEASE}), **facts}
+    return {**_read_fields(file_lines or lines, set(OF_A_RELEASE) - {WORKLOAD_PRODUCT, WORKLOAD_RELEASE}), **facts}
 
 
 def _has_part_of_a_name(line: KeyLine) -> bool:
     """Return whether a line has a release, or a product that lacks one."""
-    if line.field == PRODUCT:
+    if line.field == WORKLOAD_PRODUCT:
         return not read_application(line.text)
-    return line.field == RELEASE
+    return line.field == WORKLOAD_RELEASE
 
 
 def _read_fields(lines: Sequence[KeyLine], fields: Collection[str]) -> Facts:
@@ -177,6 +177,6 @@ def _runs_beside(facts: Facts, main: Facts, *, is_listed: bool) -> bool:
     """Return whether a release is another product than the main one, or another instance in a list."""
     if not can_run_beside(facts):
         return False
-    if facts[PRODUCT] != main[PRODUCT]:
+    if facts[WORKLOAD_PRODUCT] != main[WORKLOAD_PRODUCT]:
         return True
     return is_listed and any(main.get(field, value) != value for field, value in facts.items())

@@ -11,11 +11,11 @@ from typing import NamedTuple
 
 from supportable.evidence.names.aliases import PRODUCT_KINDS, is_read_whole, words_of
 from supportable.evidence.names.written import read_value
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, SYSTEM_EDITION
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_EDITION, WORKLOAD_PRODUCT
 from supportable.files.yaml_nodes import Node, Scalar
 
 VERSION, UPDATE, EDITION = "version", "update", "edition"
-EDITIONS = ("workload.edition", SYSTEM_EDITION)
+EDITIONS = ("workload.edition", OS_EDITION)
 _KEYS_KEPT_IN_VALUE = ("cu", "sp", "sps", "update")
 """`cu: 14` means `CU 14`."""
 
@@ -88,14 +88,14 @@ def join_details(lines: list[KeyLine], node_lines: Sequence[KeyLine] = ()) -> li
 
 def _is_edition_on_nodes(line: KeyLine, node_lines: Sequence[KeyLine]) -> bool:
     """Return whether a bare edition fits the application that the nodes name."""
-    applications = [other.rename(PRODUCT) for other in node_lines if other.field in (PRODUCT, NODE_RELEASE)]
+    applications = [other.rename(WORKLOAD_PRODUCT) for other in node_lines if other.field in (WORKLOAD_PRODUCT, NODE_WORKLOAD_RELEASE)]
     return line.is_bare_edition and any(_join_name_and_detail(application, line) for application in applications)
 
 
 def _find_products(lines: dict[int, KeyLine], detail_index: int) -> list[int]:
     """Return the positions of the lines that the detail at `detail_index` may be about, beginning with the nearest one above it."""
     detail = lines[detail_index]
-    fields = detail.about or (*PRODUCT_KINDS, NODE_RELEASE)
+    fields = detail.about or (*PRODUCT_KINDS, NODE_WORKLOAD_RELEASE)
     products = []
     for index, line in lines.items():
         names_product = line.field in fields and line.text and not line.detail
@@ -107,7 +107,7 @@ def _find_products(lines: dict[int, KeyLine], detail_index: int) -> list[int]:
     def rank(index: int) -> tuple[bool, bool, int]:
         is_below = index > detail_index
         # `Standard` fits Windows too, but far more depends on the edition of the application.
-        is_edition_of_other = detail.detail == EDITION and lines[index].field != PRODUCT
+        is_edition_of_other = detail.detail == EDITION and lines[index].field != WORKLOAD_PRODUCT
         return is_below, is_edition_of_other, abs(index - detail_index)
 
     return sorted(products, key=rank)

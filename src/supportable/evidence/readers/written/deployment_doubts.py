@@ -21,7 +21,7 @@ from supportable.evidence.names.written import Facts, WrittenValue, read_value
 from supportable.evidence.readers.written.deployment_facts import Entry, Line, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import is_null
 from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, Interpretation, Listed, Observation, Unsettled
-from supportable.facts.field_names import NODE_RELEASE, NODES, RELEASE, SYSTEM
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, TOPICS, UNCLEAR, UNKNOWN_KEY
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
@@ -145,9 +145,9 @@ def doubt_name(name: str, line: Line, facts: WrittenFacts) -> None:
     """Record that a node may run the release that its name has: `db1 (Windows Server 2016)`."""
     mentioned_facts = mentions_in(name[:_NAME_MAX]).fields
     possible_values = {field: value for field, value in mentioned_facts.items() if FIELDS[field].listing == NODES}
-    if RELEASE in mentioned_facts:
-        possible_values[NODE_RELEASE] = mentioned_facts[RELEASE]
-    for field, key in ((SYSTEM, "os"), (NODE_RELEASE, "workload_release")):
+    if WORKLOAD_RELEASE in mentioned_facts:
+        possible_values[NODE_WORKLOAD_RELEASE] = mentioned_facts[WORKLOAD_RELEASE]
+    for field, key in ((OS_RELEASE, "os"), (NODE_WORKLOAD_RELEASE, "workload_release")):
         if field in possible_values:
             remedy = f"Write each node as `{{name: NAME, {key}: RELEASE}}`."
             reason = "was read only as the name of a node"

@@ -18,7 +18,7 @@ from supportable.evidence.names.written import WrittenValue
 from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import SERVICE_PACK
 from supportable.facts.fact import THIS_MACHINE, Absence, Interpretation, Listed, Observation, Source, Unsettled, Value
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OF_CLUSTER, ON_NODE, RELEASE
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OF_CLUSTER, ON_NODE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.namesakes import Namesakes
 from supportable.facts.node_releases import list_finer_fields
@@ -235,7 +235,7 @@ class WrittenFacts:
             owners = {item for item, _ in stated_values}
             # One node's release or purchase says nothing about another's.
             is_on_some_nodes = bool(owners) and None not in owners and not owners.issuperset(self.nodes())
-            is_partial = field in (RELEASE, APPLICATION_EXTENDED_SUPPORT) and is_on_some_nodes
+            is_partial = field in (WORKLOAD_RELEASE, APPLICATION_EXTENDED_SUPPORT) and is_on_some_nodes
             if is_partial or len({value for _, value in stated_values}) > 1:
                 per_node |= {field, *list_finer_fields(field)}
         return per_node

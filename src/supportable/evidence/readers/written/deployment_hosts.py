@@ -11,9 +11,9 @@ from supportable.evidence.names.aliases import letters_of
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_keys import OF_EVERY_HOST
-from supportable.facts.field_names import NODE_RELEASE, NODES, PRODUCT, RELEASE, SERVICE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 
-APPLICATION_FIELDS = (PRODUCT, RELEASE, NODE_RELEASE)
+APPLICATION_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
 _HOST_KEYS = ("hosts", "hostcount", "numberofhosts")
 _HOST_SYSTEMS = ("azure-local", "azure-stack-hci")
 _HOST_FIELDS = frozenset({"nodes.hypervisor_host", "uses.vsphere-ha", "uses.proxmox-ha"})
@@ -24,7 +24,7 @@ def shows_hosts(line: KeyLine) -> bool:
     """Whether a line calls the nodes hosts, or names a hypervisor as what they run or as what clusters them."""
     if line.field == NODES:
         return letters_of(line.key.text) in _HOST_KEYS
-    is_product = line.field in (SERVICE, TOPOLOGY, PRODUCT, SYSTEM) and bool(line.text)
+    is_product = line.field in (SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, OS_RELEASE) and bool(line.text)
     return is_product and not _HOST_FIELDS.isdisjoint(read_value(line.text, line.field).facts)
 
 
@@ -38,8 +38,8 @@ def is_about_hosts(lines: Sequence[KeyLine]) -> bool:
 
 
 def _runs_guests(line: KeyLine) -> bool:
-    facts = read_value(line.text, line.field).facts if line.text and line.field in (PRODUCT, SYSTEM) else {}
-    return shows_hosts(line) or facts.get(PRODUCT) == "hyper-v" or str(facts.get(SYSTEM)).startswith(_HOST_SYSTEMS)
+    facts = read_value(line.text, line.field).facts if line.text and line.field in (WORKLOAD_PRODUCT, OS_RELEASE) else {}
+    return shows_hosts(line) or facts.get(WORKLOAD_PRODUCT) == "hyper-v" or str(facts.get(OS_RELEASE)).startswith(_HOST_SYSTEMS)
 
 
 def counts_vms(line: KeyLine) -> bool:
@@ -49,12 +49,12 @@ def counts_vms(line: KeyLine) -> bool:
 
 def is_part_of_hosts(line: KeyLine) -> bool:
     """Whether a line only names something that hosts have anyway, such as `cluster: corosync`."""
-    return line.field in (SERVICE, PRODUCT) and OF_EVERY_HOST.fullmatch(line.text) is not None
+    return line.field in (SERVICE, WORKLOAD_PRODUCT) and OF_EVERY_HOST.fullmatch(line.text) is not None
 
 
 def shows_a_guest(line: KeyLine) -> bool:
     """Whether a line names something that does not run on a hypervisor host itself."""
-    if line.field not in (SYSTEM, SERVICE, TOPOLOGY, *APPLICATION_FIELDS) or is_part_of_hosts(line):
+    if line.field not in (OS_RELEASE, SERVICE, TOPOLOGY, *APPLICATION_FIELDS) or is_part_of_hosts(line):
         return False
     if not line.text:
         return True

@@ -15,14 +15,14 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, INFERRED, Absence, Interpretation, Observation, Source, Value
-from supportable.facts.field_names import PRODUCT, SERVICE, SYSTEM, TOPOLOGY
+from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
 
 if TYPE_CHECKING:
     from supportable.evidence.phrases.matching import Fields
     from supportable.evidence.readers.written.deployment_facts import Entry
     from supportable.language.phrases import Phrase
 
-_INFERABLE_FIELDS = frozenset({SERVICE, PRODUCT, "workload.replicas"})
+_INFERABLE_FIELDS = frozenset({SERVICE, WORKLOAD_PRODUCT, "workload.replicas"})
 _DEFAULT_NODE_COUNT = 2
 """The defaults already describe a cluster of this size, so only a larger one says more."""
 
@@ -55,7 +55,7 @@ def _infer_for_cluster(cluster: Deployment) -> list[tuple[str, Fields]]:
     if SERVICE in cluster.facts or _may_name_the_software(cluster) or cluster.values.get(TOPOLOGY) is ABSENT:
         return []
     # Without an operating system, these may be a few facts that are added to others.
-    if not any(SYSTEM in view for view in cluster.node_views()):
+    if not any(OS_RELEASE in view for view in cluster.node_views()):
         return []
     node_count = len(cluster.nodes) if cluster.node_list.complete and len(cluster.nodes) > _DEFAULT_NODE_COUNT else None
     # A view is what is known of one node together with its cluster. Equal views are asked about once.
@@ -66,7 +66,7 @@ def _infer_for_cluster(cluster: Deployment) -> list[tuple[str, Fields]]:
 
 def add_usual_software(known_facts: Fields) -> Fields:
     """Return the facts so far with the cluster software that will be inferred, for words that only that software has."""
-    if SERVICE in known_facts or SYSTEM not in known_facts:
+    if SERVICE in known_facts or OS_RELEASE not in known_facts:
         return known_facts
     for _, facts in _infer_from_names(known_facts, None):
         if SERVICE in facts:
@@ -77,7 +77,7 @@ def add_usual_software(known_facts: Fields) -> Fields:
 def _may_name_the_software(deployment: Deployment) -> bool:
     """Whether a key that takes cluster software has only words that were not understood."""
     unread_fields = {phrase.field for phrase in deployment.words if not phrase.fields}
-    return any(field in unread_fields and field not in deployment.values for field in (SERVICE, TOPOLOGY, PRODUCT))
+    return any(field in unread_fields and field not in deployment.values for field in (SERVICE, TOPOLOGY, WORKLOAD_PRODUCT))
 
 
 def _infer_from_names(known_facts: Fields, node_count: int | None) -> list[tuple[str, Fields]]:

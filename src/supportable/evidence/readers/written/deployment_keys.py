@@ -10,7 +10,7 @@ from typing import NamedTuple
 from supportable.errors import ErrorDetail
 from supportable.evidence.names.applications import read_application, split_applications
 from supportable.facts.fact import Interpretation
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, UNCLEAR, field_groups
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -30,7 +30,7 @@ _DEPLOYMENT_GROUPS = ("workload.", "cluster.", "nodes.", "nodes.os.")
 """These describe the deployment itself, so any field can stand in them by its full name."""
 COUNTS_OF_APPLICATIONS = ("workload.databases", "workload.instances")
 """These keys take a number, or the names of what is counted. People also list products there."""
-_APPLICATION_KEYS = ("application", "workload", PRODUCT, *COUNTS_OF_APPLICATIONS)
+_APPLICATION_KEYS = ("application", "workload", WORKLOAD_PRODUCT, *COUNTS_OF_APPLICATIONS)
 _SECOND_NUMBERED_NAME = re.compile(r"[,;+] ?[^,;+]{1,80} v?\d")
 """As in `SQL Server 2022, Tomcat 9`."""
 USUAL_AT_TOP = ("application", "os", "virtual", "cloud")
@@ -93,11 +93,11 @@ def has_usual_keys(table: Table, prefix: str = "") -> bool:
 
 def _may_name_two_products(table: Table) -> bool:
     """Whether the lines on the application are more than a product and one of its own releases."""
-    values = [table.get(key) for key in ("application", "workload", PRODUCT, RELEASE)]
+    values = [table.get(key) for key in ("application", "workload", WORKLOAD_PRODUCT, WORKLOAD_RELEASE)]
     if isinstance(group := table.get("workload"), Table):
         values += [group.get("product"), group.get("release")]
     names = [value.text for value in values if isinstance(value, Scalar)]
-    return any(not name.startswith(names[0]) and name not in FIELDS[RELEASE].family(names[0]) for name in names[1:])
+    return any(not name.startswith(names[0]) and name not in FIELDS[WORKLOAD_RELEASE].family(names[0]) for name in names[1:])
 
 
 def _is_usual(prefix: str, key: str, node: Node) -> bool:

@@ -27,14 +27,23 @@ from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD, NOT
 from supportable.evidence.readers.written.deployment_node_lists import Pair, split_nodes
 from supportable.evidence.readers.written.deployment_values import DESCRIPTION, IN_NODE, NAME, USES, read_single_value
 from supportable.facts.component_tables import products_in
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODES, PRODUCT, RELEASE, SYSTEM, TOPOLOGY, VIRTUAL
+from supportable.facts.field_names import (
+    HYPERVISOR,
+    HYPERVISOR_VERSION,
+    NODES,
+    OS_RELEASE,
+    TOPOLOGY,
+    VIRTUAL,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, THIRD_PARTY, UNCLEAR, topic_called
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 
 _HEAD_KEYS = ("type", "product", "engine", "software", "kind", "family", "name", "vendor", "provider")
 """In a mapping, these name the product that the mapping describes."""
 _NAME_KEYS = ("name", "vendor", "provider")
-_GROUP_BY_PRODUCT_FIELD = {PRODUCT: "workload", SYSTEM: "nodes.os"}
+_GROUP_BY_PRODUCT_FIELD = {WORKLOAD_PRODUCT: "workload", OS_RELEASE: "nodes.os"}
 """The group of a mapping that describes such a product. That of any other is `cluster`."""
 _USUAL_GROUPS = ("workload", "cluster", "nodes.os")
 _FENCING = "cluster.fencing_enabled"
@@ -83,7 +92,7 @@ def _read_line(line: KeyLine) -> Iterator[KeyLine]:
     elif meanings_of(key, "lists") and isinstance(line.value, Items):
         # `software: [RHEL 9, Pacemaker, Veeam]`
         yield from (_read_software(line._replace(value=item), is_alone=len(line.value.items) == 1) for item in line.value.items)
-    elif PRODUCT in meanings and isinstance(line.value, Items) and len(line.value.items) == 1:
+    elif WORKLOAD_PRODUCT in meanings and isinstance(line.value, Items) and len(line.value.items) == 1:
         # `database: [PostgreSQL 16]`
         yield from _read_line(line._replace(value=line.value.items[0]))
     else:
@@ -130,7 +139,7 @@ def _read_software(line: KeyLine, *, is_alone: bool) -> KeyLine:
     if not line.text or products_in(line.text):
         return line.rewrite(THIRD_PARTY)
     if is_alone:
-        return line.rewrite(field or PRODUCT)
+        return line.rewrite(field or WORKLOAD_PRODUCT)
     return line.rewrite(USES if field or feature_called(line.text) else THIRD_PARTY)
 
 
@@ -147,8 +156,8 @@ def _split_names(line: KeyLine, meanings: tuple[str, ...]) -> list[KeyLine]:
         if not all(fields) or fields[0] == fields[1] or not all(map(is_read_whole, names, fields)):
             continue
         # The gap may lie within the name of a release: `SQL` is a product, and `Server 2022` another.
-        release = read_value(text, line.field).stated.get(RELEASE)
-        releases_of_parts = {read_value(name, field).stated.get(RELEASE) for name, field in zip(names, fields, strict=True)}
+        release = read_value(text, line.field).stated.get(WORKLOAD_RELEASE)
+        releases_of_parts = {read_value(name, field).stated.get(WORKLOAD_RELEASE) for name, field in zip(names, fields, strict=True)}
         if release is None or releases_of_parts - {None} == {release}:
             return list(map(line.rewrite, fields, names))
     return []
@@ -192,7 +201,7 @@ def _read_grouping_key(line: KeyLine, table: Table, usual_field: str | None, mea
     """Read a mapping whose key only gathers other keys, as in `platform: {os: RHEL 9, hypervisor: KVM}`."""
     prefix = "nodes.os." if usual_field and table.get("release") else line.prefix
     # The name of a database or a platform is not that of the deployment.
-    describes_a_part = meanings[0] in (PRODUCT, SYSTEM, HYPERVISOR) and meanings != meanings_of("application")
+    describes_a_part = meanings[0] in (WORKLOAD_PRODUCT, OS_RELEASE, HYPERVISOR) and meanings != meanings_of("application")
     for inner in read_lines(table.pairs, prefix):
         yield inner.rename(DESCRIPTION) if inner.field == NAME and describes_a_part else inner
 

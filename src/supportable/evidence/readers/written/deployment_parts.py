@@ -30,7 +30,7 @@ from supportable.evidence.readers.written.deployment_facts import LeftLines, Lef
 from supportable.evidence.readers.written.deployment_inference import add_usual_software
 from supportable.evidence.readers.written.deployment_words import list_values, record_meaning, record_rest
 from supportable.facts.component_tables import products_in
-from supportable.facts.field_names import ORDINARY_PARTS, PRODUCT, RELEASE, REPLICATION, SERVICE, TOPOLOGY
+from supportable.facts.field_names import ORDINARY_PARTS, REPLICATION, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
 from supportable.files.yaml_nodes import Node, Scalar
 from supportable.language.phrases import AFTER_FENCING, AFTER_STORAGE, AFTER_WITNESS, AMOUNT_KEY, FEATURE_KEY, NAME_KEY, NAMES_KEY
@@ -38,7 +38,7 @@ from supportable.language.words import word_list
 
 _SHARED_STORAGE = ("cluster.shared_storage", "cluster.shared_storage_system")
 _STORAGE = ("cluster.storage", "nodes.data_storage", *_SHARED_STORAGE)
-_FIELDS_WITH_PARTS = (PRODUCT, SERVICE, TOPOLOGY, REPLICATION, "replication.timing", "workload.file_system", "nodes.cloud")
+_FIELDS_WITH_PARTS = (WORKLOAD_PRODUCT, SERVICE, TOPOLOGY, REPLICATION, "replication.timing", "workload.file_system", "nodes.cloud")
 """Parts may stand beside a value of these fields. Beside a witness or a fence agent, they would be that device's."""
 _WITNESS = ("cluster.witness.kind", "cluster.quorum_devices")
 _FENCING = ("cluster.fencing_enabled", "cluster.fence_agent")
@@ -110,11 +110,11 @@ def _record_field(leftover: LeftValue, facts: WrittenFacts) -> bool:
 def _fits_key(meaning: Meaning, field: str, name_facts: Fields, system: Fields) -> bool:
     """Return whether a value with a part in it says what its key asks for. `name_facts` has what the known names in the value state."""
     is_only_a_part = meaning.stated.keys() == {ORDINARY_PARTS}
-    if field == PRODUCT:
+    if field == WORKLOAD_PRODUCT:
         # `software: [MySQL Router]` fits beside `application: MySQL 8.4`. Without such a line, the tool would pass for the application.
-        is_beside_application = RELEASE in system and RELEASE not in name_facts and is_only_a_part
+        is_beside_application = WORKLOAD_RELEASE in system and WORKLOAD_RELEASE not in name_facts and is_only_a_part
         # `application: shared GFS2`
-        implies_application = not name_facts and PRODUCT in meaning.implied
+        implies_application = not name_facts and WORKLOAD_PRODUCT in meaning.implied
         return is_beside_application or implies_application
     if name_facts:
         # In `storage: HPE Nimble iSCSI`, the name `iSCSI` answers the key.

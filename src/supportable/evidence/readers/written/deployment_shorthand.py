@@ -10,7 +10,7 @@ import re
 
 from supportable.errors import nearest
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
-from supportable.facts.field_names import PRODUCT, TOPOLOGY
+from supportable.facts.field_names import TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import family_of
 from supportable.facts.item_names import item_key
 from supportable.files.yaml_nodes import Items, Node, Scalar
@@ -40,7 +40,7 @@ def record_witness_server(name: str, line: Line, facts: WrittenFacts) -> bool:
 
 def _is_exchange(facts: WrittenFacts) -> bool:
     values = facts.values()
-    product = values.get(PRODUCT) or family_of(values.get("workload.release"), "workload.release")
+    product = values.get(WORKLOAD_PRODUCT) or family_of(values.get("workload.release"), "workload.release")
     return product == "exchange-server" or values.get(TOPOLOGY) == "database-availability-group"
 
 

@@ -17,21 +17,23 @@ from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_values import USES
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import NODE_RELEASE, PRODUCT, RELEASE
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 
 _NAME_LENGTH_MAX = 100
 _NUMBERED_NAME = re.compile(r"\.?[A-Za-z].* v?\d.*")
 _STORE = "cluster.configuration_store"
-_FALLBACK_FIELDS = (PRODUCT, THIRD_PARTY, USES)
+_FALLBACK_FIELDS = (WORKLOAD_PRODUCT, THIRD_PARTY, USES)
 """The fields that a name of software gets if it is no value of another."""
 _SEPARATORS = ",;+"
 
 
 def list_unknown_software(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the lines with such software. For the lines of a node, `file_lines` has those of the whole file."""
-    software_lines = [line for line in lines if line.field == PRODUCT or meanings_of(line.key.text, "lists")]
-    application_lines = [line for line in (*file_lines, *lines) if line.field in (PRODUCT, RELEASE, NODE_RELEASE)]
+    software_lines = [line for line in lines if line.field == WORKLOAD_PRODUCT or meanings_of(line.key.text, "lists")]
+    application_lines = [
+        line for line in (*file_lines, *lines) if line.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
+    ]
     if len(application_lines) == 1 and software_lines == application_lines:
         return []  # A file's only application stays the main one.
     system = _read_applications(line.text for line in application_lines)
@@ -56,8 +58,8 @@ def list_stating_facts(programs: Sequence[KeyLine], lines: Sequence[KeyLine]) ->
     fact_lines = []
     for line in programs:
         meaning = read_words(line.text, system)
-        is_setting = not meaning.unread and any(field in FIELDS and field != PRODUCT for field in meaning.stated)
-        is_component = line.field != PRODUCT and products_in(line.text)
+        is_setting = not meaning.unread and any(field in FIELDS and field != WORKLOAD_PRODUCT for field in meaning.stated)
+        is_component = line.field != WORKLOAD_PRODUCT and products_in(line.text)
         if is_setting or is_component or line.field == _STORE:
             fact_lines.append(line)
     return fact_lines
@@ -96,8 +98,8 @@ def _is_other_software(name: str, system: Facts) -> bool:
     is_a_name = any(map(str.isalpha, name)) and len(name) <= _NAME_LENGTH_MAX
     if not is_a_name or name.casefold() in (OTHER, "none"):
         return False
-    value = read_value(name, PRODUCT)
-    states_a_fact = dict(value.stated) not in ({}, {PRODUCT: OTHER})
+    value = read_value(name, WORKLOAD_PRODUCT)
+    states_a_fact = dict(value.stated) not in ({}, {WORKLOAD_PRODUCT: OTHER})
     if value.has_typo or states_a_fact or is_system_role(name):
         return False
     # Imported lazily for fast startup: most files name only known products.
@@ -111,7 +113,7 @@ def _is_other_software(name: str, system: Facts) -> bool:
     if is_component or feature_called(name):
         return False
     # The phrases may read it as a setting, such as `.NET 4.8` for Exchange.
-    return read_words(name, system).stated.keys() <= {PRODUCT}
+    return read_words(name, system).stated.keys() <= {WORKLOAD_PRODUCT}
 
 
 def _has_dates(name: str) -> bool:

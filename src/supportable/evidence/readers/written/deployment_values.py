@@ -28,7 +28,7 @@ from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import VERSION, KeyLine
 from supportable.evidence.readers.written.deployment_keys import full_name
 from supportable.facts.component_tables import products_in
-from supportable.facts.field_names import HYPERVISOR, NODE_RELEASE, PRODUCT, SERVICE, SYSTEM, TOPOLOGY, VIRTUAL
+from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, THIRD_PARTY, topic_called
 from supportable.files.yaml_nodes import Items, Scalar, Table
 
@@ -129,15 +129,15 @@ def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
             return line
         if topic_called(line.key.text) and fallback != "notes":
             return line
-    if chosen_field == PRODUCT and line.prefix == IN_NODE and is_read_whole(line.text, NODE_RELEASE):
-        chosen_field = NODE_RELEASE
+    if chosen_field == WORKLOAD_PRODUCT and line.prefix == IN_NODE and is_read_whole(line.text, NODE_WORKLOAD_RELEASE):
+        chosen_field = NODE_WORKLOAD_RELEASE
     return line if chosen_field == usual_field else line.rewrite(chosen_field or fallback)
 
 
 def _read_detail(line: KeyLine) -> KeyLine | None:
     """Read a key such as `edition`, `os_version` or `sql version`."""
     if kinds := meanings_of(line.key.text, "details"):
-        is_joined_by_reader = line.prefix == "nodes.os." and line.field == SYSTEM
+        is_joined_by_reader = line.prefix == "nodes.os." and line.field == OS_RELEASE
         return None if is_joined_by_reader else line._replace(detail=kinds[0])
     *words, last = words_of(line.key.text) or [""]
     kinds, subject = meanings_of(last, "details"), " ".join(words)
@@ -169,8 +169,8 @@ def _read_product(line: KeyLine, product: ProductKey) -> KeyLine:
     text = f"{product.name} {line.text}"
     if not line.text[0].isdigit() and choose_field(line.text, (product.field,)) and not is_read_whole(text, product.field):
         text = line.text  # The value is a whole name by itself.
-    if product.field == PRODUCT and line.prefix == IN_NODE and is_read_whole(text, NODE_RELEASE):
-        return line.rewrite(NODE_RELEASE, text)
+    if product.field == WORKLOAD_PRODUCT and line.prefix == IN_NODE and is_read_whole(text, NODE_WORKLOAD_RELEASE):
+        return line.rewrite(NODE_WORKLOAD_RELEASE, text)
     return line.rewrite(product.field, text)
 
 

@@ -28,7 +28,7 @@ from supportable.evidence.readers.written.deployment_keys import (
 from supportable.evidence.readers.written.deployment_programs import record_programs
 from supportable.evidence.readers.written.deployment_shorthand import Shorthand
 from supportable.facts.fact import ABSENT, Interpretation, Listed, Observation, Source, Value
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, PRODUCT, VIRTUAL
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import (
     ACCEPT_UNCHECKED,
     ASSUMED,
@@ -117,7 +117,7 @@ class Walk:
         """Report the version of a hypervisor beside physical machines that run none themselves."""
         values = self.facts.values()
         is_physical = values.get(VIRTUAL) is False and values.keys().isdisjoint((HYPERVISOR, "nodes.hypervisor_host"))
-        if is_physical and isinstance(values.get(HYPERVISOR_VERSION), str) and values.get(PRODUCT) != "hyper-v":
+        if is_physical and isinstance(values.get(HYPERVISOR_VERSION), str) and values.get(WORKLOAD_PRODUCT) != "hyper-v":
             version = f"hypervisor version {values[HYPERVISOR_VERSION]}"
             self.facts.add(Interpretation(version, "of physical machines", (), _source(tree.place, HYPERVISOR_VERSION)))
 

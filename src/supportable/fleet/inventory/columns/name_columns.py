@@ -19,7 +19,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.short_releases import KERNEL
-from supportable.facts.field_names import PRODUCT, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import (
@@ -121,12 +121,12 @@ def best_readings(roles: Mapping[str, Sequence[str]], rows: Sequence[Row], heade
 def _add_further_fields(strategy: Reading, rows: Sequence[Row]) -> Reading:
     """Extend the strategy of operating systems to the kernels and applications among them."""
     texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
-    with_dash = (read_cell(text, SYSTEM, (SYSTEM, KERNEL)) for text, _ in texts if "-" in text)
+    with_dash = (read_cell(text, OS_RELEASE, (OS_RELEASE, KERNEL)) for text, _ in texts if "-" in text)
     if any(KERNEL in (cell.facts or {}) for cell in with_dash):
         strategy = strategy._replace(also=(KERNEL,))
     unrecognised = tuple((text, count) for text, count in strategy.unrecognised if not names_only_application(text))
     if unrecognised != strategy.unrecognised:
-        strategy = strategy._replace(also=(*strategy.also, PRODUCT), unrecognised=unrecognised)
+        strategy = strategy._replace(also=(*strategy.also, WORKLOAD_PRODUCT), unrecognised=unrecognised)
     return strategy
 
 
@@ -173,10 +173,10 @@ def _read_by_header(role: str, profile: ColumnProfile) -> Reading | None:
     if not subject or not versions or is_flag(profile):
         return None
     if role == "product":
-        product = facts_in(role, subject, whole=True).get(PRODUCT)
+        product = facts_in(role, subject, whole=True).get(WORKLOAD_PRODUCT)
         if not has_releases(product):
             return None
-        subject = name_of(PRODUCT, str(product))
+        subject = name_of(WORKLOAD_PRODUCT, str(product))
         may_be_counts = all(text.isdigit() for text in versions)
         if not may_be_counts:
             # `99.1` under `Exchange` is no count, so it must be reported although we know no such release.
@@ -201,7 +201,7 @@ def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[st
         return best if count_releases(best) else None
     if is_flag(profile):
         return None
-    return best._replace(unrecognised=_count_unrecognised(role, _read_texts(role, best, rows), {PRODUCT}))
+    return best._replace(unrecognised=_count_unrecognised(role, _read_texts(role, best, rows), {WORKLOAD_PRODUCT}))
 
 
 def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[Row], headers: Sequence[str]) -> Reading | None:
@@ -355,8 +355,8 @@ def _keep_if_most_are_releases(role: str, strategy: Reading, rows: Sequence[Row]
 
 
 def _find_product_name(header: str) -> str | None:
-    product = facts_in("product", " ".join(header_words(header))).get(PRODUCT) if header else None
-    return name_of(PRODUCT, product) if isinstance(product, str) else None
+    product = facts_in("product", " ".join(header_words(header))).get(WORKLOAD_PRODUCT) if header else None
+    return name_of(WORKLOAD_PRODUCT, product) if isinstance(product, str) else None
 
 
 def possible_subjects(role: str, profile: ColumnProfile) -> list[str]:
@@ -366,7 +366,7 @@ def possible_subjects(role: str, profile: ColumnProfile) -> list[str]:
         # A family is called like its newest release, without the number.
         names = [name_of(field.name, family[-1]).rsplit(" ", 1)[0] for family in field.families]
     else:
-        names = [name_of(PRODUCT, product) for product in field.family_names]
+        names = [name_of(WORKLOAD_PRODUCT, product) for product in field.family_names]
     rows = [{profile.name: text} for text, _ in profile.values if text[:1].isdigit()]
     return [name for name in dict.fromkeys(names) if _keep_if_most_are_releases(role, Reading(profile.name, {"of": name}), rows)]
 

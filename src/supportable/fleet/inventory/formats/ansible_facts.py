@@ -19,7 +19,7 @@ from supportable.evidence.readers.gathered.ansible_facts import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.files.decoding import decode
 from supportable.fleet.inventory.formats.source import Source
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
@@ -100,9 +100,9 @@ def _row_of(path: Path) -> dict[str, str]:
     values = {entry.field: entry.value for entry in reading.deployment.unattributed}
     for node in nodes:
         values |= {field: value for field, value in node.values.items() if not is_derived(field, node.fact(field))}
-    release = values.pop(SYSTEM, None)
-    unknown_systems = [entry.words for entry in reading.unrecognised if entry.field == SYSTEM]
-    system = name_of(SYSTEM, release) if release is not None else "".join(unknown_systems[:1])
+    release = values.pop(OS_RELEASE, None)
+    unknown_systems = [entry.words for entry in reading.unrecognised if entry.field == OS_RELEASE]
+    system = name_of(OS_RELEASE, release) if release is not None else "".join(unknown_systems[:1])
     cells = {field: _text_of(value) for field, value in values.items()}
     host = path.stem if path.suffix.lower() == ".json" else path.name
     return {_HOST: host, _SYSTEM: system, **cells} if system or cells else {}

@@ -16,7 +16,7 @@ from typing import Any
 
 from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.newer import newer_releases_in
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import fold
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.cells import count_texts, list_texts, map_texts, text_column
@@ -61,7 +61,7 @@ class ShownCells:
             is_understood = find_understood_rows(table, mapping)
             noted.update(count_noted(table, mapping, is_understood))
             # Without a column of facts, or with facts from elsewhere, a row that is not understood is nothing unusual.
-            if list_fact_columns(table, mapping) and not mapping.lists and SYSTEM not in mapping.everywhere:
+            if list_fact_columns(table, mapping) and not mapping.lists and OS_RELEASE not in mapping.everywhere:
                 names.take(table, is_understood)
             for column in list_fact_columns(table, mapping):
                 texts = text_column(list_texts(column, table))
@@ -109,7 +109,7 @@ def find_understood_rows(table: Any, mapping: InventoryMapping) -> Any:
     """Return a mask of the rows of which anything is recognised."""
     is_understood = numpy.zeros(table.num_rows, bool)
     # The operating system settles most rows.
-    for column in sorted(list_fact_columns(table, mapping), key=lambda column: column.main_field != SYSTEM):
+    for column in sorted(list_fact_columns(table, mapping), key=lambda column: column.main_field != OS_RELEASE):
         texts = text_column(list_texts(column, table)).fill_null("")
         is_understood |= _select_rows(texts, partial(_is_recognised, column), ~is_understood)
     return is_understood
@@ -241,7 +241,7 @@ def _is_recognised(column: Column, text: str) -> bool:
         return True
     if column.lists_programs:
         return any(has_dates(Program(name, INVENTORY)) for name in column.split(text))
-    return column.main_field == SYSTEM and uncovered_system(text) is not None
+    return column.main_field == OS_RELEASE and uncovered_system(text) is not None
 
 
 def _is_secret_and_no_release(text: str) -> bool:

@@ -22,7 +22,16 @@ from supportable.evidence.names.table import SERIES
 from supportable.evidence.names.written import WrittenValue, read_value
 from supportable.evidence.readers.naming.windows_releases import WINDOWS_EVALUATION, server_builds
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, EXTENDED_RELEASES, HYPERVISOR, PRODUCT, RELEASE, SERVICE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import (
+    DISTRIBUTION_PACKAGE,
+    EXTENDED_RELEASES,
+    HYPERVISOR,
+    OS_RELEASE,
+    SERVICE,
+    VIRTUAL,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold
 from supportable.facts.vocabulary import all_names, per_catalogue
 from supportable.facts.written_dates import iso_date
@@ -105,9 +114,9 @@ def _read_cell(text: str, field: str, settable: tuple[str, ...], dates: str | No
     if definition.kind in ("text", "date"):
         literal = own_value(definition, text, dates)
         return CellValue(None, has_unread=True) if literal is None else CellValue({field: literal})
-    if field == SYSTEM and (server := _server_by_build(text)):
+    if field == OS_RELEASE and (server := _server_by_build(text)):
         return CellValue({field: server})  # `Windows NT Server 10.0.17763` is Windows Server 2019.
-    if field in (PRODUCT, RELEASE):
+    if field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE):
         return _read_program(name_engine(text), field, settable)
     if field in (HYPERVISOR, VIRTUAL):
         # No field holds the build of a hypervisor.
@@ -123,7 +132,7 @@ def _read_program(text: str, field: str, settable: tuple[str, ...]) -> CellValue
     cell = _read_everyday_name(text, field, settable)
     if is_one_name and cell.has_unread:
         plain_releases = [release.releases[0] for release in list_running(text) if release.is_alone]
-        if any(SYSTEM in release and RELEASE not in release for release in plain_releases):
+        if any(OS_RELEASE in release and WORKLOAD_RELEASE not in release for release in plain_releases):
             return CellValue(NOTHING)
     return cell
 
@@ -153,12 +162,12 @@ def _read_everyday_name(text: str, field: str, settable: tuple[str, ...]) -> Cel
     lacks_identity = field in _IDENTIFYING and field not in facts
     is_unidentified = has_unread and (not value.stated or lacks_identity)
     is_identified = bool(facts) and not value.has_typo and not is_unidentified
-    if is_identified and not (field == PRODUCT and may_be_other_program(text, value)):
+    if is_identified and not (field == WORKLOAD_PRODUCT and may_be_other_program(text, value)):
         return CellValue(facts, has_unread, choices, assumption=value.assumption)
 
     # Both `Windows Server` and `Windows Server 2008/2012` have choices, but only the second names its releases.
     has_numbered_choices = bool(choices) and len(value.unread) == 1 and any(map(str.isdigit, value.unread[0].words))
-    return CellValue(None, has_unread=True, choices=choices, is_release_set=has_numbered_choices and field == SYSTEM)
+    return CellValue(None, has_unread=True, choices=choices, is_release_set=has_numbered_choices and field == OS_RELEASE)
 
 
 def _list_droppable_fields(value: WrittenValue, facts: Meaning, settable: Collection[str]) -> set[str]:
@@ -172,14 +181,14 @@ def _list_droppable_fields(value: WrittenValue, facts: Meaning, settable: Collec
             fields |= {other for other in others if FIELDS[other].listing == FIELDS[name].listing}
     # A trial edition of Windows changes no status, so it is no reason to doubt the row.
     fields.add(WINDOWS_EVALUATION)
-    if _is_build_of(str(value.stated.get(_BUILD, "")), facts.get(SYSTEM)):
+    if _is_build_of(str(value.stated.get(_BUILD, "")), facts.get(OS_RELEASE)):
         fields.add(_BUILD)
     return fields
 
 
 def read_host(text: str) -> Meaning | None:
     """Return the facts of a host, if a cell for the operating system names only a hypervisor with its version."""
-    facts = read_cell(_BUILD_AFTER_VERSION.sub("", text), SYSTEM, _HOST_FIELDS).whole
+    facts = read_cell(_BUILD_AFTER_VERSION.sub("", text), OS_RELEASE, _HOST_FIELDS).whole
     return facts if facts and facts.keys() == set(_HOST_FIELDS) else None
 
 
@@ -191,28 +200,28 @@ def names_only_application(text: str) -> bool:
     """
     if not is_numbered_name(text) or len(text) > _LETTERS_AT_MOST:
         return False
-    value = read_value(text, PRODUCT)
+    value = read_value(text, WORKLOAD_PRODUCT)
     if value.unread or value.has_typo:
         return False
-    if RELEASE not in value.facts or SYSTEM in value.facts:
+    if WORKLOAD_RELEASE not in value.facts or OS_RELEASE in value.facts:
         return False
     # In this column, a vendor's name with a number may be its distribution: `Oracle 8` may mean Oracle Linux 8.
-    as_linux = read_value(re.sub(r"(?=\d)", " Linux ", text, count=1), SYSTEM)
-    return SYSTEM not in as_linux.facts or bool(as_linux.unread)
+    as_linux = read_value(re.sub(r"(?=\d)", " Linux ", text, count=1), OS_RELEASE)
+    return OS_RELEASE not in as_linux.facts or bool(as_linux.unread)
 
 
 def _names_two_applications(facts: Meaning) -> bool:
     """Whether the release in a cell belongs to another product than the one that the cell names."""
-    product, release = facts.get(PRODUCT), facts.get(RELEASE)
-    own_releases = FIELDS[RELEASE].family(str(product))
+    product, release = facts.get(WORKLOAD_PRODUCT), facts.get(WORKLOAD_RELEASE)
+    own_releases = FIELDS[WORKLOAD_RELEASE].family(str(product))
     if not own_releases or release is None or release in own_releases:
         return False
-    return any(release in FIELDS[RELEASE].family(other) for other in FIELDS[PRODUCT].values)
+    return any(release in FIELDS[WORKLOAD_RELEASE].family(other) for other in FIELDS[WORKLOAD_PRODUCT].values)
 
 
 def has_releases(product: object) -> bool:
     """Whether an application has releases with life cycles of their own."""
-    return bool(FIELDS[RELEASE].family(str(product)))
+    return bool(FIELDS[WORKLOAD_RELEASE].family(str(product)))
 
 
 def is_numbered_name(text: str) -> bool:
@@ -282,7 +291,7 @@ def fields_stated_with(field: str) -> frozenset[str]:
     """
     versions = {other for other, value in _list_implications(field) if value.startswith(SERIES)}
     others = {*versions, *FIELDS[field].or_else, f"{field}_version"}
-    if field == RELEASE:
+    if field == WORKLOAD_RELEASE:
         others.add(DISTRIBUTION_PACKAGE)
     if field == VIRTUAL:
         others |= {HYPERVISOR, "nodes.cloud", *fields_stated_with(HYPERVISOR)}

@@ -9,7 +9,7 @@ from supportable.evidence.names.product_parts import begins_with_part, is_only_p
 from supportable.evidence.names.release_names import locate_releases, read_release_name
 from supportable.evidence.names.written import WrittenValue
 from supportable.evidence.readers.databases.sql_server_objects import reported_version
-from supportable.facts.field_names import RELEASE
+from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.known_exports import known_exports
 from supportable.program_dates.names import find_package
@@ -42,7 +42,7 @@ def is_client_package(program: Program) -> bool:
 def names_release(text: str, release: object) -> bool:
     """Whether a text has the name of this release, with its product and its number side by side."""
     named_releases = (facts for start, end in locate_releases(text) for facts in read_release_name(text[start:end]))
-    return any(facts.get(RELEASE) == release for facts in named_releases)
+    return any(facts.get(WORKLOAD_RELEASE) == release for facts in named_releases)
 
 
 def name_engine(text: str) -> str:
@@ -82,7 +82,7 @@ def may_be_other_program(text: str, value: WrittenValue) -> bool:
     if is_made_for_product(text):
         return True
     spans = list(locate_releases(text))
-    if spans and RELEASE in value.facts and not names_release(text, value.facts[RELEASE]):
+    if spans and WORKLOAD_RELEASE in value.facts and not names_release(text, value.facts[WORKLOAD_RELEASE]):
         return True  # The version in `SharePoint Foundation 2013 SQL Express 15.0.4569.1506` is that of SharePoint.
     if spans and re.search(known_exports()["sql_server"]["name"], text):
         # SQL Server has more parts than we list, and all have its name and year.

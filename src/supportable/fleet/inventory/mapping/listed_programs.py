@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from supportable.evidence.names.applications import order_application, split_applications, split_list
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.fleet.inventory.mapping.cell_values import CellValue, is_placeholder
 
 
@@ -35,9 +35,9 @@ def list_programs(text: str, read_name: Callable[[str], CellValue]) -> list[str]
 def _continues_name(name: str, piece: str, read_name: Callable[[str], CellValue]) -> bool:
     """Whether a piece is no program of its own, but the edition or update of the one before it."""
     facts_alone = read_name(name).whole
-    if not facts_alone or PRODUCT not in facts_alone:
+    if not facts_alone or WORKLOAD_PRODUCT not in facts_alone:
         return False
-    if PRODUCT in (read_name(piece).facts or {}):
+    if WORKLOAD_PRODUCT in (read_name(piece).facts or {}):
         return False
     joined_facts = read_name(f"{name} {piece}").whole
     return joined_facts is not None and facts_alone.items() < joined_facts.items()
@@ -45,7 +45,7 @@ def _continues_name(name: str, piece: str, read_name: Callable[[str], CellValue]
 
 def rank_program(cell: CellValue) -> tuple[object, ...]:
     """Sort the main application first, then cluster software, then what was not recognised, and last a driver or a tool."""
-    if cell.facts and PRODUCT in cell.facts:
+    if cell.facts and WORKLOAD_PRODUCT in cell.facts:
         return (0, *order_application(cell.facts, design={}))
     if cell.facts:
         return (1,)

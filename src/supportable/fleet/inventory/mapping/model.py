@@ -22,7 +22,7 @@ from supportable.evidence.names.applications import name_application, read_appli
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.derived import topics_from
 from supportable.facts.fact import ABSENT, Absence, Source, Value
-from supportable.facts.field_names import ON_NODE, PRODUCT, RELEASE, SERVICE, TOPOLOGY
+from supportable.facts.field_names import ON_NODE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, Field, fold, topics_in
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.cell_values import (
@@ -81,7 +81,7 @@ class NamesTable(NamedTuple):
 
     def split(self, text: str) -> list[str]:
         """Return the names in a text, the main one first. Only applications are listed."""
-        return list_programs(text, self._read_name) if self.targets[:1] == (PRODUCT,) else [text]
+        return list_programs(text, self._read_name) if self.targets[:1] == (WORKLOAD_PRODUCT,) else [text]
 
     def _read_name(self, text: str) -> CellValue:
         entry = self.entries.get(fold(text))
@@ -162,7 +162,7 @@ class Column(NamedTuple):
 
     @property
     def lists_programs(self) -> bool:
-        return self.main_field in (PRODUCT, RELEASE)
+        return self.main_field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)
 
     @property
     def plain(self) -> bool:
@@ -189,7 +189,7 @@ class Column(NamedTuple):
         cell, *others = map(self._read_name, names)
         for facts in (other.whole for other in others):
             # Cluster software belongs to the main application, wherever it stands in the list.
-            if cell.facts and facts and PRODUCT not in facts:
+            if cell.facts and facts and WORKLOAD_PRODUCT not in facts:
                 cell = cell._replace(facts={**facts, **cell.facts})
         if not self.ignore_others:
             return cell
@@ -220,7 +220,7 @@ class Column(NamedTuple):
         names: list[str] = []
         for name in others:
             facts = self._read_name(name).whole
-            if facts and RELEASE in facts:
+            if facts and WORKLOAD_RELEASE in facts:
                 # These names are read again without the mapping, so its own words and bare versions are spelled out.
                 names.append(name if read_application(name) else name_application(facts))
             elif not self.has_own_meaning(name) and not self._can_go_unmentioned(name, main):
@@ -242,10 +242,10 @@ class Column(NamedTuple):
         facts = cell.whole
         if not facts or is_system_role(name):
             return False
-        if PRODUCT not in facts:
+        if WORKLOAD_PRODUCT not in facts:
             return facts.items() <= main.items()
         # Beside a database, SAP has rules that are not checked.
-        return facts[PRODUCT] == OTHER or (not has_releases(facts[PRODUCT]) and RELEASE not in main)
+        return facts[WORKLOAD_PRODUCT] == OTHER or (not has_releases(facts[WORKLOAD_PRODUCT]) and WORKLOAD_RELEASE not in main)
 
     def _read_name(self, text: str) -> CellValue:
         """Read one name by the first rule that fits: the mapping's own words, then the name table, then the values of the one field."""
@@ -256,7 +256,7 @@ class Column(NamedTuple):
             return CellValue({self.fields[0]: absent_value(self.fields[0])})
         if folded in self.translations:
             return CellValue(self.translations[folded])
-        if self.is_mixed and names_only_application(text.strip()) != (self.main_field == PRODUCT):
+        if self.is_mixed and names_only_application(text.strip()) != (self.main_field == WORKLOAD_PRODUCT):
             return CellValue(NOTHING)  # The other `Column` of this name reads the cell.
         if self.reads:
             cell = self._read_everyday_name(text.strip())
@@ -276,7 +276,7 @@ class Column(NamedTuple):
             return False
         # With `of: SQL Server`, even `2099` is meant as a release.
         is_bare_version = self.of is not None and text.startswith(tuple("123456789"))
-        return not is_bare_version and not has_releases((cell.whole or NOTHING).get(PRODUCT))
+        return not is_bare_version and not has_releases((cell.whole or NOTHING).get(WORKLOAD_PRODUCT))
 
     def _read_everyday_name(self, text: str) -> CellValue:
         """Read a text as a name, dropping a minor release that may have lost a trailing zero."""

@@ -15,7 +15,7 @@ from collections.abc import Mapping, Sequence
 
 from supportable.evidence.names.short_releases import KERNEL
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, PRODUCT, SYSTEM, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold
 from supportable.files.yaml_checks import Problems, known_keys, near
 from supportable.files.yaml_nodes import Node, Scalar, Table
@@ -72,8 +72,8 @@ def parse_columns(
             problems.add(message, node.place, hint)
         elif not isinstance(node, Table) or node.get("also") is None:
             columns.append(column)
-        elif SYSTEM in column.reads and inside is None:
-            also = parse_allowed_fields(node, "also", (KERNEL, PRODUCT), problems)
+        elif OS_RELEASE in column.reads and inside is None:
+            also = parse_allowed_fields(node, "also", (KERNEL, WORKLOAD_PRODUCT), problems)
             columns += _widen_os_column(column, also, tables["products"])
         else:
             columns += [column, *_copy_for_application(column, node, problems, is_nested=inside is not None)]
@@ -178,7 +178,7 @@ def _add_name_table(column: Column, node: Table, tables: Mapping[str, NamesTable
         problems.add(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
         return None
     is_installed = optional_word_at(node, "installed", problems, tuple(TRUTHS)) == "true"
-    if is_installed and targets[:1] != (PRODUCT,):
+    if is_installed and targets[:1] != (WORKLOAD_PRODUCT,):
         problems.add("`installed` applies only to a column of applications", node.place, "use it together with `names: products`")
     return column._replace(
         fields=fields,
@@ -216,7 +216,7 @@ def _parse_item(node: Table, problems: Problems) -> int | None:
 
 def _widen_os_column(column: Column, also: Sequence[str], products: NamesTable) -> list[Column]:
     """Apply `also` to a column of operating systems. If some of its cells name applications, a second `Column` reads those."""
-    column = column._replace(also=(KERNEL,) if KERNEL in also else (), is_mixed=PRODUCT in also)
+    column = column._replace(also=(KERNEL,) if KERNEL in also else (), is_mixed=WORKLOAD_PRODUCT in also)
     if not column.is_mixed:
         return [column]
     return [column, column._replace(fields=products.targets, reads=products.targets, translations={}, also=(), item=None, is_extra=True)]
@@ -228,15 +228,15 @@ def _copy_for_application(column: Column, node: Table, problems: Problems, *, is
     The copy passes over the kinds of extended support that are sold only for operating systems.
     """
     field = APPLICATION_EXTENDED_SUPPORT
-    if column.fields != (SYSTEM_EXTENDED_SUPPORT,) or is_nested:
-        message = f"`also` applies only to a column of `{SYSTEM_EXTENDED_SUPPORT}` or operating systems, outside `each`"
+    if column.fields != (OS_EXTENDED_SUPPORT,) or is_nested:
+        message = f"`also` applies only to a column of `{OS_EXTENDED_SUPPORT}` or operating systems, outside `each`"
         problems.add(message, node.place, "remove it")
         return []
     if word_at(node, "also", problems, (field,)) != field:
         return []
     translations: dict[str, Meaning] = {}
     for word, meaning in column.translations.items():
-        offer = meaning[SYSTEM_EXTENDED_SUPPORT]
+        offer = meaning[OS_EXTENDED_SUPPORT]
         translations[word] = {field: offer} if offer is ABSENT or offer in FIELDS[field].values else {}
     return [column._replace(fields=(field,), translations=translations, item=None, ignore_others=True)]
 

@@ -17,7 +17,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.facts.field_names import HYPERVISOR_VERSION, PRODUCT, SERVICE
+from supportable.facts.field_names import HYPERVISOR_VERSION, SERVICE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, fold
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns.field_columns import ENOUGH, ColumnProfile, Proposal, try_field
@@ -137,7 +137,7 @@ def lines_of_presence(profiles: Sequence[ColumnProfile]) -> dict[str, Line]:
         words = [word for word in header_words(profile.name) if not re.fullmatch(expression("parts", "presence"), word.lower())]
         if not words or profile.different > len(profile.values):
             continue
-        product = facts_in("product", " ".join(words), whole=True).get(PRODUCT)
+        product = facts_in("product", " ".join(words), whole=True).get(WORKLOAD_PRODUCT)
         if not has_releases(product):
             continue
         rows = sum(count for text, count in profile.values if _shows_presence(text))
@@ -146,7 +146,7 @@ def lines_of_presence(profiles: Sequence[ColumnProfile]) -> dict[str, Line]:
             present = ", ".join(f"{quoted(text)}: {product}" for text in texts if _shows_presence(text))
             no_or_blank = [text for text in texts if truth_of(text) is False or is_placeholder(text) or text == _NOT_COUNTED]
             unknown = ", ".join(map(quoted, no_or_blank))
-            best = {profile.name: Line(f"{{field: {PRODUCT}, values: {{{present}}}, unknown: [{unknown}]}}")}
+            best = {profile.name: Line(f"{{field: {WORKLOAD_PRODUCT}, values: {{{present}}}, unknown: [{unknown}]}}")}
             most_rows = rows
     return best
 

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Sequence
 
 from supportable.evidence.names import name_of
 from supportable.evidence.readers.naming.windows_releases import server_builds
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import family_of, fold
 from supportable.facts.programs import Program
 from supportable.files.yaml_text import quoted
@@ -126,9 +126,9 @@ def _guess_server_releases(texts: Iterable[str]) -> dict[str, str]:
                 return {}
             # If one release has the version, the build shows only its service pack.
             release = builds.get(build) or next(iter(builds.values()), None)
-            release_by_text[text] = name_of(SYSTEM, release) if release else names_by_version.get(f"{version}.{build}")
+            release_by_text[text] = name_of(OS_RELEASE, release) if release else names_by_version.get(f"{version}.{build}")
         else:
-            names_a_server |= family_of(facts_in("system", text).get(SYSTEM)) in server_families
+            names_a_server |= family_of(facts_in("system", text).get(OS_RELEASE)) in server_families
     if not names_a_server:
         return {}
     return {text: name for text, name in release_by_text.items() if name}

@@ -16,7 +16,7 @@ from collections import Counter
 from collections.abc import Collection, Sequence
 
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
@@ -25,7 +25,7 @@ from supportable.fleet.inventory.mapping.cell_values import is_placeholder, read
 from supportable.fleet.inventory.mapping.known_exports import expression
 from supportable.fleet.inventory.proposal.column_lines import Line
 
-_FIELDS = {"system": SYSTEM_EXTENDED_SUPPORT, "product": APPLICATION_EXTENDED_SUPPORT}
+_FIELDS = {"system": OS_EXTENDED_SUPPORT, "product": APPLICATION_EXTENDED_SUPPORT}
 _ABOUT_SUPPORT = re.compile(r"(?:ext|extended|erweiterter) ?support|support ?(?:extension|contract)")
 
 
@@ -43,7 +43,7 @@ def lines_of_purchases(profiles: Sequence[ColumnProfile], roles: Collection[str]
 
 def _read_offer(text: str) -> object:
     """Return the offer that a text names, `ABSENT` for "no", or `None`."""
-    return (read_cell(text, SYSTEM_EXTENDED_SUPPORT, (SYSTEM_EXTENDED_SUPPORT,)).whole or {}).get(SYSTEM_EXTENDED_SUPPORT)
+    return (read_cell(text, OS_EXTENDED_SUPPORT, (OS_EXTENDED_SUPPORT,)).whole or {}).get(OS_EXTENDED_SUPPORT)
 
 
 def _offer_in_header(header: str) -> str | None:
@@ -104,6 +104,6 @@ def _write_line(profile: ColumnProfile, fields: Sequence[str], row_kind: str, *,
         parts.append(f"values: {{{', '.join(bought)}}}")
     if unknown:
         parts.append(f"unknown: [{', '.join(unknown)}]")
-    if row_kind == "deployment" and fields[0] == SYSTEM_EXTENDED_SUPPORT:
+    if row_kind == "deployment" and fields[0] == OS_EXTENDED_SUPPORT:
         parts.append("item: all")  # The row is a whole cluster, and the cell applies to all its nodes.
     return Line(f"{{{', '.join(parts)}}}", unrecognised=tuple(unrecognised))

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.evidence.names.keys import label
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, SYSTEM_EXTENDED_SUPPORT
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT
 from supportable.files.installation import shell_word
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER, Column, InventoryMapping, is_name_of_item
@@ -23,7 +23,7 @@ _MAIN_FIELDS = {
     "cluster.service": "cluster software",
     "nodes.hypervisor": "hypervisor",
 }
-_PURCHASES = {SYSTEM_EXTENDED_SUPPORT: "operating system", APPLICATION_EXTENDED_SUPPORT: "application"}
+_PURCHASES = {OS_EXTENDED_SUPPORT: "operating system", APPLICATION_EXTENDED_SUPPORT: "application"}
 
 
 def describe_proposal(mapping: InventoryMapping, inventory: Inventory) -> tuple[str, str]:

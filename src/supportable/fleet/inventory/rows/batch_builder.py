@@ -14,7 +14,7 @@ from typing import Any
 from supportable.evidence.readers.written.deployment_inference import infer_software
 from supportable.facts.deployment import derive
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import NODES, ON_NODE, SERVICE, SYSTEM
+from supportable.facts.field_names import NODES, ON_NODE, OS_RELEASE, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import Cells, FieldCoder, unknown_cells
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
@@ -112,7 +112,7 @@ class SoftwareInference:
     def fill(self, columns: dict[str, Any], is_unstated: Any) -> None:
         """Put the software into the columns of a batch. `is_unstated` marks the rows in which the inventory says nothing about it."""
         signs = [columns[field].is_valid() for field in self._signs if field in columns]
-        if not signs or NODES not in columns or columns[NODES].type.value_type.get_field_index(SYSTEM) < 0:
+        if not signs or NODES not in columns or columns[NODES].type.value_type.get_field_index(OS_RELEASE) < 0:
             return
         needs_software = pc.and_(reduce(pc.or_, signs), is_unstated)
         if not needs_software.true_count:
@@ -124,7 +124,7 @@ class SoftwareInference:
     def _infer_each(self, columns: Mapping[str, Any], row_mask: Any) -> Iterator[str | None]:
         names = [name for name in columns if _holds_choices(name)]
         nodes = columns[NODES].filter(row_mask)
-        releases = pyarrow.ListArray.from_arrays(nodes.offsets, nodes.values.field(SYSTEM)).to_pylist()
+        releases = pyarrow.ListArray.from_arrays(nodes.offsets, nodes.values.field(OS_RELEASE)).to_pylist()
         own_cells = [columns[name].filter(row_mask).to_pylist() for name in (KEY, *names)]
         for of_nodes, key, *cells in zip(releases, *own_cells, strict=True):
             yield self._infer(tuple(zip(names, cells, strict=True)), frozenset(of_nodes), self._tally.disputed.get(key, frozenset()))
@@ -138,7 +138,7 @@ def _holds_choices(column: str) -> bool:
 
 def _infer(cells: tuple[tuple[str, object], ...], releases: frozenset[str | None], doubts: frozenset[str]) -> str | None:
     """Return the software of a cluster, from its own cells, its nodes' operating systems, and its marks for unclear values."""
-    nodes = [{SYSTEM: release} for release in releases]
+    nodes = [{OS_RELEASE: release} for release in releases]
     row = {**dict(cells), KEY: "", NODES: nodes, DOUBTS: " ".join(sorted(doubts))}
     software = infer_software(derive(doubted_deployment(row)))
     return software if isinstance(software, str) else None

@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Any
 
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import HYPERVISOR, SERVICE, SYSTEM, VIRTUAL
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, SERVICE, VIRTUAL
 from supportable.fleet.inventory.cells import Cells, distinct_texts, encoded_column
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import Meaning
@@ -87,8 +87,8 @@ def _mentions(field: str, meaning: Meaning | None, column: Column) -> bool:
 def _runs_on_wrong_os(service: object, nodes: Any) -> Any:
     """Return which deployments have a node whose system this cluster software does not run on."""
     is_mismatched = numpy.zeros(len(nodes), bool)
-    if service in _ON_WINDOWS and nodes.type.value_type.get_field_index(SYSTEM) >= 0:
-        other = pc.not_equal(pc.starts_with(nodes.flatten().field(SYSTEM), "windows"), _ON_WINDOWS[service])
+    if service in _ON_WINDOWS and nodes.type.value_type.get_field_index(OS_RELEASE) >= 0:
+        other = pc.not_equal(pc.starts_with(nodes.flatten().field(OS_RELEASE), "windows"), _ON_WINDOWS[service])
         is_mismatched[pc.list_parent_indices(nodes).filter(other).to_numpy()] = True
     return is_mismatched
 

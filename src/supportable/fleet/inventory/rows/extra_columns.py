@@ -12,7 +12,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from supportable.facts.field_names import SYSTEM
+from supportable.facts.field_names import OS_RELEASE
 from supportable.fleet.inventory.cells import UNKNOWN, Cells, FieldCoder, rows_by_text, text_column
 from supportable.fleet.inventory.lazy_libraries import numpy, pc
 from supportable.fleet.inventory.mapping.cell_values import with_subject
@@ -30,7 +30,7 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
     is_used = numpy.zeros(len(texts), bool)
     for text, rows in rows_by_text(texts):
         cell = column.read(text)
-        system = (cell.facts or {}).get(SYSTEM)
+        system = (cell.facts or {}).get(OS_RELEASE)
         # With `of: RHEL`, even `99` is meant as a release.
         is_bare_version = column.of is not None and text.startswith(tuple("123456789"))
         if system is None and not is_bare_version:
@@ -47,6 +47,6 @@ def select_extra_cells(column: Column, array: Any, earlier: Sequence[Cells], cod
         is_used[rows[~repeats & ~is_only_recorded]] = True
         if is_only_recorded.any():
             shown = tally.show(with_subject(column.of, text), text)
-            tally.add_marks([unread_mark(SYSTEM, shown)], keys.take(rows[is_only_recorded]).to_pylist())
+            tally.add_marks([unread_mark(OS_RELEASE, shown)], keys.take(rows[is_only_recorded]).to_pylist())
             tally.unchecked[column.name, shown] += int(is_only_recorded.sum())
     return pc.if_else(is_used, texts, None)

@@ -15,7 +15,7 @@ from operator import itemgetter
 from typing import Any
 
 from supportable.errors import Place
-from supportable.facts.field_names import NODES, RELEASE, SYSTEM
+from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, explain_errors, registered_batches
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM
@@ -103,7 +103,7 @@ def _merge_deployment(fleet: MappedRows, rows: list[dict[str, Any]]) -> dict[str
     merged, disagreements = merge_rows(rows)
     fleet.tally.disagreements.update(disagreements)
     fleet.tally.add_marks(disagreements, [merged[KEY]])
-    if RELEASE in disagreements:
+    if WORKLOAD_RELEASE in disagreements:
         is_one_machine = len(merged.get(NODES) or ()) == 1
         by_machine = [rows] if is_one_machine else [[row] for row in rows]
         fleet.tally.add_marks(mark_versions(by_machine, fleet.programs.column), [merged[KEY]])
@@ -119,10 +119,10 @@ def _merge_only_node(fleet: MappedRows, rows: list[dict[str, Any]]) -> list[dict
         return rows
     key = rows[0][KEY]
     node, disagreements = merge_rows([{KEY: key, **row[NODES][0]} for row in rows])
-    systems = {row[NODES][0].get(SYSTEM) for row in rows} - {None}
+    systems = {row[NODES][0].get(OS_RELEASE) for row in rows} - {None}
     if len(systems) < 2 or NAME_OF_ITEM in disagreements:
         return rows
     del node[KEY]
     fleet.tally.disagreements.update(disagreements)
-    fleet.tally.add_marks([*disagreements, *(disputed_mark(SYSTEM, system) for system in systems)], [key])
+    fleet.tally.add_marks([*disagreements, *(disputed_mark(OS_RELEASE, system) for system in systems)], [key])
     return [{**row, NODES: [node]} for row in rows]

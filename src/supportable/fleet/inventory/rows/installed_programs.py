@@ -8,7 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from supportable.evidence.names.applications import read_application, write_program
-from supportable.facts.field_names import PRODUCT, RELEASE
+from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import map_texts, rows_by_text, text_column
 from supportable.fleet.inventory.mapping.cell_values import NOTHING
@@ -30,7 +30,7 @@ def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: 
         # Beside a column of versions, a cell is one name, whatever commas it has.
         for name in filter(None, column.split(text) if versions is None else [text]):
             facts = column.read(name).whole
-            if facts and PRODUCT not in facts:
+            if facts and WORKLOAD_PRODUCT not in facts:
                 cluster_software.append(name)
                 continue
             program = _find_dated(column, name, version)
@@ -51,9 +51,9 @@ def _find_dated(column: Column, text: str, version: str | None) -> Program | Non
     cell = column.read(mapped_text or text)
     if cell.facts == NOTHING or is_client_package(as_typed):
         return None
-    if cell.facts is None or RELEASE not in cell.facts:
+    if cell.facts is None or WORKLOAD_RELEASE not in cell.facts:
         return as_typed if has_dates(as_typed) and mapped_text is None else None
-    if cell.has_unread and not names_release(text, cell.facts[RELEASE]):
+    if cell.has_unread and not names_release(text, cell.facts[WORKLOAD_RELEASE]):
         return None  # The `SE` of `Visual J# 2.0 Redistributable - SE` is no Exchange Server SE.
     if cell.facts.items() <= read_application(text).items():
         return as_typed

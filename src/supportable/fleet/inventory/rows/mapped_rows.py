@@ -17,7 +17,7 @@ from itertools import chain
 from typing import Any
 
 from supportable.errors import InventoryError, Place
-from supportable.facts.field_names import HYPERVISOR, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE
 from supportable.facts.fields import FIELDS, fold, topics_in
 from supportable.fleet.inventory.cells import VALUES_FROM, Cells, FieldCoder, filled_from, merged, only_where, stored_as_text, text_column
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, describe_secrets
@@ -95,7 +95,7 @@ class MappedRows:
     def _mark_if_rounded(self, column: Column, types: dict[str, str]) -> Column:
         """Mark a column if the inventory stores its operating system versions as numbers."""
         version = column_called(column.version_column or column.name, types)
-        if SYSTEM not in column.reads or types.get(version) not in (ROUNDED, "double", "float"):
+        if OS_RELEASE not in column.reads or types.get(version) not in (ROUNDED, "double", "float"):
             return column
         self.tally.note(f"`{version}` is numeric, so 8.10 reads as 8.1; such minor releases stay unknown unless you export it as text")
         return column._replace(rounded=True)
@@ -188,7 +188,7 @@ class MappedRows:
         for column in sorted(columns, key=lambda column: column.is_extra):
             array = arrays[column.identity]
             if column.is_extra and not column.lists_programs:
-                array = select_extra_cells(column, array, by_field.get(SYSTEM, ()), self.codes[SYSTEM], self.tally, keys)
+                array = select_extra_cells(column, array, by_field.get(OS_RELEASE, ()), self.codes[OS_RELEASE], self.tally, keys)
             translated = self._translators[column.identity].translate(array, place)
             for field, cells in (translated.cells | self.everywhere.markers_for(column, array)).items():
                 target = implied if field in column.also else by_field

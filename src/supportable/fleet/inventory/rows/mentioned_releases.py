@@ -11,7 +11,7 @@ from contextlib import suppress
 from typing import Any
 
 from supportable.evidence.names.running_releases import Found, list_running
-from supportable.facts.field_names import RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.fleet.inventory.columns.header_roles import is_about_other_thing, is_listed, is_other_thing, name_subject, subject_of
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.columns.value_roles import NAMING_ROLES
@@ -42,9 +42,9 @@ def search_cell(text: str) -> list[Found]:
 
 def find_role(mention: Found) -> str:
     """Return what a mention names: `product` for an application, `system` for an operating system, or `platform` for a hypervisor."""
-    if RELEASE in mention.releases[0]:
+    if WORKLOAD_RELEASE in mention.releases[0]:
         return "product"
-    return "system" if SYSTEM in mention.releases[0] else "platform"
+    return "system" if OS_RELEASE in mention.releases[0] else "platform"
 
 
 def _list_texts(value: Any, key: str = "", depth: int = 0) -> Iterator[str]:

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from supportable.facts.field_names import PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.fleet.inventory.cells import VALUES_FROM, Cells, is_among, list_texts, map_texts, non_empty, text_column, texts_or
 from supportable.fleet.inventory.columns.header_roles import header_ends_with, is_listed
 from supportable.fleet.inventory.formats.opening import Inventory
@@ -43,7 +43,7 @@ class ManagedServices:
             rows = is_among(pc.utf8_lower(text_column(table.column(name))), map(str.lower, cells))
             if rows.true_count:
                 array = pc.if_else(rows, None, text_column(array))
-                tally.add_marks([PRODUCT, unread_mark(PRODUCT, service)], keys.filter(rows).to_pylist())
+                tally.add_marks([WORKLOAD_PRODUCT, unread_mark(WORKLOAD_PRODUCT, service)], keys.filter(rows).to_pylist())
         return array
 
 
@@ -65,14 +65,14 @@ def _find_exact_name(column: Column, text: str) -> str | None:
     matches = (export.exact_cells.search(text) for export in exports() if export.exact_cells)
     name = next((match[1] or "" for match in matches if match), text)
     facts = column.meaning(name) or {}
-    return name if SYSTEM in facts or RELEASE in facts else None
+    return name if OS_RELEASE in facts or WORKLOAD_RELEASE in facts else None
 
 
 def configured_only(column: Column, table: Any, cells: Mapping[str, Cells]) -> Any:
     """Return a mask of the rows whose release is only the guest type in a virtual machine's settings, or `None` if there can be none."""
-    if SYSTEM not in cells:
+    if OS_RELEASE not in cells:
         return None
-    has_release = cells[SYSTEM].codes >= VALUES_FROM
+    has_release = cells[OS_RELEASE].codes >= VALUES_FROM
     column_is_setting, fallback_is_setting = (is_listed(name or "", "configured system") for name in (column.name, column.fallback_column))
     if not column_is_setting and not fallback_is_setting:
         return None

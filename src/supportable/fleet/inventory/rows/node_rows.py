@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.facts.field_names import NODES, OF_CLUSTER, PRODUCT
+from supportable.facts.field_names import NODES, OF_CLUSTER, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import (
     UNKNOWN,
@@ -93,7 +93,7 @@ class NodeRows:
 
         # Merging makes a field unknown where rows differ, so two harmless differences are taken out first:
         # a row for IIS beside one for SQL Server, and nodes with different versions of one application.
-        has_application = stated_rows(cells[PRODUCT]) if PRODUCT in cells else numpy.zeros(len(runs), bool)
+        has_application = stated_rows(cells[WORKLOAD_PRODUCT]) if WORKLOAD_PRODUCT in cells else numpy.zeros(len(runs), bool)
         cells |= clear_side_cells(fleet, cells, starts=starts, runs=runs, keys=run_keys)
         self._add_waiting_programs(row_keys, cells.get(NODE_NAME), has_application)
         versions = NodeVersions(fleet, cells, starts, run_keys)

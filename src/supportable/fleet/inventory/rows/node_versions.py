@@ -15,7 +15,14 @@ from collections.abc import Mapping
 from typing import Any
 
 from supportable.facts.builds import SERVICE_PACK, VERSION
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, EDITION, ON_NODE, PRODUCT, RELEASE, RELEASES_OF_A_NODE
+from supportable.facts.field_names import (
+    APPLICATION_EXTENDED_SUPPORT,
+    EDITION,
+    ON_NODE,
+    RELEASES_OF_A_NODE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.instances import EXPRESS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.fleet.inventory.cells import Cells, differing_runs, filled_from, only_where, stated_rows
@@ -23,7 +30,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.rows import INSTANCE_FIELDS, disputed_mark, mark_versions
 
-_NOT_SHARED = {APPLICATION_EXTENDED_SUPPORT: RELEASE, SERVICE_PACK: VERSION}
+_NOT_SHARED = {APPLICATION_EXTENDED_SUPPORT: WORKLOAD_RELEASE, SERVICE_PACK: VERSION}
 """An empty cell normally takes the value of the cluster's other rows. For these fields it does not, if its row has the second field.
 
 If `a1` has a release with ESU and `a2` only a release, then only `a1` has ESU. And a row's own build shows its service pack.
@@ -45,7 +52,7 @@ class NodeVersions:
     def move(self, runs: Any, machines: Any) -> dict[str, Cells]:
         """Return the changed cells of the cluster and its nodes. Differing values that cannot move stay, and so become unknown."""
         # All masks here are over rows. A cluster whose rows name different products moves nothing.
-        has_one_product = ~self._find_differing(PRODUCT)[runs]
+        has_one_product = ~self._find_differing(WORKLOAD_PRODUCT)[runs]
         should_move = {field: differing[runs] & has_one_product for field, differing in self._differing_runs.items()}
         # It is unclear what a node has if its own rows disagree, or if the row is about an Express instance on the side.
         is_express = self._find_express(runs)
@@ -66,14 +73,14 @@ class NodeVersions:
             # With one unclear row, the cluster's field keeps all its values, so that merging the rows reports their disagreement.
             is_in_unclear_run = numpy.logical_or.reduceat(is_unclear[field], self._starts)[runs]
             changed_cells[field] = only_where(self._cells[field], ~is_moving | is_in_unclear_run)
-        if RELEASE in should_move:
-            unmoved_runs = self._find_unmoved_versions(is_unclear[RELEASE] | ~has_one_product, machines)
+        if WORKLOAD_RELEASE in should_move:
+            unmoved_runs = self._find_unmoved_versions(is_unclear[WORKLOAD_RELEASE] | ~has_one_product, machines)
             self._mark_versions(unmoved_runs, runs, machines)
         return changed_cells
 
     def _find_unmoved_versions(self, cannot_move: Any, machines: Any) -> Any:
         """Return a mask of the runs with several versions that no field can hold, given the rows whose release cannot move."""
-        unmoved_runs = numpy.logical_or.reduceat(cannot_move, self._starts) & self._differing_runs[RELEASE]
+        unmoved_runs = numpy.logical_or.reduceat(cannot_move, self._starts) & self._differing_runs[WORKLOAD_RELEASE]
         if SERVICE_PACK in self._cells:
             # SAP HANA 2.0 SPS 06 and SPS 08 on one machine are two instances of one release.
             conflicts = _find_conflicts(SERVICE_PACK, self._cells[SERVICE_PACK], machines)

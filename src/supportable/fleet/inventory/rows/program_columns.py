@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from supportable.evidence.names.applications import OF_A_RELEASE
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import PRODUCT
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.fleet.inventory.cells import text_column
 from supportable.fleet.inventory.columns.header_roles import roles_of
 from supportable.fleet.inventory.lazy_libraries import numpy
@@ -65,7 +65,7 @@ def _choose_main(columns: Sequence[Column], cells: Sequence[CellValue]) -> tuple
         cell = cells[number]
         facts = cell.facts or {}
         contradicts = any(field in facts and field in main and facts[field] != main[field] for field in OF_A_RELEASE)
-        is_unknown_program = cell.facts is None and cell.has_unread and PRODUCT in main
+        is_unknown_program = cell.facts is None and cell.has_unread and WORKLOAD_PRODUCT in main
         if columns[number].reads and (contradicts or is_unknown_program):
             side.append(number)
         else:

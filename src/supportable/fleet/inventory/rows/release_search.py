@@ -21,7 +21,7 @@ from typing import Any
 from supportable.evidence.names.applications import is_made_for_product, read_application, split_list
 from supportable.evidence.names.release_names import may_be_numbered, write_release_filter
 from supportable.evidence.names.running_releases import Found
-from supportable.facts.field_names import HYPERVISOR, PRODUCT, RELEASE, SYSTEM
+from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import cell_type, concatenated, is_among, is_text, list_texts, text_column
 from supportable.fleet.inventory.columns.header_roles import (
@@ -43,7 +43,7 @@ from supportable.fleet.inventory.rows.misleading_rows import list_exact_texts
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
 from supportable.fleet.rows import INVENTORY, program_mark
 
-_SOFTWARE_FIELDS = {PRODUCT, RELEASE, SYSTEM, HYPERVISOR, "cluster.witness.os.release"}
+_SOFTWARE_FIELDS = {WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR, "cluster.witness.os.release"}
 _VERSION = (
     r"^[vV]?(?P<version>"
     r"\d+(?:\.\d+)+"  # `8.0.36`
@@ -103,11 +103,11 @@ class ReleaseSearch:
             if len(rows):
                 self._take_column(name, text_column(column.take(rows)), table.take(rows), keys.take(rows))
         for mapped in self._software_columns:
-            if mapped.main_field == SYSTEM and mapped.ignore_others and mapped.version_column:
+            if mapped.main_field == OS_RELEASE and mapped.ignore_others and mapped.version_column:
                 self._take_lone_versions(mapped, table, keys)
         for name in cells.schema.names:
             if is_listed(name, "product version"):
-                self._doubt_versions(name, PRODUCT, cells.column(name), table, keys)
+                self._doubt_versions(name, WORKLOAD_PRODUCT, cells.column(name), table, keys)
             elif subject_of(name, "version") is not None and is_listed(name_subject(name), "platform"):
                 self._doubt_versions(name, HYPERVISOR, cells.column(name), table, keys)
 
@@ -211,7 +211,7 @@ class ReleaseSearch:
         for column in mapped_as:
             if column in self._software_columns and not (column.is_extra or column.ignore_others):
                 mentions = [mention for mention in mentions if len(mention.releases) == 1]
-                if column.main_field == SYSTEM:
+                if column.main_field == OS_RELEASE:
                     mentions = [mention for mention in mentions if find_role(mention) != "system"]
 
         # 4. Drop what the mapping reads from this very cell.
@@ -241,7 +241,7 @@ class ReleaseSearch:
         rows = pc.match_substring_regex(versions, _VERSION).fill_null(False)
         facts_by_row = self._list_mapped_facts(table.filter(rows))
         for version, key, row_facts in zip(versions.filter(rows).to_pylist(), keys.filter(rows).to_pylist(), facts_by_row, strict=True):
-            if SYSTEM not in dict(row_facts):
+            if OS_RELEASE not in dict(row_facts):
                 for mention in search_cell(f"Server {version}"):
                     # A bare `2019` may be the year of the hardware.
                     is_certain = mention.is_alone and not version.isdigit()
@@ -251,9 +251,9 @@ class ReleaseSearch:
         """Mark the rows in which no cell gives the `field` that a version belongs to: `15.0` under `DB Version`, but no application."""
         versions = pc.struct_field(pc.extract_regex(text_column(column), _VERSION), "version")
         rows = versions.is_valid()
-        if field == PRODUCT:
+        if field == WORKLOAD_PRODUCT:
             for mapped in self._software_columns:
-                if PRODUCT in mapped.fields and not mapped.of:
+                if WORKLOAD_PRODUCT in mapped.fields and not mapped.of:
                     # A row that names an application, even an unknown one, is reported by that name.
                     rows = pc.and_(rows, text_column(table.column(mapped.name)).is_null())
         facts_by_row = self._list_mapped_facts(table.filter(rows))
@@ -261,4 +261,4 @@ class ReleaseSearch:
             names_software = any(row_field == field and isinstance(value, str) for row_field, value in row_facts)
             if not names_software:
                 self._tally.add_marks([program_mark(version, Presence.MENTIONED, column=name)], [key])
-                self._tally.nameless_versions.setdefault(name, "products" if field == PRODUCT else "hypervisors")
+                self._tally.nameless_versions.setdefault(name, "products" if field == WORKLOAD_PRODUCT else "hypervisors")

@@ -15,7 +15,7 @@ from typing import Any
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import Rank, name_application, rank_application
 from supportable.evidence.names.side_applications import describes_application
-from supportable.facts.field_names import EDITION, PRODUCT, RELEASE
+from supportable.facts.field_names import EDITION, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.cells import Cells, differing_runs, only_where, stated_rows
@@ -33,12 +33,12 @@ def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: A
 
     The rows of one cluster form a run. `starts` has the first row of each run, `keys` its key, and `runs` the run of each row.
     """
-    if PRODUCT not in cells or not differing_runs(PRODUCT, cells[PRODUCT], starts).any():
+    if WORKLOAD_PRODUCT not in cells or not differing_runs(WORKLOAD_PRODUCT, cells[WORKLOAD_PRODUCT], starts).any():
         return {}
-    coder, codes = fleet.codes[PRODUCT], cells[PRODUCT].codes
+    coder, codes = fleet.codes[WORKLOAD_PRODUCT], cells[WORKLOAD_PRODUCT].codes
     ranks = numpy.full(len(codes), _UNSTATED)
     nowhere = numpy.zeros(len(codes), bool)
-    names_release = stated_rows(cells[RELEASE]) if RELEASE in cells else nowhere
+    names_release = stated_rows(cells[WORKLOAD_RELEASE]) if WORKLOAD_RELEASE in cells else nowhere
     is_express = cells[EDITION].codes == fleet.codes[EDITION].code(EXPRESS) if EDITION in cells else nowhere
     for product in coder.values:
         is_of_product = codes == coder.code(product)
@@ -48,7 +48,7 @@ def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: A
     is_side = (ranks != _UNSTATED) & (ranks < numpy.maximum.reduceat(ranks, starts)[runs])
 
     rows = numpy.flatnonzero(is_side)
-    fields = [field for field in (PRODUCT, RELEASE, EDITION) if field in cells]
+    fields = [field for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, EDITION) if field in cells]
     columns = [fleet.codes[field].decoded(cells[field].codes[rows]).to_pylist() for field in fields]
     names = cells[NODE_NAME].texts.take(rows).to_pylist() if NODE_NAME in cells else [None] * len(rows)
     for key, node, *values in zip(keys.take(runs[rows]).to_pylist(), names, *columns, strict=True):
@@ -58,14 +58,14 @@ def clear_side_cells(fleet: MappedRows, cells: Mapping[str, Cells], *, starts: A
 
 def clear_side_rows(rows: Sequence[dict[str, Any]], programs: ProgramMarks) -> list[dict[str, Any]]:
     """Return the normalised rows of one deployment, without the facts of such applications."""
-    products = {row[PRODUCT] for row in rows if row.get(PRODUCT)}
-    products_with_release = {row.get(PRODUCT) for row in rows if row.get(RELEASE)}
-    in_full_edition = {row.get(PRODUCT) for row in rows if row.get(EDITION) != EXPRESS}
+    products = {row[WORKLOAD_PRODUCT] for row in rows if row.get(WORKLOAD_PRODUCT)}
+    products_with_release = {row.get(WORKLOAD_PRODUCT) for row in rows if row.get(WORKLOAD_RELEASE)}
+    in_full_edition = {row.get(WORKLOAD_PRODUCT) for row in rows if row.get(EDITION) != EXPRESS}
     ranks = {product: _rank(product, product in products_with_release, product not in in_full_edition) for product in products}
     side_products = {product for product, rank in ranks.items() if rank < max(ranks.values())}
     cleared = []
     for row in rows:
-        if row.get(PRODUCT) in side_products:
+        if row.get(WORKLOAD_PRODUCT) in side_products:
             programs.add(_list_programs(row, programs.column), [row[KEY]])
             row = {column: value for column, value in row.items() if not describes_application(column)}
         cleared.append(row)
@@ -83,7 +83,7 @@ def _rank(product: str, has_release: Any, is_only_express: Any) -> Any:
 
 def _list_programs(row: Mapping[str, Any], column: str) -> list[Program]:
     """Return the application of a row as a program; nothing for `other`."""
-    if rank_application(row[PRODUCT]) is Rank.NOTHING:
+    if rank_application(row[WORKLOAD_PRODUCT]) is Rank.NOTHING:
         return []
-    name = name_application(row) if row.get(RELEASE) else name_of(PRODUCT, row[PRODUCT])
+    name = name_application(row) if row.get(WORKLOAD_RELEASE) else name_of(WORKLOAD_PRODUCT, row[WORKLOAD_PRODUCT])
     return [Program(name, INVENTORY, column=column)]

@@ -18,7 +18,7 @@ from supportable.answer.programs.main_program import is_appliance
 from supportable.errors import InventoryError, Place
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import PRODUCT, SYSTEM
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, fold
 from supportable.facts.programs import Program
 from supportable.facts.written_dates import is_ambiguous
@@ -106,18 +106,18 @@ class Translator:
     def _add_what_gave_no_fact(self, translated: Translated, text: str, reading: ListedCell, rows: Any) -> None:
         """Add the roles, programs and doubts of a text that stands in these rows."""
         cell, main = reading.cell, " ".join(reading.main.split())
-        if PRODUCT in self.column.settable:
+        if WORKLOAD_PRODUCT in self.column.settable:
             self._count_other_software(reading, len(rows))
             # A role reads as the product `other`.
             names = [reading.main, *reading.further] if _reads_as_other(cell) else reading.further
             translated.roles.extend((role, rows) for role in self._list_roles(names))
         programs = self._show_programs(reading.further, text, len(rows))
-        has_no_product = cell.facts is None or cell.facts.get(PRODUCT) == OTHER
-        if self.column.main_field == PRODUCT and has_no_product and cell.has_unread and not cell.choices:
+        has_no_product = cell.facts is None or cell.facts.get(WORKLOAD_PRODUCT) == OTHER
+        if self.column.main_field == WORKLOAD_PRODUCT and has_no_product and cell.has_unread and not cell.choices:
             # `Acme 7`, or `Tomcat 9`, which reads as the product `other`, has no rules. It is kept like any other program.
             programs += self._show_programs([main], text, len(rows))
             if cell.facts is None:
-                translated.doubts.append((PRODUCT, rows))
+                translated.doubts.append((WORKLOAD_PRODUCT, rows))
         else:
             translated.doubts.extend((mark, rows) for mark in self._list_main_doubts(main, text, cell, len(rows)))
         if programs:
@@ -164,10 +164,10 @@ class Translator:
             yield assumed_mark(cell.assumption)
         if cell.whole is not None:
             return
-        if cell.facts is None and SYSTEM in column.fields:
+        if cell.facts is None and OS_RELEASE in column.fields:
             if is_appliance(text):
                 # The table of programs dates it when the row is judged.
-                yield from (unread_mark(SYSTEM, text, ""), *_list_doubted_fields(column, cell))
+                yield from (unread_mark(OS_RELEASE, text, ""), *_list_doubted_fields(column, cell))
                 return
             system = uncovered_system(text)
             if system:
@@ -208,7 +208,7 @@ class Translator:
 
 def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
     """Return the fields for which no default may be assumed if the column's text is not recognised."""
-    if "nodes.hypervisor" in column.fields and column.main_field != SYSTEM:
+    if "nodes.hypervisor" in column.fields and column.main_field != OS_RELEASE:
         return {*column.fields, "nodes.virtual"}
     if "workload.product" in column.fields:
         # A dash means no value, not an unrecognised application.
@@ -225,7 +225,7 @@ def _says_more_than_facts(reading: ListedCell) -> bool:
 
 
 def _reads_as_other(cell: CellValue) -> bool:
-    return (cell.whole or NOTHING).get(PRODUCT) == OTHER
+    return (cell.whole or NOTHING).get(WORKLOAD_PRODUCT) == OTHER
 
 
 def _without_secrets(texts: Any) -> Any:
