@@ -18,7 +18,7 @@ from supportable.facts.assembly import assemble
 from supportable.facts.catalogue import BUILT_IN, Scope
 from supportable.facts.conditions import Is
 from supportable.facts.fact import Observation, Source
-from supportable.facts.fields import FIELDS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.shared_names import NEVER_DISPLACED
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.folders.updates import updated_packs
@@ -86,7 +86,7 @@ def define_again(field):
 def name_everything():
     topics = {}
     for name, topic in BUILT_IN.topics.items():
-        topics[name.removeprefix(USES)] = {"name": f"our {name}", **({"like": topic.like} if topic.like else {"kind": topic.kind})}
+        topics[name.removeprefix(TOPIC_PREFIX)] = {"name": f"our {name}", **({"like": topic.like} if topic.like else {"kind": topic.kind})}
     return {"fields": {name: define_again(field) for name, field in BUILT_IN.fields.items()}, "topics": topics}
 
 

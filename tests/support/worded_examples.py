@@ -14,7 +14,7 @@ from supportable.evidence.names.written import PRODUCT_FIELDS, absent_text
 from supportable.evidence.readers.written.deployment_file import observe
 from supportable.facts.fact import ABSENT, Listed, Observation
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.pages.words import counted
 from supportable.policy.engine.clauses import Clause, Example, Pack, TopicRule
 from supportable.policy.engine.topics import all_topic_clauses
@@ -84,7 +84,7 @@ def write_file(stated: Stated, *, in_words: bool) -> dict:
 def _write_facts(facts: dict, in_words: bool) -> dict:
     tree = {}
     for name, value in facts.items():
-        *groups, key = name.split(".", 1 if name.startswith(USES) else -1)
+        *groups, key = name.split(".", 1 if name.startswith(TOPIC_PREFIX) else -1)
         branch = tree
         for group in groups:
             branch = branch.setdefault(group, {})

@@ -28,7 +28,7 @@ from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN,
 from supportable.errors import UsageError, nearest
 from supportable.facts.conditions import Count
 from supportable.facts.fact import Unknown
-from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, USES, topic_called
+from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, TOPICS, topic_called
 from supportable.facts.unsettled import list_unread_values
 from supportable.policy.engine.clauses import conditions_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
@@ -185,7 +185,7 @@ class Inspection:
             topic = topic_called(name)
         if topic:
             if topic not in topics_of(self._context.known):
-                raise UsageError(f"the topic `{name}` is not among the facts", hint=f"add `{topic.removeprefix(USES)}` to `uses`")
+                raise UsageError(f"the topic `{name}` is not among the facts", hint=f"add `{topic.removeprefix(TOPIC_PREFIX)}` to `uses`")
             return {topic}
         if name in LISTINGS:
             return {name}

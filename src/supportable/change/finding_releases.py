@@ -21,7 +21,7 @@ from supportable.change.named_releases import NamedRelease, list_levels, read_le
 from supportable.evidence.names import name_of, understand
 from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, USES, family_of
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, family_of
 from supportable.facts.scopes import Known
 
 NAMES_MAX = 24
@@ -97,7 +97,7 @@ def _find_ends_of_foreign_names(text: str, parsed: Parsed) -> set[int]:
         fields = dict(phrase.fields)
         if OS_RELEASE in fields:
             continue  # This is the nodes' own operating system.
-        values = [value for field, value in fields.items() if not field.startswith(USES)]
+        values = [value for field, value in fields.items() if not field.startswith(TOPIC_PREFIX)]
         names_os = any(value in FIELDS[OS_RELEASE].values for value in values)
         names_os_of_hosts = HYPERVISOR_VERSION in fields and any(OS_RELEASE in name.fields for name in mentions_in(phrase.words).mentions)
         start = text.rfind(phrase.words)

@@ -124,9 +124,9 @@ def _arguments(name: str, command: Command, before: Sequence[str], last: str) ->
     elif name == "explain":
         yield from _list_rules()
     elif name == "facts" and "--topics" in before:
-        from supportable.facts.fields import TOPICS, USES
+        from supportable.facts.fields import TOPIC_PREFIX, TOPICS
 
-        yield from ((topic.name.removeprefix(USES), topic.meaning) for topic in TOPICS.values())
+        yield from ((topic.name.removeprefix(TOPIC_PREFIX), topic.meaning) for topic in TOPICS.values())
     elif name == "completion":
         yield from ((shell, "") for shell in SCRIPTS)
 

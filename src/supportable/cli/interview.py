@@ -25,7 +25,7 @@ from supportable.evidence.separating.deployment_names import name_after_file
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Value
 from supportable.facts.field_names import NODES
-from supportable.facts.fields import USES
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.files.decoding import decoded
 from supportable.files.save import free_name, save_files, save_text
 from supportable.pages.words import counted, printable, wrap_lines
@@ -165,7 +165,7 @@ class Interview(Dialogue):
         changes = []
         for field, value in self._answers().items():
             # The number of nodes is covered by their names, and `_add_topics` writes the `uses.` fields.
-            if value is None or field == NODES or field.startswith(USES):
+            if value is None or field == NODES or field.startswith(TOPIC_PREFIX):
                 continue
             new_value = ABSENT if value == "none" else value
             if field.startswith("nodes."):
@@ -180,7 +180,7 @@ def _add_topics(text: str, answers: Answers, file: str) -> str:
 
     Raise `SupportableError` if the file cannot take more lines, as a JSON file cannot.
     """
-    topics = {field: value for field, value in answers.items() if field.startswith(USES)}
+    topics = {field: value for field, value in answers.items() if field.startswith(TOPIC_PREFIX)}
     lines = [f"{field}: {write_value(field, value)}" for field, value in topics.items() if value is not None]
     if not lines:
         return text

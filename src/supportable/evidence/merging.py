@@ -18,7 +18,7 @@ from supportable.evidence.names.side_applications import find_side_applications,
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, deployment_of
 from supportable.facts.fact import ABSENT, Fact, Interpretation, Known, Listed, Observation, Source, Unknown
-from supportable.facts.field_names import VERSION_ON_NODE
+from supportable.facts.field_names import NODE_VERSION_FIELDS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
 from supportable.facts.reported_versions import list_reporting_nodes
@@ -55,7 +55,7 @@ def _list_records(deployment: Deployment) -> Iterator[Observation | Listed]:
     """Yield observations from which `assemble` makes the known facts and the lists of a deployment."""
     reporting_nodes = list(list_reporting_nodes(deployment).values())
     for entry in _as_observations(deployment.facts, None):
-        is_version_of_one_node = entry.field in VERSION_ON_NODE and len(reporting_nodes) == 1
+        is_version_of_one_node = entry.field in NODE_VERSION_FIELDS and len(reporting_nodes) == 1
         yield entry._replace(seen_on=reporting_nodes[0]) if is_version_of_one_node else entry
     for name, listing in deployment.listings.items():
         for item in listing.items:

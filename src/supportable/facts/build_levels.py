@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from supportable.facts.builds import SERVICE_PACK, VERSION
 from supportable.facts.derived import conclude
 from supportable.facts.fact import Known, Observation, Value
-from supportable.facts.field_names import LEVELS_ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_LEVEL_FIELDS, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.topic_fields import Facts
 
@@ -24,7 +24,7 @@ def find_levels(product: str, version: str) -> dict[str, Value]:
     if release := next((name for name in possible_releases if name in FIELDS[WORKLOAD_RELEASE].values), None):
         facts[WORKLOAD_RELEASE] = Known(release)
     conclude(facts, ())
-    return {field: fact.value for field in LEVELS_ON_NODE if isinstance(fact := facts.get(field), Known)}
+    return {field: fact.value for field in NODE_LEVEL_FIELDS if isinstance(fact := facts.get(field), Known)}
 
 
 def list_contradicting_packs(observations: Sequence[Observation]) -> list[Observation]:

@@ -10,7 +10,7 @@ from pickle import loads
 from typing import TypeVar
 
 from supportable.facts.catalogue import SHIPPED, Catalogue, Family, Vocabulary
-from supportable.facts.fields import USES, Field
+from supportable.facts.fields import TOPIC_PREFIX, Field
 from supportable.facts.renaming import rename_fields
 from supportable.facts.shared_names import can_join, displace_fields, is_built_in
 
@@ -82,7 +82,7 @@ def _join(users_field: Field, built_in: Field) -> Field:
     if users_field.like:
         takes = None if users_field.takes is None or built_in.takes is None else _unite(built_in.takes, users_field.takes)
         joined = joined._replace(takes=takes)
-    if users_field.name.startswith(USES):
+    if users_field.name.startswith(TOPIC_PREFIX):
         names = [name for name in (users_field.meaning, *users_field.formerly) if name != built_in.meaning]
         joined = joined._replace(formerly=_unite(built_in.formerly, names))
     return joined

@@ -26,7 +26,7 @@ from supportable.facts.fact import (
     Unsettled,
     Value,
 )
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, ON_NODE
+from supportable.facts.field_names import NODE_FIELD_OF, NODE_WORKLOAD_RELEASE, NODES
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.node_releases import with_own_version
@@ -34,7 +34,7 @@ from supportable.facts.programs import Presence, Program
 
 Values = dict[str, Value | Absence]
 """The values of known and absent fields. Unknown fields are omitted."""
-_SET_ON_NODES = {field: node_field for field, node_field in ON_NODE.items() if field != VERSION}
+_SET_ON_NODES = {field: node_field for field, node_field in NODE_FIELD_OF.items() if field != VERSION}
 """The node fields that are set along with a cluster's field. The cluster's version may only name a release, so a node keeps its build."""
 
 

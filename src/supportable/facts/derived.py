@@ -18,7 +18,7 @@ from supportable.facts.catalogue import BUILT_IN
 from supportable.facts.conditions import Condition, Is, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value
 from supportable.facts.field_names import IN_PROGRESS, ROLLING_UPGRADE
-from supportable.facts.fields import FIELDS, TOPICS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.node_releases import NODES_AGREE, add_agreed_levels
 from supportable.facts.rolling_upgrades import follows_nodes, list_differing_layers, name_layers
 from supportable.facts.rule_index import RuleIndex
@@ -109,7 +109,7 @@ def _link_topics_of_one_name() -> list[Rule]:
     own_topics = [topic for vocabulary in own_vocabularies() for topic in vocabulary.topics if topic.name not in BUILT_IN.topics]
     links = []
     for users_topic in own_topics:
-        topic_id = USES + "-".join(users_topic.meaning.lower().split())
+        topic_id = TOPIC_PREFIX + "-".join(users_topic.meaning.lower().split())
         for built_in in BUILT_IN.topics.values():
             has_its_name = built_in.name == topic_id or built_in.meaning.lower() == users_topic.meaning.lower()
             if has_its_name and TOPICS[users_topic.name].kind == built_in.kind == "boolean" and built_in.name not in displaced_names():

@@ -49,18 +49,18 @@ FROM_ANY_MEMBER = (CAN_BE_FENCED, FENCING_OBSTACLE)
 """The cluster's configuration states these, so the node that they are about need not be the one that the file is from."""
 ORDINARY_PARTS = "uses.ordinary-parts"
 
-LEVELS_ON_NODE = {
+NODE_LEVEL_FIELDS = {
     WORKLOAD_RELEASE: NODE_WORKLOAD_RELEASE,
     "workload.service_pack": "nodes.workload_service_pack",
     "workload.cumulative_update": "nodes.workload_cumulative_update",
 }
-VERSION_ON_NODE = {**LEVELS_ON_NODE, "workload.version": "nodes.workload_build"}
+NODE_VERSION_FIELDS = {**NODE_LEVEL_FIELDS, "workload.version": "nodes.workload_build"}
 """The node's field for each part of the application's version, from the coarsest to the finest."""
-ON_NODE = {**VERSION_ON_NODE, APPLICATION_EXTENDED_SUPPORT: "nodes.workload_extended_support"}
+NODE_FIELD_OF = {**NODE_VERSION_FIELDS, APPLICATION_EXTENDED_SUPPORT: "nodes.workload_extended_support"}
 """The fields of the application in which nodes may differ, each with the field of one node."""
-OF_CLUSTER = {own: field for field, own in ON_NODE.items()}
+CLUSTER_FIELD_OF = {own: field for field, own in NODE_FIELD_OF.items()}
 RELEASES_OF_A_NODE = (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE, HYPERVISOR_VERSION)
-WITH_LIFE_CYCLES = (*VERSION_ON_NODE, NODE_WORKLOAD_RELEASE, *RELEASES_OF_A_NODE)
+LIFE_CYCLE_FIELDS = (*NODE_VERSION_FIELDS, NODE_WORKLOAD_RELEASE, *RELEASES_OF_A_NODE)
 
 DISTRIBUTION_PACKAGE = "workload.distribution_package"
 DISTRIBUTION_PACKAGES = "nodes.os.distribution_packages"

@@ -123,7 +123,7 @@ UNKNOWN_KEY = "unknown key"
 LOOSE_VERSION = "version"
 """The `field` of a parsed phrase for a version or an update that fits no product beside it."""
 TOPIC_LIST = "uses"
-USES = f"{TOPIC_LIST}."
+TOPIC_PREFIX = f"{TOPIC_LIST}."
 """The prefix of every topic's field name."""
 
 TOPICS: Mapping[str, Field] = _Topics()
@@ -139,12 +139,12 @@ def field_groups() -> frozenset[str]:
 
 def topics_in(names: Iterable[str]) -> list[str]:
     """Return the sorted topic names among these field names."""
-    return sorted(name for name in names if name.startswith(USES))
+    return sorted(name for name in names if name.startswith(TOPIC_PREFIX))
 
 
 def topic_called(text: str) -> str | None:
     """Return the field of the topic that has this id, name or former name, in any letter case."""
-    name = USES + "-".join(text.lower().replace("_", " ").split())
+    name = TOPIC_PREFIX + "-".join(text.lower().replace("_", " ").split())
     return name if name in TOPICS else _index_topics_by_name().get(text.lower())
 
 

@@ -5,7 +5,7 @@ from typing import NamedTuple
 from supportable.facts.builds import CUMULATIVE_UPDATE, SERVICE_PACK, VERSION
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import NODES, TOPOLOGY, VERSION_ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_VERSION_FIELDS, NODES, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence
 
@@ -13,7 +13,7 @@ EXPRESS = "express"
 """Beside a full edition, SQL Server Express may be a witness or a tool's database rather than a replica."""
 UNCLUSTERED = "-"
 """Comes before the name of an instance that is only installed on a node."""
-OWN_FIELDS = (WORKLOAD_RELEASE, VERSION, SERVICE_PACK, CUMULATIVE_UPDATE, "workload.edition", *VERSION_ON_NODE.values())
+OWN_FIELDS = (WORKLOAD_RELEASE, VERSION, SERVICE_PACK, CUMULATIVE_UPDATE, "workload.edition", *NODE_VERSION_FIELDS.values())
 
 
 def leave_application_open(deployment: Deployment) -> Deployment:

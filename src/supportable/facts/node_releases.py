@@ -10,17 +10,17 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.facts.builds import DIRECTORY_BUILD, ROLLUP
 from supportable.facts.fact import Absence, Fact, Known, Source, Value
-from supportable.facts.field_names import LEVELS_ON_NODE, NODE_WORKLOAD_RELEASE, VERSION_ON_NODE
+from supportable.facts.field_names import NODE_LEVEL_FIELDS, NODE_VERSION_FIELDS, NODE_WORKLOAD_RELEASE
 from supportable.facts.topic_fields import Facts, is_open, with_reason
 
 NODES_AGREE = "every node runs this release"
 """The reason recorded with the derived release. Stored deployments are matched against it, so it must not change."""
-_COARSEST_FIRST = (*VERSION_ON_NODE, ROLLUP, DIRECTORY_BUILD)
+_COARSEST_FIRST = (*NODE_VERSION_FIELDS, ROLLUP, DIRECTORY_BUILD)
 
 
 def list_finer_fields(field: str) -> tuple[str, ...]:
     """Return the cluster's fields that say nothing about a node with another value of this one."""
-    return _COARSEST_FIRST[_COARSEST_FIRST.index(field) + 1 :] if field in LEVELS_ON_NODE else ()
+    return _COARSEST_FIRST[_COARSEST_FIRST.index(field) + 1 :] if field in NODE_LEVEL_FIELDS else ()
 
 
 def with_own_version(view: Mapping[str, Value | Absence]) -> dict[str, Value | Absence]:
@@ -30,7 +30,7 @@ def with_own_version(view: Mapping[str, Value | Absence]) -> dict[str, Value | A
     {'workload.release': '2016', 'nodes.workload_release': '2016'}
     """
     own_view = dict(view)
-    for field, node_field in LEVELS_ON_NODE.items():
+    for field, node_field in NODE_LEVEL_FIELDS.items():
         value = view.get(node_field)
         if value is None or isinstance(value, Absence):
             continue
@@ -57,7 +57,7 @@ def agreed_release(nodes: Iterable[Mapping[str, Fact]], field: str = NODE_WORKLO
 def add_agreed_levels(whole: Facts, nodes: Sequence[Mapping[str, Fact]]) -> bool:
     """Give a deployment the release and updates on which its nodes agree, in place. Return whether it got any."""
     is_added = False
-    for field, node_field in LEVELS_ON_NODE.items():
+    for field, node_field in NODE_LEVEL_FIELDS.items():
         if not any(isinstance(facts.get(node_field), Known) for facts in nodes):
             continue
         agreed = agreed_release(nodes, node_field)

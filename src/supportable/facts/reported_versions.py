@@ -14,11 +14,11 @@ from supportable.facts.deployment import Deployment, Item
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import USER_INPUT, Known, SourceKind, Unknown
 from supportable.facts.field_names import (
+    NODE_FIELD_OF,
+    NODE_VERSION_FIELDS,
     NODE_WORKLOAD_RELEASE,
     NODES,
-    ON_NODE,
     OS_RELEASE,
-    VERSION_ON_NODE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -39,7 +39,7 @@ def list_reporting_nodes(deployment: Deployment) -> dict[str, str]:
 def separate_versions(old: Deployment, new: Deployment) -> tuple[Deployment, Deployment]:
     """Return old and new facts such that the new ones may replace the old, field by field."""
     new = _without_clients_release(new, old)
-    if not old.nodes or ON_NODE.keys().isdisjoint(new.facts):
+    if not old.nodes or NODE_FIELD_OF.keys().isdisjoint(new.facts):
         return old, new
     reporting = _find_nodes_of_partial_report(old, new)
     placed_old, placed_new = place_versions(old, new)
@@ -90,7 +90,7 @@ def _find_nodes_of_partial_report(old: Deployment, new: Deployment) -> dict[str,
 def gather_versions(deployment: Deployment) -> Deployment:
     """Drop each of the cluster's versions, known or disputed, if every node has a different one of its own."""
     facts = dict(deployment.facts)
-    for field, node_field in VERSION_ON_NODE.items():
+    for field, node_field in NODE_VERSION_FIELDS.items():
         if field not in facts or not deployment.nodes:
             continue
         node_versions = [node.values.get(node_field) for node in deployment.nodes]
@@ -112,7 +112,7 @@ def _find_named_nodes(new: Deployment, old: Deployment) -> dict[str, str]:
 
 def _may_differ(old: Deployment, new: Deployment) -> bool:
     """Return whether some node had another version than the new one, or its version was disputed."""
-    for field, node_field in VERSION_ON_NODE.items():
+    for field, node_field in NODE_VERSION_FIELDS.items():
         if field not in new.values:
             continue
         old_versions = {view.get(node_field, view.get(field)) for view in old.node_views()}
@@ -125,7 +125,7 @@ def _may_differ(old: Deployment, new: Deployment) -> bool:
 def _without_contradicted(node: Item, new: Deployment) -> Item:
     """Drop an old node's versions that the new facts contradict, and the finer ones: a service pack goes with its release."""
     outdated: list[str] = []
-    for field, node_field in ON_NODE.items():
+    for field, node_field in NODE_FIELD_OF.items():
         if field not in new.values or node_field not in node.facts:
             continue
         if node.values.get(node_field) == new.values[field]:
@@ -133,20 +133,20 @@ def _without_contradicted(node: Item, new: Deployment) -> Item:
         if field == WORKLOAD_RELEASE and is_derived(WORKLOAD_RELEASE, new.facts[WORKLOAD_RELEASE]) and new.nodes_by_release():
             continue  # The new nodes state their own release, and the cluster's is only derived.
         outdated += [field, *list_finer_fields(field)]
-    return node.without([ON_NODE[field] for field in outdated if field in ON_NODE])
+    return node.without([NODE_FIELD_OF[field] for field in outdated if field in NODE_FIELD_OF])
 
 
 def _move_to_nodes(deployment: Deployment, names: Collection[str]) -> Deployment:
     """Take the version from the cluster, and give it to those of the named nodes that have no other. A dispute stays the cluster's."""
     stated_versions: dict[str, Known] = {}
-    for field in VERSION_ON_NODE:
+    for field in NODE_VERSION_FIELDS:
         fact = deployment.fact(field)
         if isinstance(fact, Known) and not is_derived(field, fact):
             stated_versions[field] = fact
 
     def add_version(node: Item) -> Item:
         for field, version in stated_versions.items():
-            node_field = ON_NODE[field]
+            node_field = NODE_FIELD_OF[field]
             if node.values.get(node_field, version.value) != version.value:
                 break  # The remaining fields are finer, and the cluster's service pack means nothing in another release.
             if node_field not in node.facts:
@@ -154,7 +154,7 @@ def _move_to_nodes(deployment: Deployment, names: Collection[str]) -> Deployment
         return node
 
     cluster_facts = dict(deployment.facts)
-    for field in (*VERSION_ON_NODE, DIRECTORY_BUILD):
+    for field in (*NODE_VERSION_FIELDS, DIRECTORY_BUILD):
         if not isinstance(cluster_facts.get(field), Unknown):
             cluster_facts.pop(field, None)
     return deployment.map_items(NODES, add_version, on=set(names)).with_own_facts(cluster_facts)

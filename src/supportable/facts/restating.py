@@ -20,9 +20,9 @@ from supportable.facts.fact import Absence, Known, Unknown, Value
 from supportable.facts.field_names import (
     HYPERVISOR,
     HYPERVISOR_VERSION,
+    NODE_FIELD_OF,
     NODE_WORKLOAD_RELEASE,
     NODES,
-    ON_NODE,
     OS_PREFIX,
     OS_RELEASE,
     SERVICE,
@@ -88,7 +88,7 @@ def list_details(field: str) -> tuple[str, ...]:
     """Return the fields that do not carry over to another product. For a release or update, those that depend on it."""
     extra_fields: list[str] = []
     if field == WORKLOAD_PRODUCT:
-        extra_fields += ON_NODE.values()
+        extra_fields += NODE_FIELD_OF.values()
     elif field == SERVICE:
         extra_fields.append("nodes.cluster_stack_version")
     elif field == OS_RELEASE:

@@ -13,9 +13,9 @@ from supportable.facts.builds import NODE_BUILD
 from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Fact, Known, Source, Value
 from supportable.facts.field_names import (
     BOTH_LAYERS,
+    CLUSTER_FIELD_OF,
     IN_PROGRESS,
-    LEVELS_ON_NODE,
-    OF_CLUSTER,
+    NODE_LEVEL_FIELDS,
     OS_LAYER,
     OS_MINOR_RELEASE,
     OS_RELEASE,
@@ -27,7 +27,7 @@ from supportable.facts.topic_fields import with_reason
 
 FIELDS_OF_LAYER = {
     OS_LAYER: (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE),
-    WORKLOAD_LAYER: (*LEVELS_ON_NODE.values(), NODE_BUILD),
+    WORKLOAD_LAYER: (*NODE_LEVEL_FIELDS.values(), NODE_BUILD),
 }
 """The fields of a node that an upgrade of each layer changes, the coarsest first."""
 FOLLOWING_NODES = (IN_PROGRESS, BOTH_LAYERS)
@@ -54,7 +54,7 @@ def list_differing_layers(whole: _Values, nodes: Sequence[_Values]) -> list[str]
 
 def _differ(field: str, whole: _Values, nodes: Sequence[_Values]) -> bool:
     # A node without a release or update has the cluster's. The cluster's version may be shorter than a build, and is not compared.
-    inherited = whole.get(OF_CLUSTER[field]) if field in LEVELS_ON_NODE.values() else None
+    inherited = whole.get(CLUSTER_FIELD_OF[field]) if field in NODE_LEVEL_FIELDS.values() else None
     values = {inherited if node.get(field) is None else node[field] for node in nodes}
     return len(values - {None, ABSENT}) > 1
 

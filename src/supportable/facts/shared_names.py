@@ -11,12 +11,12 @@ from supportable.facts import field_names
 from supportable.facts.catalogue import BUILT_IN, SHIPPED, Catalogue, Vocabulary, active_scope, per_catalogue
 from supportable.facts.fact import Absence, Value, spell_value
 from supportable.facts.field_types import Field
-from supportable.facts.fields import USES
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.renaming import rename_fields
 
 NEVER_DISPLACED = frozenset(
     {
-        *field_names.WITH_LIFE_CYCLES,
+        *field_names.LIFE_CYCLE_FIELDS,
         field_names.WORKLOAD_PRODUCT,
         field_names.EDITION,
         field_names.TOPOLOGY,
@@ -90,8 +90,8 @@ def displace_fields(catalogue: Catalogue, new: Iterable[Vocabulary]) -> None:
 
 
 def _displaced_name(name: str) -> str:
-    if name.startswith(USES):
-        return f"{USES}built-in-{name.removeprefix(USES)}"
+    if name.startswith(TOPIC_PREFIX):
+        return f"{TOPIC_PREFIX}built-in-{name.removeprefix(TOPIC_PREFIX)}"
     group, _, rest = name.partition(".")
     return f"{group}.built_in.{rest}"
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import Condition, Is, Order, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value, spell_value
-from supportable.facts.fields import FIELDS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.scopes import fits
 from supportable.facts.shared_names import displaced_names
 from supportable.facts.vocabulary import per_catalogue, table
@@ -170,7 +170,7 @@ def _doubt_displaced_topics(facts: Facts) -> bool:
     """Make a built-in topic unknown if a user's topic took its name and is used. Otherwise it would count as unused."""
     changed = False
     for name, displaced in displaced_names().items():
-        if name.startswith(USES) and name in facts and is_used(facts[name]) and displaced not in facts:
+        if name.startswith(TOPIC_PREFIX) and name in facts and is_used(facts[name]) and displaced not in facts:
             facts[displaced] = Unknown(f"your own pack gives `{name}` another kind", facts[name].sources)
             changed = True
     return changed
@@ -229,4 +229,4 @@ def described(field: str, fact: Fact) -> str:
     """Describe one side of a contradiction, with the place where it is stated."""
     value = spell_value(fact.value) if isinstance(fact, Known) else "none"
     where = f" in {fact.sources[0]}" if fact.sources else ""
-    return f"`{field if field.startswith(USES) else field.partition('.')[2]}: {value}`{where}"
+    return f"`{field if field.startswith(TOPIC_PREFIX) else field.partition('.')[2]}: {value}`{where}"

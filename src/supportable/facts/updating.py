@@ -18,7 +18,7 @@ from supportable.facts.fact import (
     Unknown,
     Unsettled,
 )
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, VERSION_ON_NODE, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_VERSION_FIELDS, NODE_WORKLOAD_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
 from supportable.facts.health import forget_faults
 from supportable.facts.item_names import item_key
@@ -49,8 +49,8 @@ def with_newer(old: Deployment, new: Deployment) -> Deployment:
         restated.add(TOPIC_LIST)
     merged = _merge(make_room(old, new), new, restated)
 
-    states_cluster_version = not restated.isdisjoint(VERSION_ON_NODE)
-    states_node_version = not restated.isdisjoint(VERSION_ON_NODE.values())
+    states_cluster_version = not restated.isdisjoint(NODE_VERSION_FIELDS)
+    states_node_version = not restated.isdisjoint(NODE_VERSION_FIELDS.values())
     if states_node_version and not states_cluster_version:
         merged = gather_versions(merged)
     return derive(without_outdated(merged, newer=stated_fields(new), before=old))

@@ -12,7 +12,7 @@ from typing import NamedTuple
 
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import OF_CLUSTER, ON_NODE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_FIELD_OF
 from supportable.facts.fields import FIELDS, in_order
 from supportable.facts.updating import DEPENDENT_FIELDS
 
@@ -36,7 +36,7 @@ def known_fields(deployment: Deployment) -> KnownFields:
         for item in listing.items:
             counts.update(item.values.keys())
     # If the nodes differ in a field such as `workload.version`, each has it as its own (`nodes.workload_build`). It is still known.
-    for field, node_field in ON_NODE.items():
+    for field, node_field in NODE_FIELD_OF.items():
         if deployment.nodes and counts[node_field] == len(deployment.nodes):
             counts[field] = 1
     sizes = [(name, len(listing.items)) for name, listing in deployment.listings.items() if listing.complete]
@@ -56,7 +56,7 @@ def lost_fields(before: KnownFields, after: KnownFields) -> list[str]:
             removed_items = earlier_sizes.get(listing, expected) - sizes[listing]
             expected -= max(removed_items, 0)
         # Once the nodes agree again, their own field is replaced by that of the cluster.
-        is_shared_again = field not in counts and OF_CLUSTER.get(field) in counts
+        is_shared_again = field not in counts and CLUSTER_FIELD_OF.get(field) in counts
         if counts.get(field, 0) < expected and not is_shared_again:
             lost.append(field)
     return lost + [name for name in earlier_sizes if name not in sizes]

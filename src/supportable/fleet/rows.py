@@ -54,9 +54,9 @@ from supportable.facts.field_names import (
     EDITION,
     HYPERVISOR,
     HYPERVISOR_VERSION,
+    NODE_VERSION_FIELDS,
     OS_RELEASE,
     SERVICE,
-    VERSION_ON_NODE,
     VIRTUAL,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
@@ -82,7 +82,7 @@ _OLD_MENTION_PREFIX = f"{WORKLOAD_RELEASE}!mentioned:"
 INVENTORY = Source("inventory")
 """The source of what a row says, until its file and line are known."""
 _PRESENCES = {presence.value: presence for presence in Presence}
-INSTANCE_FIELDS = (WORKLOAD_PRODUCT, *VERSION_ON_NODE, EDITION)
+INSTANCE_FIELDS = (WORKLOAD_PRODUCT, *NODE_VERSION_FIELDS, EDITION)
 _PLATFORM_FIELDS = (VIRTUAL, HYPERVISOR, HYPERVISOR_VERSION, CLOUD)
 _CONFIGURED_WARNING = "the release comes only from the virtual machine's settings"
 

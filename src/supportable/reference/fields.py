@@ -18,7 +18,7 @@ from supportable.answer.parts import Rule
 from supportable.ask.deployments.reading import parse, stated_facts
 from supportable.evidence.names.index import ways_to_write
 from supportable.facts.fact import ABSENT
-from supportable.facts.fields import FIELDS, TOPICS, USES, Field
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS, Field
 from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import stem_of
 from supportable.reference.rule_catalogue import Product, RuleCatalogue
@@ -95,7 +95,7 @@ def _describe_field(field: Field, stems: set[str], stated_value: object, rules: 
         value = values[0] if values else _SAMPLES[field.kind]
     example: dict[str, object] = {field.name: value}
     if field.name in TOPICS:
-        topic = field.name.removeprefix(USES)
+        topic = field.name.removeprefix(TOPIC_PREFIX)
         example = {"uses": [topic if field.kind == "boolean" else {topic: value}]}
     elif field.listing not in (None, "nodes"):
         # Only for nodes does a dotted key such as `nodes.os` apply to every item; other lists are written out.
@@ -119,7 +119,7 @@ def _index_fields() -> dict[str, dict[str, int]]:
     for field in (*FIELDS.values(), *TOPICS.values()):
         own_values = () if field.like else field.values  # A field that is `like` another has that one's values.
         values = {stem for value in own_values for stem in _value_stems(field.name, value)}
-        names = stems_in(" ".join((field.name.removeprefix(USES), field.label, *field.keys)))
+        names = stems_in(" ".join((field.name.removeprefix(TOPIC_PREFIX), field.label, *field.keys)))
         for weight, stems in ((1, values), (2, stems_in(field.meaning)), (3, names)):
             for stem in stems:
                 index.setdefault(stem, {})[field.name] = weight

@@ -12,7 +12,7 @@ from supportable.answer.parts import Rule
 from supportable.errors import UsageError, nearest
 from supportable.facts.conditions import All, Always, Any, Condition, Every, Is, Not, Some, conjuncts
 from supportable.facts.fact import ABSENT
-from supportable.facts.fields import FIELDS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, TRUE
 from supportable.pages.words import source_age_in_words
@@ -93,12 +93,12 @@ def _by_topic_rule(rule_id: str, catalogue: RuleCatalogue) -> CatalogueEntry:
 
 def _describe_topic_rule(rule: TopicRule) -> str:
     """Return "TOPICS, where SCOPE: allowed if CONDITION, unless with TOPICS", or "not allowed", without the parts that a rule lacks."""
-    topics = " + ".join(topic.removeprefix(USES) for topic in rule.uses)
+    topics = " + ".join(topic.removeprefix(TOPIC_PREFIX) for topic in rule.uses)
     # That the topics are used goes without saying.
     obvious = [Always(TRUE), *map(topic_test, rule.uses)]
     scope = tuple(part for part in conjuncts(rule.applies) if part not in obvious)
     where = f", where {_in_one_line(All(scope))}" if scope else ""
-    exceptions = " or ".join(topic.removeprefix(USES) for topic in rule.unless_uses)
+    exceptions = " or ".join(topic.removeprefix(TOPIC_PREFIX) for topic in rule.unless_uses)
     unless = f", unless with {exceptions}" if rule.unless_uses else ""
     if rule.requires == Always(FALSE):
         return f"{topics}{where}: not allowed{unless}"

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from supportable.facts.builds import NODE_BUILD
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import OF_CLUSTER, ROLLING_UPGRADE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, ROLLING_UPGRADE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_differing_layers, list_stated_layers
 from supportable.upgrades.parts import Method
 from supportable.upgrades.releases import is_later
@@ -49,7 +49,7 @@ def find_unfinished_upgrade(deployment: Deployment) -> UnfinishedUpgrade | None:
 
     nodes = [node for node in deployment.node_views() if field in node]
     newest = next(node[field] for node in nodes if not any(is_later(field, node[field], other[field]) for other in nodes))
-    upgraded = OF_CLUSTER.get(field, field)
+    upgraded = CLUSTER_FIELD_OF.get(field, field)
     behind = [{**node, upgraded: node[field]} for node in nodes if node[field] != newest]
     upgrade_path = way_between(behind, {upgraded: newest})
     if upgrade_path.procedure is None or upgrade_path.method is not Method.ROLLING:

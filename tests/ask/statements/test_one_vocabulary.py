@@ -11,7 +11,7 @@ from supportable.errors import DeploymentFileError
 from supportable.evidence.names import name_of
 from supportable.evidence.names.written import read_value
 from supportable.facts.component_tables import products
-from supportable.facts.fields import FIELDS, TOPICS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.named_components import of_product
 from supportable.facts.third_party import components_of
 from supportable.facts.vocabulary import table
@@ -67,12 +67,12 @@ def test_a_feature_that_a_file_takes_under_its_key_is_read_in_a_description_and_
 
 def missed_by_ask(topics):
     """Return the topics that a description does not state when it lists their ids."""
-    read = statements_in(LINUX.format(", ".join(topic.removeprefix(USES) for topic in topics)))
+    read = statements_in(LINUX.format(", ".join(topic.removeprefix(TOPIC_PREFIX) for topic in topics)))
     left = [topic for topic in topics if not any(statement.fields.get(topic) is True for statement in read.found)]
     # A name such as `iscsi` is read as the field that says the same on such a system, from which the topic follows.
     # From `nfs` it follows only in a design that shares its storage, such as a failover cluster instance.
     for system in (LINUX, EXCHANGE, WINDOWS):
-        left = [topic for topic in left if not deployment_of_words(system.format(topic.removeprefix(USES))).values.get(topic)]
+        left = [topic for topic in left if not deployment_of_words(system.format(topic.removeprefix(TOPIC_PREFIX))).values.get(topic)]
     return left
 
 
@@ -82,7 +82,7 @@ def test_every_topic_has_the_same_name_in_both(part):
     missed = []
     for start in part.of(range(0, len(topics), 8), one_in=10):
         listed = topics[start : start + 8]
-        from_file = deployment_from({"uses": [topic.removeprefix(USES) for topic in listed]})
+        from_file = deployment_from({"uses": [topic.removeprefix(TOPIC_PREFIX) for topic in listed]})
         missed += missed_by_ask(listed)
 
         assert from_file.facts.keys() >= set(listed)

@@ -12,7 +12,7 @@ from supportable import Advisor
 from supportable.ask.deployments.reading import deployment_of_words
 from supportable.ask.reply import reply
 from supportable.evidence.phrases.phrase_index import phrases_for
-from supportable.facts.fields import USES
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.files.cache import cache_folder
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.load import compiled_packs
@@ -39,7 +39,7 @@ def test_every_topic_in_a_phrase_is_read_by_a_built_in_clause():
     rules = [(rule, pack) for pack in shipped_packs() for rule in (*pack.clauses, *pack.topic_rules)]
     read = {field for rule, pack in rules for part in (rule.applies, rule.requires) for field in fields_in(part, pack.matrices)}
     read |= {topic for pack in shipped_packs() for rule in pack.topic_rules for topic in rule.unless_uses}
-    stated = {field for phrase in phrases_for("phrases") for field, _ in phrase.sets or () if field.startswith(USES)}
+    stated = {field for phrase in phrases_for("phrases") for field, _ in phrase.sets or () if field.startswith(TOPIC_PREFIX)}
 
     assert stated and stated - read == set()
 

@@ -16,7 +16,14 @@ from supportable.facts.builds import NODE_BUILD, VERSION
 from supportable.facts.deployment import Deployment, Item, Values, deployment_of, derive
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Fact, Known, Observation, Source, Unknown
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, LEVELS_ON_NODE, NODES, ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import (
+    APPLICATION_EXTENDED_SUPPORT,
+    NODE_FIELD_OF,
+    NODE_LEVEL_FIELDS,
+    NODES,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.topic_fields import is_open
@@ -25,10 +32,10 @@ from supportable.upgrades.unfinished import differ_in
 
 def find_own_facts(node: Item) -> dict[str, Fact]:
     """Return what is stated of the application on a node, keyed by the corresponding fields of the cluster."""
-    if node.values.get(ON_NODE[WORKLOAD_RELEASE]) is ABSENT:
+    if node.values.get(NODE_FIELD_OF[WORKLOAD_RELEASE]) is ABSENT:
         return {}  # A node without the application has no version of it.
     own_facts = {}
-    for field, node_field in ON_NODE.items():
+    for field, node_field in NODE_FIELD_OF.items():
         if node_field not in node.facts:
             continue
         fact = node.facts[node_field]
@@ -40,7 +47,7 @@ def find_own_facts(node: Item) -> dict[str, Fact]:
 def has_own_version(node: Item, deployment: Deployment) -> bool:
     """Return whether a node states a release, update or purchase that is not that of the whole deployment."""
     for field in find_own_facts(node).keys() - {VERSION}:
-        if field not in deployment.facts or node.values.get(ON_NODE[field]) != deployment.values.get(field):
+        if field not in deployment.facts or node.values.get(NODE_FIELD_OF[field]) != deployment.values.get(field):
             return True
     return False
 
@@ -119,7 +126,7 @@ def _copy_version_to_nodes(deployment: Deployment) -> Deployment:
         return _mark_disputed(deployment, differing_field) if deployment.node_list.complete else deployment
 
     copied_fields = [field for field in (differing_field, *list_finer_fields(differing_field)) if field in deployment.facts]
-    version = {ON_NODE[field]: deployment.facts[field] for field in copied_fields if field in ON_NODE}
+    version = {NODE_FIELD_OF[field]: deployment.facts[field] for field in copied_fields if field in NODE_FIELD_OF}
     deployment = deployment.map_items(NODES, lambda node: node.with_facts({**version, **node.facts}), on=set(nodes_with_cluster_value))
     oldest_facts = _find_oldest(deployment).get(differing_field, cluster_fact)
     if _has_value_of(oldest_facts, cluster_fact):
@@ -130,7 +137,7 @@ def _copy_version_to_nodes(deployment: Deployment) -> Deployment:
 
 def _find_differing_level(deployment: Deployment, views: Sequence[Values]) -> tuple[str, Known] | None:
     """Return the first level that is stated for the cluster and that some node does not have, with the cluster's fact."""
-    for field in LEVELS_ON_NODE:
+    for field in NODE_LEVEL_FIELDS:
         fact = deployment.fact(field)
         if not isinstance(fact, Known) or is_assumed(fact):
             continue
@@ -141,7 +148,7 @@ def _find_differing_level(deployment: Deployment, views: Sequence[Values]) -> tu
 
 def _mark_disputed(deployment: Deployment, field: str) -> Deployment:
     """Return the deployment with a dispute between the cluster's value and those of its nodes."""
-    facts = [deployment.fact(field), *(node.fact(ON_NODE[field]) for node in deployment.nodes)]
+    facts = [deployment.fact(field), *(node.fact(NODE_FIELD_OF[field]) for node in deployment.nodes)]
     claims = []
     for fact in facts:
         if isinstance(fact, Known):
@@ -164,13 +171,13 @@ def _find_oldest(deployment: Deployment) -> dict[str, Fact]:
     oldest_nodes: Sequence[Mapping[str, Fact]] = list(map(find_own_facts, deployment.nodes))
     oldest_facts: dict[str, Fact] = {}
     # Field by field, only the nodes with the oldest value stay in `oldest_nodes`.
-    for field in ON_NODE:
+    for field in NODE_FIELD_OF:
         node_facts = [facts[field] for facts in oldest_nodes if field in facts]
         if not node_facts:
             continue
         if len(node_facts) < len(oldest_nodes):
             # The other nodes have the cluster's value.
-            if field in LEVELS_ON_NODE and not all(_has_value_of(fact, deployment.fact(field)) for fact in node_facts):
+            if field in NODE_LEVEL_FIELDS and not all(_has_value_of(fact, deployment.fact(field)) for fact in node_facts):
                 break
             continue
         oldest_facts[field] = min(node_facts, key=lambda fact: _rank(field, fact))
@@ -201,7 +208,7 @@ def _add_levels_of_builds(deployment: Deployment) -> Deployment:
                 {field: Known(value, node.fact(NODE_BUILD).sources) for field, value in levels.items()}
             )
         return node.with_facts(
-            {node_field: node_deployment.facts[field] for field, node_field in LEVELS_ON_NODE.items() if field in node_deployment.values}
+            {node_field: node_deployment.facts[field] for field, node_field in NODE_LEVEL_FIELDS.items() if field in node_deployment.values}
         )
 
     return deployment.map_nodes(add_levels)

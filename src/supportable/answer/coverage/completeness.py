@@ -35,7 +35,7 @@ from supportable.evidence.names import issuer_name, name_of
 from supportable.facts.conditions import Condition, Is, is_for_later_releases, parts_of, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import BOTH_LAYERS, OF_CLUSTER, OS_RELEASE, ROLLING_UPGRADE, SERVICE
+from supportable.facts.field_names import BOTH_LAYERS, CLUSTER_FIELD_OF, OS_RELEASE, ROLLING_UPGRADE, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_stated_layers
 from supportable.facts.scopes import Known, atoms_of, fits, is_family_test
@@ -402,7 +402,7 @@ def _may_differ_during_upgrade(field: str, known: Deployment) -> bool:
     """Return whether the vendor's own rolling procedure leads through a difference, and that upgrade may be in progress."""
     upgrade = known.values.get(ROLLING_UPGRADE, BOTH_LAYERS)
     is_upgraded = any(field in FIELDS_OF_LAYER[layer] for layer in list_stated_layers(upgrade))
-    return is_upgraded and has_rolling_procedure(OF_CLUSTER.get(field, field), known)
+    return is_upgraded and has_rolling_procedure(CLUSTER_FIELD_OF.get(field, field), known)
 
 
 def _list_differences(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> Iterator[tuple[str, str]]:

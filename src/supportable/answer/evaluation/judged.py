@@ -11,7 +11,7 @@ from functools import cached_property, lru_cache
 from typing import NamedTuple
 
 from supportable.facts.conditions import Any, Condition, Count, Every, Is, Matrix, Order, Present, Same, walk
-from supportable.facts.field_names import OF_CLUSTER, ON_NODE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_FIELD_OF
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Clause, Level, Pack, conditions_read, fields_in, fields_read, matrices_read
@@ -115,12 +115,12 @@ class ClauseOutcome(_OutcomeFields):
     def compares_nodes(self) -> bool:
         """Whether the clause is about how nodes differ, so that only the whole cluster can decide it."""
         conditions = conditions_read(self.clause, self.pack.matrices)
-        return any(map(_requires_nodes_to_agree, conditions)) or not OF_CLUSTER.keys().isdisjoint(self.fields)
+        return any(map(_requires_nodes_to_agree, conditions)) or not CLUSTER_FIELD_OF.keys().isdisjoint(self.fields)
 
     @cached_property
     def reads_version(self) -> bool:
         """Whether the clause reads a field of the application in which nodes may differ."""
-        return not ON_NODE.keys().isdisjoint(self.fields)
+        return not NODE_FIELD_OF.keys().isdisjoint(self.fields)
 
     @cached_property
     def counts_items(self) -> bool:

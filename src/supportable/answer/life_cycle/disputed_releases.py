@@ -15,11 +15,11 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.facts.disputed_values import read_disputed_values
 from supportable.facts.fact import Absence, Fact, Interpretation, Known, Unknown, Value
 from supportable.facts.field_names import (
+    CLUSTER_FIELD_OF,
     EXTENDED_RELEASES,
-    OF_CLUSTER,
-    ON_NODE,
+    LIFE_CYCLE_FIELDS,
+    NODE_FIELD_OF,
     OS_RELEASE,
-    WITH_LIFE_CYCLES,
 )
 from supportable.facts.fields import FIELDS
 from supportable.facts.node_releases import list_finer_fields
@@ -30,7 +30,7 @@ from supportable.upgrades.releases import is_later, name_level
 
 def settle_ended_disputes(deployment: Deployment, context_for: ContextFor) -> Deployment:
     """Return the deployment with a value, and a warning, for each dispute in which every release has ended."""
-    for field in WITH_LIFE_CYCLES:
+    for field in LIFE_CYCLE_FIELDS:
         for values, dispute, names in list(_list_disputes(field, deployment)):
             deployment_by_value = {value: _suppose(deployment, field, Known(value, dispute.sources), names) for value in values}
             # A life cycle that fails without any of the values says nothing about them.
@@ -76,10 +76,10 @@ def _read_values(field: str, fact: Fact) -> tuple[Value, ...]:
 def _suppose(deployment: Deployment, field: str, fact: Known, names: Collection[str]) -> Deployment:
     """Return the deployment with one value of a dispute, and without the updates that may belong to another."""
     if FIELDS[field].listing:
-        updates = [other for other in DEPENDENT_FIELDS.get(field, ()) if OF_CLUSTER.get(other, other) not in EXTENDED_RELEASES]
+        updates = [other for other in DEPENDENT_FIELDS.get(field, ()) if CLUSTER_FIELD_OF.get(other, other) not in EXTENDED_RELEASES]
         return derive(deployment.without(updates, on=names).with_facts({field: fact}, on=names))
     replaced_fields = (field, *list_finer_fields(field))
-    on_nodes = {ON_NODE.get(name) for name in replaced_fields}
+    on_nodes = {NODE_FIELD_OF.get(name) for name in replaced_fields}
 
     def is_kept(name: str, old: Fact) -> bool:
         is_unsettled_on_node = name in on_nodes and isinstance(old, Unknown)

@@ -16,7 +16,7 @@ from supportable.answer.mixed.kinds import Kind
 from supportable.answer.problems.findings import Failure, Found
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import ON_NODE, ROLLING_UPGRADE, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_FIELD_OF, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.policy.engine.templates import placeholders_of
 
 _KindFailures = Sequence[tuple[Kind, Failure]]
@@ -70,7 +70,7 @@ def _list_version_fields(rule: ClauseOutcome) -> list[str]:
     """Return the fields of the application in which two failures of a rule can differ."""
     if rule.clause.life_cycle and release_field(rule) != WORKLOAD_RELEASE:
         return []
-    return [field for field in ON_NODE if field in (*rule.required, *placeholders_of(rule.clause.failed))]
+    return [field for field in NODE_FIELD_OF if field in (*rule.required, *placeholders_of(rule.clause.failed))]
 
 
 def _merge_kinds(rule_failures: _KindFailures, stated: Deployment) -> list[Failure]:

@@ -14,7 +14,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
 from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import OF_CLUSTER, ROLLING_UPGRADE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, ROLLING_UPGRADE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_stated_layers
 from supportable.policy.engine.fixes import Fix
 from supportable.upgrades.catching_up import describe_replacing, find_catch_up
@@ -53,7 +53,7 @@ def _is_other_layer_stated(layers: Sequence[str], cluster: Deployment) -> bool:
 def _describe_replacing(layers: Sequence[str], cluster: Deployment) -> str:
     for layer in layers:
         field = FIELDS_OF_LAYER[layer][0]
-        catch_up = find_catch_up(OF_CLUSTER.get(field, field), with_derived(cluster))
+        catch_up = find_catch_up(CLUSTER_FIELD_OF.get(field, field), with_derived(cluster))
         if catch_up and catch_up.is_in_place:
             return describe_replacing(() if cluster.from_question else catch_up.behind)
     return ""

@@ -12,7 +12,7 @@ from supportable.facts import field_names
 from supportable.facts.builds import NODE_BUILD
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.field_names import ON_NODE, ROLLING_UPGRADE
+from supportable.facts.field_names import NODE_FIELD_OF, ROLLING_UPGRADE
 from supportable.upgrades.unfinished import differ_in
 
 _DISTINGUISHING_FIELDS = (
@@ -40,7 +40,7 @@ def list_kinds(stated: Deployment, known: Deployment, context_for: ContextFor) -
     """Return the kinds of node; none if nothing tells the nodes apart. `known` is the deployment with its derived facts."""
     fields = [field for field in _DISTINGUISHING_FIELDS if differ_in(known, field)]
     if any(has_own_version(node, known) for node in known.nodes):
-        fields += ON_NODE.values()
+        fields += NODE_FIELD_OF.values()
     if not fields:
         return ()
     groups: dict[Hashable, list[str]] = {}

@@ -13,7 +13,7 @@ from supportable.answer.parts import OpenQuestion
 from supportable.evidence.command_hints import reader_of_hint
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
-from supportable.facts.field_names import NODES, ON_NODE, OS_RELEASE
+from supportable.facts.field_names import NODE_FIELD_OF, NODES, OS_RELEASE
 from supportable.facts.fields import FIELDS, collect_hint
 from supportable.facts.scopes import truth_for
 from supportable.facts.truth import FALSE
@@ -60,7 +60,7 @@ def _fields_of_reply(fields: tuple[str, ...]) -> tuple[str, ...]:
 
 
 def _find_dispute(field: str, known: Deployment) -> Unknown | None:
-    facts = (known.fact(field), *(node.fact(ON_NODE.get(field, field)) for node in known.nodes))
+    facts = (known.fact(field), *(node.fact(NODE_FIELD_OF.get(field, field)) for node in known.nodes))
     for fact in facts:
         if isinstance(fact, Unknown) and fact.disputed:
             return fact

@@ -17,7 +17,7 @@ from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS,
 from supportable.facts import derived
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT, Fact, Unknown
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, OF_CLUSTER, ROLLING_UPGRADE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, ROLLING_UPGRADE
 from supportable.facts.fields import FIELDS, TOPICS, in_order
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.topic_spellings import fields_saying, fields_showing
@@ -90,7 +90,7 @@ def _list_judged_without_a_rule(deployment: Deployment) -> set[str]:
     fields = {*_PARTS_OF_A_NAME, DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES}
     if any(has_own_version(node, deployment) for node in deployment.nodes):
         # Each kind of node was judged with its own version of the application, in place of the cluster's.
-        fields.update(OF_CLUSTER)
+        fields.update(CLUSTER_FIELD_OF)
     if is_upgrade_shown(deployment):
         fields.add(ROLLING_UPGRADE)
     return fields

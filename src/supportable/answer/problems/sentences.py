@@ -14,7 +14,7 @@ from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT, Absence, Known, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK
-from supportable.facts.fields import FIELDS, LISTINGS, USES, written_question
+from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, written_question
 from supportable.facts.scopes import fits
 from supportable.pages.words import end_in_words, joined
 from supportable.policy.engine.evaluate import Evaluation, Read
@@ -197,7 +197,7 @@ def question_of(field: str) -> str:
         return f"Please check {meaning}."
     if meaning.startswith("what ") and not meaning.startswith("what the "):
         return f"W{meaning[1:]}?"
-    if FIELDS[field].kind == "boolean" and field.startswith(USES):
+    if FIELDS[field].kind == "boolean" and field.startswith(TOPIC_PREFIX):
         return f"Does this apply to the system: {meaning}?"
     if FIELDS[field].kind == "integer" and not meaning.startswith("the ") and ", in " not in meaning:
         return f"How many {meaning}?"

@@ -14,7 +14,7 @@ from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.evaluation.required_questions import passage_of
 from supportable.answer.problems.trying import supposing
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import IN_PROGRESS, OF_CLUSTER, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, IN_PROGRESS, OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, choose_value, list_differing_layers
 from supportable.policy.engine.compile import CODE_TRUE
 from supportable.upgrades.catching_up import find_catch_up, list_members
@@ -70,7 +70,7 @@ def _is_given_for_each_node(field: str, stated: Deployment) -> bool:
     """Return whether each node has the fact from a source of its own. One line for all nodes does not say how far each has come."""
     node_sources = {node.fact(field).sources for node in stated.nodes if field in node.values}
     # Where the nodes agree on the application's version, it has become the cluster's, with the source of each.
-    cluster_sources = set(stated.fact(OF_CLUSTER[field]).sources) if field in OF_CLUSTER else set()
+    cluster_sources = set(stated.fact(CLUSTER_FIELD_OF[field]).sources) if field in CLUSTER_FIELD_OF else set()
     return max(len(node_sources), len(cluster_sources)) >= len(stated.nodes)
 
 

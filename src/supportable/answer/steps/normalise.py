@@ -12,7 +12,7 @@ from supportable.answer.mixed.kinds import Kind, list_kinds
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Interpretation
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, OS_RELEASE, WITH_LIFE_CYCLES, WORKLOAD_PRODUCT
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, LIFE_CYCLE_FIELDS, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.programs import Program
 from supportable.facts.restating import with_product_of_nodes
 
@@ -84,7 +84,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
 
     filled = fill_missing_nodes(with_product_of_nodes(deployment))
     stated = filled.deployment
-    if any(map(stated.is_disputed, WITH_LIFE_CYCLES)):
+    if any(map(stated.is_disputed, LIFE_CYCLE_FIELDS)):
         # Imported lazily for fast startup: most input has no dispute.
         from supportable.answer.life_cycle.disputed_releases import settle_ended_disputes
         from supportable.answer.programs.main_instance import with_most_urgent_instance

@@ -39,7 +39,7 @@ from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values, derive
 from supportable.facts.fact import ABSENT, Interpretation
 from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT
-from supportable.facts.fields import USES
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.policy.engine.compile import CODE_TRUE
 from supportable.policy.engine.topics import topics_of
@@ -153,7 +153,7 @@ def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> Inte
     typed = deployment.typed_phrases
     facts = [fact for phrase in typed for fact in phrase.fields]
     present = {field for field, value in facts if value is not ABSENT}
-    fields = {field for field in present if not field.startswith(USES)}
+    fields = {field for field in present if not field.startswith(TOPIC_PREFIX)}
     releases = _list_releases(fields)
     if deployment.programs or not releases or not all(field.endswith(allowed) for field in fields):
         return None

@@ -28,7 +28,7 @@ from supportable.ask.judging.systems import Engine
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Known
-from supportable.facts.fields import USES
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.engine.topics import topics_of
@@ -105,7 +105,7 @@ def product_alone(system: System, initial: Decision, engine: Engine) -> Decision
     passed = met_rules + [outcome for outcome in with_defaults.judged if outcome.code == CODE_TRUE]
     checked = {field for outcome in passed for field in outcome.fields}
     present = [field for field, value in stated_facts(system.deployment).items() if value is not ABSENT]
-    stated = {field for field in present if not field.startswith(USES)}
+    stated = {field for field in present if not field.startswith(TOPIC_PREFIX)}
     stated |= topics_of(system.deployment)
     if not stated <= {*checked, *IDENTIFYING_FIELDS, *_VERSION_FIELDS}:
         return None

@@ -41,7 +41,7 @@ from supportable.evidence.exported_values import write_program
 from supportable.facts.deployment import Deployment, Item, values_of
 from supportable.facts.derived import conclude, rules
 from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Interpretation, SourceKind, Unsettled, Value
-from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, UNCLEAR, USES, topics_in
+from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, TOPIC_PREFIX, UNCLEAR, topics_in
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import Found, listed, named
 from supportable.facts.programs import Presence, Program
@@ -180,7 +180,7 @@ def _write_topics(deployment: Deployment) -> Iterator[str]:
     if topics:
         yield "uses:"
     for topic in topics:
-        entry = f"{topic.removeprefix(USES)}: {write_value(topic, deployment.values[topic])}"
+        entry = f"{topic.removeprefix(TOPIC_PREFIX)}: {write_value(topic, deployment.values[topic])}"
         yield f"  - {entry.removesuffix(': yes')}"
 
 

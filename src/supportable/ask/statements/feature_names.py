@@ -18,7 +18,7 @@ from supportable.evidence.names.written import WrittenValue
 from supportable.evidence.phrases.choosing import Statement, statement_of
 from supportable.evidence.phrases.features import has_phrase
 from supportable.evidence.phrases.matching import Match, Text
-from supportable.facts.fields import FIELDS, TOPICS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.named_components import named
 from supportable.language.phrases import Phrase
 from supportable.language.tokens import COMMA, STOP
@@ -78,7 +78,7 @@ def find_topics(typed: str, tokenised: Text, form: Form, chosen: Sequence[tuple[
     if form is Form.QUESTION:
         return
     for item in _HYPHENATED_ITEM.finditer(typed):
-        topic, span = TOPICS.get(USES + item[1]), tokenised.span(*item.span(1))
+        topic, span = TOPICS.get(TOPIC_PREFIX + item[1]), tokenised.span(*item.span(1))
         if topic is None or topic.kind != "boolean" or span is None:
             continue
         positions = set(range(*span))

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from supportable.authoring.checks.flaws import NOTE, Flaw
 from supportable.facts.catalogue import BUILT_IN, Vocabulary
-from supportable.facts.fields import USES, Field
+from supportable.facts.fields import TOPIC_PREFIX, Field
 from supportable.facts.shared_names import displaced_names, list_displaced
 from supportable.facts.vocabulary import own_vocabularies
 
@@ -36,4 +36,4 @@ def shared_name_flaws(pack: str) -> Iterator[Flaw]:
 
 
 def _describe(field: Field) -> str:
-    return f"the topic `{field.name.removeprefix(USES)}`" if field.name.startswith(USES) else f"the field `{field.name}`"
+    return f"the topic `{field.name.removeprefix(TOPIC_PREFIX)}`" if field.name.startswith(TOPIC_PREFIX) else f"the field `{field.name}`"

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator
 from supportable.authoring.checks.flaws import NOTE, Flaw, flaw_in
 from supportable.authoring.testing.topic_examples import examples_of_rule
 from supportable.authoring.testing.topic_mutants import own_conditions
-from supportable.facts.fields import USES, topics_in
+from supportable.facts.fields import TOPIC_PREFIX, topics_in
 from supportable.policy.engine.clauses import Pack, TopicRule, fields_in
 from supportable.policy.engine.topics import all_topic_clauses
 from supportable.policy.tables.defaults import list_ordinary_topics
@@ -90,5 +90,5 @@ def unread_topics(topics: Iterable[str], packs: Iterable[Pack]) -> list[str]:
 
 def unread_flaw(topic: str) -> Flaw:
     """Return the note about a topic that no rule reads."""
-    message = f"no rule reads the topic `{topic.removeprefix(USES)}`, so a deployment that uses it is never covered"
+    message = f"no rule reads the topic `{topic.removeprefix(TOPIC_PREFIX)}`, so a deployment that uses it is never covered"
     return Flaw(NOTE, UNREAD, message, "add a rule to `topics/*.yaml` if a document mentions it")

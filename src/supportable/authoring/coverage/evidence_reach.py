@@ -33,7 +33,7 @@ from supportable.facts.conditions import (
     holds,
 )
 from supportable.facts.fact import Absence, Value
-from supportable.facts.fields import THIRD_PARTY, TOPICS, USES
+from supportable.facts.fields import THIRD_PARTY, TOPIC_PREFIX, TOPICS
 from supportable.facts.named_components import of_product
 from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import Own, definitions
@@ -169,4 +169,4 @@ def unshown_topics(pack: Pack, evidence: Showable) -> tuple[str, ...]:
     """Return the names of the topics that a pack forbids or limits, and that no evidence shows."""
     forbidding = [rule for rule in pack.topic_rules if _lowers_support(rule.caps, pack)]
     forbidden = {topic for rule in forbidding for topic in rule.uses}
-    return tuple(sorted(topic.removeprefix(USES) for topic in forbidden if not evidence.has_topic(topic)))
+    return tuple(sorted(topic.removeprefix(TOPIC_PREFIX) for topic in forbidden if not evidence.has_topic(topic)))

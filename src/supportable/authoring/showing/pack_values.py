@@ -16,7 +16,7 @@ from supportable.answer.problems.sentences import cell_in_words
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Matrix
-from supportable.facts.fields import USES
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.files.arguments import require_type
 from supportable.pages.html import page
 from supportable.pages.parts import FILTERS
@@ -134,7 +134,7 @@ def _topic_clause_values(rule: TopicRule, clause: Clause) -> dict[str, Any]:
     return {
         **_clause_values(clause),
         "part_of": rule.part_of,
-        "topics": {topic.removeprefix(USES): label(topic) for topic in rule.uses},
+        "topics": {topic.removeprefix(TOPIC_PREFIX): label(topic) for topic in rule.uses},
         "ruling": ruling_of(clause),
         "provided": rule.provided or None,
     }

@@ -15,10 +15,10 @@ from supportable.evidence.names.applications import DESIGN, OF_A_RELEASE, find_p
 from supportable.evidence.names.written import Facts
 from supportable.evidence.readers.reader import RUNS, Hint
 from supportable.facts.fact import Absence, Observation, SourceKind, Value
-from supportable.facts.field_names import OF_CLUSTER, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 
-_SERVER_FIELDS = frozenset({*OF_A_RELEASE, *OF_CLUSTER, "workload.build", "workload.update_rollup"})
+_SERVER_FIELDS = frozenset({*OF_A_RELEASE, *CLUSTER_FIELD_OF, "workload.build", "workload.update_rollup"})
 
 
 class _Server(NamedTuple):

@@ -13,7 +13,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Hint
 from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Observation, Source, SourceKind
-from supportable.facts.field_names import NODES, OF_CLUSTER
+from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES
 from supportable.facts.item_names import UNNAMED_MACHINE
 
 
@@ -37,7 +37,7 @@ class Machines:
 
         self._by_prompt = {entry.source: entry.seen_on for entry in records.of(Observation, Hint) if entry.seen_on}
         # An output that names its server may have been queried from another machine.
-        node_versions = [entry for entry in records.of(Observation) if entry.field in OF_CLUSTER]
+        node_versions = [entry for entry in records.of(Observation) if entry.field in CLUSTER_FIELD_OF]
         self._by_output = {entry.source: entry.item for entry in node_versions if entry.item}
         self._by_file = _find_machines(records.files(), without_logs)
 

@@ -24,7 +24,7 @@ from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import DIRECTORY_BUILD
 from supportable.facts.conditions import Order, holds
 from supportable.facts.fact import Observation, Source, SourceKind, Unknown
-from supportable.facts.field_names import EDITION, OF_CLUSTER, VERSION_ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, EDITION, NODE_VERSION_FIELDS, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import EXPRESS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.truth import TRUE
@@ -44,7 +44,7 @@ def choose_server_versions(records: Findings, written_files: Collection[str]) ->
     by_machine = _group_by_machine(server_releases, Machines(records, written_files))
     package_sources = {package.source for package in _list_packages_that_count(by_machine)}
 
-    version_hints = [hint for hint in records.of(Hint) if hint.field in VERSION_ON_NODE]
+    version_hints = [hint for hint in records.of(Hint) if hint.field in NODE_VERSION_FIELDS]
     packages = [hint for hint in version_hints if hint.source in package_sources]
     clients = [entry for entry in records.about(WORKLOAD_RELEASE, Observation) if entry.source.kind is SourceKind.CLIENT_PROGRAM]
     return records.without(clients).replace((hint, [hint._replace(overrules=True)]) for hint in packages)
@@ -94,8 +94,8 @@ def _is_newer_than_all(release: _Release, others: Sequence[_Release]) -> bool:
 def move_versions_to_nodes(records: Findings, written_files: Collection[str]) -> Findings:
     """Return the records with each differing version on its node. `written_files` are the deployment files, which are of no machine."""
     records = records.plus(list_contradicting_packs(records.of(Observation)))
-    reported = [entry for entry in records.of(Observation) if entry.field in VERSION_ON_NODE]
-    differing = next((field for field in VERSION_ON_NODE if _differ(reported, field)), None)
+    reported = [entry for entry in records.of(Observation) if entry.field in NODE_VERSION_FIELDS]
+    differing = next((field for field in NODE_VERSION_FIELDS if _differ(reported, field)), None)
     if differing is None or _differ(records.of(Observation), WORKLOAD_PRODUCT):
         return records
 
@@ -121,7 +121,7 @@ def move_versions_to_nodes(records: Findings, written_files: Collection[str]) ->
     # A disputed field stays with the cluster, where it becomes unknown.
     moved = _choose_moved_fields(differing, disputed)
     dropped = [entry for entry in records.of(Observation) if entry.field in moved]
-    already_on_nodes = [entry for entry in records.of(Observation) if entry.field in OF_CLUSTER]
+    already_on_nodes = [entry for entry in records.of(Observation) if entry.field in CLUSTER_FIELD_OF]
     dropped += [entry for entry in already_on_nodes if entry.source in doubtful_sources]
     return records.without(dropped).plus(_list_node_versions(by_member, members))
 
@@ -156,7 +156,7 @@ def _sort_versions(
 def _choose_moved_fields(differing: str, disputed: set[str]) -> set[str]:
     """Return the field in which the members differ, and the finer ones, which mean nothing without it."""
     fields = {differing, *list_finer_fields(differing)}
-    moved = (fields & VERSION_ON_NODE.keys()) - disputed
+    moved = (fields & NODE_VERSION_FIELDS.keys()) - disputed
     if differing in moved:
         moved |= fields & {DIRECTORY_BUILD}
     return moved
@@ -166,7 +166,7 @@ def _list_node_versions(by_member: Mapping[str, Sequence[Observation]], names: M
     for member, member_versions in by_member.items():
         conflicts = _find_conflicts(member_versions)
         yield from (
-            entry._replace(field=VERSION_ON_NODE[entry.field], item=names[member])
+            entry._replace(field=NODE_VERSION_FIELDS[entry.field], item=names[member])
             for entry in member_versions
             if entry.field not in conflicts
         )
@@ -180,7 +180,7 @@ def _differ(observations: Sequence[Observation], field: str) -> bool:
 def _find_conflicts(observations: Sequence[Observation]) -> set[str]:
     """Return the fields that have two values, and their finer fields: with two releases, an update may belong to either."""
     conflicts: set[str] = set()
-    for field in VERSION_ON_NODE:
+    for field in NODE_VERSION_FIELDS:
         if _differ(observations, field):
             conflicts.update((field, *list_finer_fields(field)))
     return conflicts

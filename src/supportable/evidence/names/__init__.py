@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from supportable.facts import vocabulary
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import OF_CLUSTER, SERVICE_PACK, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, SERVICE_PACK, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPICS
 from supportable.facts.scopes import fits
 
@@ -99,7 +99,7 @@ def _format_name(field: str, value: Value | Absence, *, full: bool) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if isinstance(value, int):
-        prefixes = _PREFIXES_BY_NUMBERED_FIELD.get(OF_CLUSTER.get(field, field))
+        prefixes = _PREFIXES_BY_NUMBERED_FIELD.get(CLUSTER_FIELD_OF.get(field, field))
         if prefixes is None:
             unit = next((unit for ending, unit in _UNITS.items() if field.endswith(ending)), "")
             return f"{value}{unit}"

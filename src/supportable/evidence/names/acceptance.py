@@ -19,7 +19,7 @@ from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Interpretation, SourceKind, Value
 from supportable.facts.field_names import TOPOLOGY, VIRTUAL
-from supportable.facts.fields import FIELDS, TOPIC_LIST, UNKNOWN_KEY, USES
+from supportable.facts.fields import FIELDS, TOPIC_LIST, TOPIC_PREFIX, UNKNOWN_KEY
 
 _ESSENTIAL_FIELDS = (PRODUCT_FIELDS - {"workload.file_system"}) | {VIRTUAL, "nodes.hypervisor_host", "cluster.shared_storage"}
 PARTS_OF_SAFEGUARDS = ("witness", "quorum", "fenc", "sbd", "watchdog")
@@ -32,7 +32,7 @@ def is_detail(field: str) -> bool:
     """Return whether a field is none of the products, the platform, a safeguard or a number."""
     if field in _ESSENTIAL_FIELDS or any(part in field for part in PARTS_OF_SAFEGUARDS):
         return False
-    definition = FIELDS[field] if field in FIELDS or field.startswith(USES) else None
+    definition = FIELDS[field] if field in FIELDS or field.startswith(TOPIC_PREFIX) else None
     return definition is not None and definition.kind in ("name", "boolean", "text") and not definition.safeguard
 
 
@@ -90,8 +90,8 @@ def complete_word(phrase: Interpretation, deployment: Deployment) -> str:
 
 def name_feature(field: str, value: Value | Absence) -> str:
     """Return the name by which a topic or a setting is accepted; empty if it cannot be."""
-    if field.startswith(USES):
-        return field.removeprefix(USES)
+    if field.startswith(TOPIC_PREFIX):
+        return field.removeprefix(TOPIC_PREFIX)
     if not is_detail(field):
         return ""
     return spell_name(label(field) if value is True else f"{label(field)} {name_of(field, value)}")

@@ -10,7 +10,7 @@ from supportable.evidence.names.host_versions import SUITE_VERSIONS
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.table import names_of, table
 from supportable.facts.fact import Absence, Interpretation, Value
-from supportable.facts.fields import FIELDS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 
 _LISTED_CHOICES_MAX = 3
 
@@ -57,7 +57,7 @@ def adds_information(phrase: Interpretation) -> bool:
 
 
 def _describe_value(field: str, value: Value | Absence) -> str:
-    if field.startswith(USES):
+    if field.startswith(TOPIC_PREFIX):
         return label(field) if value is True else f"{label(field)}: {full_name_of(field, value)}"
     if isinstance(value, bool):
         name_entry = table().get(field, {}).get(str(value).lower())

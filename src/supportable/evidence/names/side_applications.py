@@ -13,7 +13,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import Rank, find_product, name_further, rank_application
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.fact import Interpretation, Observation
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OF_CLUSTER, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 
 NAMING_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
@@ -22,7 +22,7 @@ _Entry = TypeVar("_Entry")
 
 def describes_application(field: str) -> bool:
     """Return whether a field of the cluster or of a node is about the application."""
-    return OF_CLUSTER.get(field, field).startswith("workload.")
+    return CLUSTER_FIELD_OF.get(field, field).startswith("workload.")
 
 
 def find_side_applications(observations: Collection[Observation]) -> list[Observation]:

@@ -49,9 +49,9 @@ from supportable.evidence.names.named_values import (
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
     DISTRIBUTION_PACKAGE,
+    NODE_VERSION_FIELDS,
     NODE_WORKLOAD_RELEASE,
     OS_MINOR_RELEASE,
-    VERSION_ON_NODE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -197,11 +197,11 @@ def is_system_role(text: str) -> bool:
 def _read_with_update(text: str, known: Mapping[str, Value] | None) -> WrittenValue | None:
     """Read a node's release that is followed by its update or build, which are then the node's too."""
     value = read_value(text, WORKLOAD_RELEASE, known)
-    update_fields = VERSION_ON_NODE.keys() - {WORKLOAD_RELEASE}
+    update_fields = NODE_VERSION_FIELDS.keys() - {WORKLOAD_RELEASE}
     if value.unread or update_fields.isdisjoint(value.stated):
         return None
-    stated = {VERSION_ON_NODE.get(name, name): fact for name, fact in value.stated.items()}
-    implied = {VERSION_ON_NODE.get(name, name): fact for name, fact in value.implied.items()}
+    stated = {NODE_VERSION_FIELDS.get(name, name): fact for name, fact in value.stated.items()}
+    implied = {NODE_VERSION_FIELDS.get(name, name): fact for name, fact in value.implied.items()}
     return value._replace(stated=stated, implied=implied)
 
 

@@ -20,7 +20,7 @@ from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, FencingShown, Found, Hint, OptionFile, Part, ValidationRun
 from supportable.facts.fact import THIS_MACHINE, Listed, Observation, Obstacle, ReportUse, Unsettled, is_unknown_value
-from supportable.facts.field_names import CAN_BE_FENCED, NODES, VERSION_ON_NODE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CAN_BE_FENCED, NODE_VERSION_FIELDS, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import LISTINGS
 from supportable.facts.updating import DEPENDENT_FIELDS
 
@@ -154,6 +154,6 @@ def _find_unlisted_instances(older: Report, view: View) -> set[int]:
 def _list_dependents(changed: Point, machine: str) -> list[tuple[str, str | None]]:
     """Return the fields that mean nothing after a change, such as the kernel of the earlier release."""
     dependents = [(field, changed.item) for field in DEPENDENT_FIELDS.get(changed.field, ())]
-    if changed.field in VERSION_ON_NODE:
-        dependents.append((VERSION_ON_NODE[changed.field], node_key(machine)))
+    if changed.field in NODE_VERSION_FIELDS:
+        dependents.append((NODE_VERSION_FIELDS[changed.field], node_key(machine)))
     return dependents

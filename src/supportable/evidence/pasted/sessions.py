@@ -24,7 +24,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.reader import DevicesFound, Evidence, Found, Hint, Interface
 from supportable.facts.fact import THIS_MACHINE, Observation, Unsettled
-from supportable.facts.field_names import VERSION_ON_NODE
+from supportable.facts.field_names import NODE_VERSION_FIELDS
 
 _PROMPT = (
     r"(?:\[(?:[\w.-]{1,60}@)?(?P<bracket_host>[\w.-]{1,255})(?:[ :][^\]\n]{1,120}|~)\] ?[#$%>]"  # [root@n1 ~]#
@@ -140,7 +140,7 @@ class Output(NamedTuple):
         """Assign a record about `THIS_MACHINE` (whichever printed it), or a version of the application, to the machine in the prompt."""
         if self.machine and isinstance(entry, _MACHINE_RECORDS) and entry.item == THIS_MACHINE:
             return entry._replace(item=self.machine)
-        if isinstance(entry, Observation | Hint) and entry.field in VERSION_ON_NODE and not self.is_from_container:
+        if isinstance(entry, Observation | Hint) and entry.field in NODE_VERSION_FIELDS and not self.is_from_container:
             return entry._replace(seen_on=entry.seen_on or self.machine)
         return entry
 

@@ -14,7 +14,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Hint
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import LEVELS_ON_NODE, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_LEVEL_FIELDS, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.pages.words import joined, shortened
 
@@ -60,7 +60,7 @@ def _group_by_version(records: Findings, servers: Mapping[Source, str]) -> list[
     # By server and field: its release and the levels of its updates.
     levels: dict[str, dict[str, Observation]] = {}
     for entry in records.of(Observation):
-        if entry.field in LEVELS_ON_NODE and entry.source in servers:
+        if entry.field in NODE_LEVEL_FIELDS and entry.source in servers:
             levels.setdefault(servers[entry.source], {})[entry.field] = entry
     by_version: dict[object, list[Hint]] = {}
     for name in sorted(levels, key=lambda name: _version_sort_key(levels[name])):
@@ -72,5 +72,5 @@ def _group_by_version(records: Findings, servers: Mapping[Source, str]) -> list[
 
 def _version_sort_key(levels: Mapping[str, Observation]) -> list[int]:
     """Return a server's release and updates as numbers. A release counts by its place in the list of known releases."""
-    values = [levels[field].value if field in levels else 0 for field in LEVELS_ON_NODE]
+    values = [levels[field].value if field in levels else 0 for field in NODE_LEVEL_FIELDS]
     return [value if isinstance(value, int) else FIELDS[WORKLOAD_RELEASE].values.index(value) for value in values]

@@ -23,7 +23,7 @@ from numpy.typing import NDArray
 from supportable.facts.builds import NODE_BUILD, PREVIEW, VERSION, BuildLookup, numbers_of
 from supportable.facts.conditions import Is, Present
 from supportable.facts.derived import CLASHES, IS_HOST, NameLength, Quotient, Rule, list_signs_of_layers, rules, to_fixed_point
-from supportable.facts.field_names import LEVELS_ON_NODE, NODES, ROLLING_UPGRADE, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_LEVEL_FIELDS, NODES, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, FOLLOWING_NODES, choose_value, list_differing_layers
 from supportable.facts.scopes import fits
 from supportable.facts.topic_fields import definitions
@@ -37,7 +37,7 @@ _UPGRADED = [field for fields in FIELDS_OF_LAYER.values() for field in fields]
 
 def input_columns() -> set[str]:
     """Return the columns from which facts can be derived."""
-    fields = {field for rule in rules() for field, _ in rule.when} | {IS_HOST.field, *LEVELS_ON_NODE, *LEVELS_ON_NODE.values()}
+    fields = {field for rule in rules() for field, _ in rule.when} | {IS_HOST.field, *NODE_LEVEL_FIELDS, *NODE_LEVEL_FIELDS.values()}
     fields |= {ROLLING_UPGRADE, *_UPGRADED}
     for definition in definitions().values():
         fields |= {definition.topic, *(setting.field for setting in definition.says)}
@@ -107,7 +107,7 @@ def _name_upgraded_layers(rows: Rows) -> None:
     if ROLLING_UPGRADE not in rows.whole.columns:
         return
     names_no_layer = rows.whole.test(ROLLING_UPGRADE, Is(ROLLING_UPGRADE, FOLLOWING_NODES))
-    deployment_values = rows.whole.list_values(LEVELS_ON_NODE, names_no_layer)
+    deployment_values = rows.whole.list_values(NODE_LEVEL_FIELDS, names_no_layer)
     node_values = iter(rows.nodes.list_values(_UPGRADED, rows.spread(NODE_BUILD, names_no_layer)) if rows.nodes else ())
     node_counts = np.diff(rows.offsets)[names_no_layer]
     # One list for each row that names no layer. `node_values` has the nodes of these rows end to end, and each row takes its own.
@@ -134,7 +134,7 @@ def _add_agreed_levels(rows: Rows) -> bool:
     if rows.nodes is None or complete is None:
         return False
     has_added, agree_so_far = False, complete.view(np.bool_)
-    for field, node_field in LEVELS_ON_NODE.items():
+    for field, node_field in NODE_LEVEL_FIELDS.items():
         column = rows.nodes.columns.get(node_field)
         if column is None or (column.null_count == len(column) and field in rows.whole.columns):
             continue

@@ -22,7 +22,7 @@ from supportable.answer.judgement import make_judgement
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.field_names import NODES, OF_CLUSTER, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.answered import STATUSES, EndOfSupport, ProblemCount, ranked
 from supportable.fleet.answers_counted import DeploymentGroup, merge_groups
@@ -174,7 +174,7 @@ class EndOfSupportCounter:
         """Yield the ends of the application on some nodes, with the indices of their rows.
 
         `items` has all nodes of the batch, `parents` the row of each, and `members` the indices of those to judge. Each gets a row of its
-        own, with its deployment's facts and its own version of the application (the fields in `OF_CLUSTER`).
+        own, with its deployment's facts and its own version of the application (the fields in `CLUSTER_FIELD_OF`).
         """
 
         if not len(members):
@@ -185,9 +185,11 @@ class EndOfSupportCounter:
             for name in batch.schema.names
             if name.partition("|")[0] in (WORKLOAD_PRODUCT, *self._deployment_fields)
         }
-        columns |= {part.name: items.field(part.name).take(members) for part in items.type if part.name.partition("|")[0] in OF_CLUSTER}
+        columns |= {
+            part.name: items.field(part.name).take(members) for part in items.type if part.name.partition("|")[0] in CLUSTER_FIELD_OF
+        }
         for end_date, indices in self._ends_by_row(
-            pyarrow.record_batch(columns), [WORKLOAD_PRODUCT, *self._deployment_fields, *OF_CLUSTER], len(members)
+            pyarrow.record_batch(columns), [WORKLOAD_PRODUCT, *self._deployment_fields, *CLUSTER_FIELD_OF], len(members)
         ):
             yield end_date, rows[indices]
 
@@ -231,7 +233,7 @@ def _has_own_version(nodes: Any) -> Any:
 
     has_version = numpy.zeros(len(nodes), bool)
     for part in nodes.type:
-        if part.name in OF_CLUSTER and nodes.field(part.name).null_count < len(nodes):
+        if part.name in CLUSTER_FIELD_OF and nodes.field(part.name).null_count < len(nodes):
             has_version |= nodes.field(part.name).is_valid().to_numpy(zero_copy_only=False)
     return has_version
 

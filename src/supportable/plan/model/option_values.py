@@ -16,9 +16,9 @@ from supportable.evidence.names.written import identifier_value, read_value
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
+    CLUSTER_FIELD_OF,
     HYPERVISOR,
     HYPERVISOR_VERSION,
-    OF_CLUSTER,
     OS_RELEASE,
     SERVICE,
     WORKLOAD_PRODUCT,
@@ -39,7 +39,7 @@ def field_named(text: str, deployment: Deployment | None = None) -> str:
         return name_product(text)
     field = resolve_field(text, FIELDS)
     # A plan brings all nodes to one version, so a limit on the nodes' version is a limit on the cluster's.
-    field = OF_CLUSTER.get(field, field)
+    field = CLUSTER_FIELD_OF.get(field, field)
     # As in a deployment file, the operating system of a host is its hypervisor.
     if field == OS_RELEASE and _has_no_os(deployment):
         return HYPERVISOR_VERSION
@@ -134,7 +134,7 @@ def _has_no_os(deployment: Deployment | None) -> bool:
 def _list_facts(deployment: Deployment | None) -> list[tuple[str, Value | Absence]]:
     """Return the facts of the cluster and of all its nodes."""
     all_values = () if deployment is None else (deployment.values, *(node.values for node in deployment.nodes))
-    return [(OF_CLUSTER.get(field, field), value) for values in all_values for field, value in values.items()]
+    return [(CLUSTER_FIELD_OF.get(field, field), value) for values in all_values for field, value in values.items()]
 
 
 def _read_updates(release: str, texts: Sequence[str], known_facts: Mapping[str, Value]) -> dict[str, list[Value]]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT
-from supportable.facts.field_names import ON_NODE
+from supportable.facts.field_names import NODE_FIELD_OF
 from supportable.pages.words import day_in_words, printable
 from supportable.plan.schedule.advice import Advice, Phase
 from supportable.plan.schedule.due_dates import Deadline
@@ -20,7 +20,7 @@ def describe_finishing(catch_up: CatchUp, start: Deployment) -> str:
     """Say how far an upgrade has come, if the input says how many nodes have each release."""
     done_count, total = len(catch_up.done), len(start.nodes)
     field = next(iter(catch_up.change))
-    sources = [source for node in start.nodes for source in node.fact(ON_NODE.get(field, field)).sources]
+    sources = [source for node in start.nodes for source in node.fact(NODE_FIELD_OF.get(field, field)).sources]
     # If the input was a sentence, its releases were spread over the nodes, so the count is not reliable.
     is_from_typed_text = any(source.file == USER_INPUT for source in sources)
     if is_from_typed_text or done_count + len(catch_up.behind) != total:

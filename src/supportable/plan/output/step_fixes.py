@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.answer.problem import Problem
 from supportable.facts.field_names import HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.fields import USES
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.scopes import Known
 from supportable.pages.words import printable
 from supportable.plan.model.topics import describe_any_cure
@@ -60,7 +60,7 @@ class StepFixes:
             return self._complete_topic_fix(topic_fix, step)
         if fix := self._find_fix(scheduled):
             return _put_in_order([self._without_release(fix, scheduled)])
-        if step.field.startswith(USES):
+        if step.field.startswith(TOPIC_PREFIX):
             return _put_in_order(self._list_topic_fixes(step), self._list_topic_alternatives(step))
         if command := self._find_command(step):
             return _put_in_order([command])
@@ -82,7 +82,7 @@ class StepFixes:
     def _find_topic_fix(self, scheduled: ScheduledStep) -> Fix | None:
         """Return the fix that gives a step its title, if the step gives up a topic and the cost model has no words for that."""
         step = scheduled.step
-        gives_up_topic = step.field.startswith(USES) and step.values[0] is False
+        gives_up_topic = step.field.startswith(TOPIC_PREFIX) and step.values[0] is False
         if not gives_up_topic or step.does != describe_any_cure(step.field):
             return None
         topic_fix = self._find_fix(scheduled) or next(iter(list_own_fixes(step, self._problems)), None)
@@ -188,7 +188,7 @@ def find_step_fix(step: Step, problems: Sequence[Problem], nodes: Sequence[Known
         if not fix.effects.sets:
             required = fields_required(rule.clause, rule.pack)
             # A rule that forbids a topic outright requires no field.
-            if step.field in required or (not required and step.field.startswith(USES)):
+            if step.field in required or (not required and step.field.startswith(TOPIC_PREFIX)):
                 return fix
             continue
         # After an upgrade in the same plan, today's fix may name another value.

@@ -17,7 +17,7 @@ from supportable.answer.status import OPEN
 from supportable.facts.conditions import Same, walk
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT, fact_for
-from supportable.facts.field_names import IN_PROGRESS, LEVELS_ON_NODE, RELEASES_OF_A_NODE, ROLLING_UPGRADE
+from supportable.facts.field_names import IN_PROGRESS, NODE_LEVEL_FIELDS, RELEASES_OF_A_NODE, ROLLING_UPGRADE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER
 from supportable.facts.truth import FALSE, TRUE
 from supportable.plan.schedule.after import ResultEvaluator
@@ -34,7 +34,7 @@ def with_passing_problems(steps: Sequence[ScheduledStep], before: Deployment, ev
     for scheduled in steps:
         field = scheduled.step.field
         nodes = scheduled.nodes or [node.name for node in state.nodes]
-        if not scheduled.in_place or len(nodes) < 2 or field not in (*LEVELS_ON_NODE, *RELEASES_OF_A_NODE):
+        if not scheduled.in_place or len(nodes) < 2 or field not in (*NODE_LEVEL_FIELDS, *RELEASES_OF_A_NODE):
             checked.append(scheduled)
             continue
         after = moved(state, new_values([scheduled.step, *scheduled.along]))
@@ -46,7 +46,7 @@ def with_passing_problems(steps: Sequence[ScheduledStep], before: Deployment, ev
 
 def _find_problems(scheduled: ScheduledStep, mixed: Deployment, evaluator: ResultEvaluator) -> Iterator[Problem]:
     """Yield the problems of the state in which only the first node has had a step."""
-    field = LEVELS_ON_NODE.get(scheduled.step.field, scheduled.step.field)
+    field = NODE_LEVEL_FIELDS.get(scheduled.step.field, scheduled.step.field)
     layer_fields = next((fields for fields in FIELDS_OF_LAYER.values() if field in fields), (field,))
     fields = set(layer_fields[layer_fields.index(field) :])  # The nodes differ in these: a new release also has other updates.
     during_upgrade = derive(mixed.with_facts({ROLLING_UPGRADE: fact_for(IN_PROGRESS)}))

@@ -13,7 +13,7 @@ from supportable.answer.assuming.defaults import is_assumed
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.field_names import (
-    LEVELS_ON_NODE,
+    NODE_LEVEL_FIELDS,
     RELEASES_OF_A_NODE,
     SERVICE,
     WORKLOAD_RELEASE,
@@ -73,7 +73,7 @@ class NodeStates(NamedTuple):
         versions: dict[str, Known] = {}
         for name, view in self.at_start.items():
             if find_lag(present, view, WORKLOAD_RELEASE):
-                versions[name] = {field: view[field] for field in LEVELS_ON_NODE if field in view}
+                versions[name] = {field: view[field] for field in NODE_LEVEL_FIELDS if field in view}
         return versions
 
     def keep_versions_ahead(self, result: Deployment) -> Deployment:
@@ -83,8 +83,8 @@ class NodeStates(NamedTuple):
             return result
         restored = result
         for name, version in versions_ahead.items():
-            facts = {LEVELS_ON_NODE[field]: fact_for(value) for field, value in version.items()}
-            restored = restored.without(LEVELS_ON_NODE.values(), on=[name]).with_facts(facts, on=[name])
+            facts = {NODE_LEVEL_FIELDS[field]: fact_for(value) for field, value in version.items()}
+            restored = restored.without(NODE_LEVEL_FIELDS.values(), on=[name]).with_facts(facts, on=[name])
         return on_some_nodes(restored, result, self.at_start.keys() - versions_ahead.keys())
 
 

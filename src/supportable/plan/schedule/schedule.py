@@ -12,7 +12,7 @@ from functools import partial
 from supportable.answer.answer import Answer
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
-    LEVELS_ON_NODE,
+    NODE_LEVEL_FIELDS,
     OS_RELEASE,
     WORKLOAD_RELEASE,
 )
@@ -77,7 +77,7 @@ class Schedule:
         open_fact_refs = {fact_ref for step in open_steps for fact_ref in slots_of(step)}
         chosen = {fact_ref: value for fact_ref, value in self.choice().items() if fact_ref not in open_fact_refs}
         result = result_of(self.answers.read, self.planner, chosen, self._settings)
-        upgrades_application = any(field in LEVELS_ON_NODE for field, _ in chosen)
+        upgrades_application = any(field in NODE_LEVEL_FIELDS for field, _ in chosen)
         return self.nodes.keep_versions_ahead(result) if upgrades_application else result
 
     def answer(self) -> Answer:
@@ -213,7 +213,7 @@ class Schedule:
         # The old application is never installed on a new cluster that gets a new one.
         is_new_pair = step.field == WORKLOAD_RELEASE or (step.field == OS_RELEASE and not moves_with_application)
         pair = look_up_pair(after, self.answers.packs) if is_new_pair else None
-        behind = self.nodes.list_behind(change, before) if step.field in LEVELS_ON_NODE else ()
+        behind = self.nodes.list_behind(change, before) if step.field in NODE_LEVEL_FIELDS else ()
         return ScheduledStep(
             step=step,
             along=along,

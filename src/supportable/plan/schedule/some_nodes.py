@@ -6,7 +6,7 @@ from collections.abc import Collection
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import fact_for
-from supportable.facts.field_names import LEVELS_ON_NODE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_LEVEL_FIELDS, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.updating import derive_again
 
@@ -23,14 +23,14 @@ def on_some_nodes(before: Deployment, after: Deployment, names: Collection[str])
 
 
 def _list_versions(deployment: Deployment) -> list[object]:
-    return [view.get(field) for view in deployment.member_views() for field in LEVELS_ON_NODE]
+    return [view.get(field) for view in deployment.member_views() for field in NODE_LEVEL_FIELDS]
 
 
 def _with_versions_on_nodes(deployment: Deployment) -> Deployment:
     """State the application's release and updates for each node, and not for the cluster."""
     facts_by_node = []
     for node, view in zip(deployment.nodes, deployment.member_views(), strict=True):
-        version = {node_field: fact_for(view[field]) for field, node_field in LEVELS_ON_NODE.items() if field in view}
+        version = {node_field: fact_for(view[field]) for field, node_field in NODE_LEVEL_FIELDS.items() if field in view}
         facts_by_node.append({**node.facts, **version})
     cluster_facts = {
         field: fact for field, fact in deployment.facts.items() if field not in (WORKLOAD_RELEASE, *list_finer_fields(WORKLOAD_RELEASE))

@@ -14,7 +14,7 @@ from supportable.errors import Place
 from supportable.facts.builds import VERSION
 from supportable.facts.conditions import Always, Condition, Is, Not, Order, Present, Same, conjuncts, holds, parts_of, walk
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.fields import FIELDS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.truth import UNKNOWN
 from supportable.facts.vocabulary import per_catalogue
 from supportable.plan.model.changing import Current
@@ -277,7 +277,7 @@ def _is_below_version(atom: Order) -> bool:
 
 def is_number_of_topic(field: str) -> bool:
     """Return whether a field is a topic with a number. A topic is something that a deployment uses, named `uses.…`."""
-    return field.startswith(USES) and FIELDS[field].kind == "integer"
+    return field.startswith(TOPIC_PREFIX) and FIELDS[field].kind == "integer"
 
 
 def _nearest_numbers(pack: Pack) -> Iterator[tuple[str, Value]]:

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.facts.conditions import All, Always, Any, Condition, Is, Matrix, Not, Order, Row
-from supportable.facts.fields import FIELDS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, UNKNOWN
 from supportable.files.yaml_nodes import Scalar, Table
@@ -41,8 +41,8 @@ class Cell(NamedTuple):
 def shape_problem(matrix: Matrix) -> str:
     """Return why rules cannot be made from a matrix, or nothing if they can."""
     first, *others = matrix.columns or ("",)
-    starts_with_deployment_field = first in FIELDS and not first.startswith(USES) and not FIELDS[first].listing
-    if not starts_with_deployment_field or not all(name.startswith(USES) for name in others):
+    starts_with_deployment_field = first in FIELDS and not first.startswith(TOPIC_PREFIX) and not FIELDS[first].listing
+    if not starts_with_deployment_field or not all(name.startswith(TOPIC_PREFIX) for name in others):
         return "its first column must be a field of the whole deployment, and all others topics"
     has_excluding_rows = not all(row.listed for row in matrix.rows)
     if matrix.dated or matrix.unlisted is not UNKNOWN or has_excluding_rows:

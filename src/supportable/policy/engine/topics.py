@@ -14,7 +14,7 @@ from typing import Any as Anything
 from supportable.facts.conditions import All, Always, Condition, Is, Not, Order, Present, fold, holds
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Absent
-from supportable.facts.fields import FIELDS, TOPICS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import UNSTATED
 from supportable.facts.truth import FALSE
@@ -202,7 +202,7 @@ def closed(condition: Condition, stated: Collection[str] | None) -> Condition:
         return condition
 
     def decide_unstated(node: Condition) -> Condition:
-        if isinstance(node, (Is, Order, Present)) and node.field.startswith(USES) and node.field not in stated:
+        if isinstance(node, (Is, Order, Present)) and node.field.startswith(TOPIC_PREFIX) and node.field not in stated:
             return Always(holds(node, unused(node.field)))
         return node
 

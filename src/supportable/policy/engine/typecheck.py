@@ -12,7 +12,7 @@ from supportable.errors import ErrorDetail, Place, nearest
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.component_tables import component_kinds, products
 from supportable.facts.conditions import All, Always, Any, Condition, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Same, Some
-from supportable.facts.fields import FIELDS, LISTINGS, USES, topics_in
+from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, topics_in
 from supportable.facts.truth import FALSE
 from supportable.policy.engine.clauses import Clause, Pack, fields_read, matrices_read
 from supportable.policy.engine.topics import all_topic_clauses
@@ -46,7 +46,7 @@ def _check_topics(pack: Pack) -> Iterator[ErrorDetail]:
     for clause in pack.clauses:
         for topic in topics_in(fields_read(clause, pack.matrices))[:1]:
             hint = f"write a rule in `topics/*.yaml` with `of: {clause.id}`"
-            yield ErrorDetail(f"`{clause.id}` reads the topic `{topic.removeprefix(USES)}`", clause.place, hint)
+            yield ErrorDetail(f"`{clause.id}` reads the topic `{topic.removeprefix(TOPIC_PREFIX)}`", clause.place, hint)
 
 
 def _check_names(pack: Pack, place: Place) -> Iterator[ErrorDetail]:

@@ -24,7 +24,7 @@ from supportable.facts.conditions import (
     walk,
 )
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, USES
+from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.files.yaml_checks import Problems, near
@@ -131,10 +131,10 @@ def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
     topics = []
     for name in as_list(node):
         text = name.text if isinstance(name, Scalar) else ""
-        if USES + text in TOPICS:
-            topics.append(USES + text)
+        if TOPIC_PREFIX + text in TOPICS:
+            topics.append(TOPIC_PREFIX + text)
         else:
-            known = (topic.removeprefix(USES) for topic in TOPICS)
+            known = (topic.removeprefix(TOPIC_PREFIX) for topic in TOPICS)
             problems.add(f"unknown topic `{text}`", name.place, near(text, known, "a vocabulary defines it under `topics:`"))
     return tuple(topics)
 

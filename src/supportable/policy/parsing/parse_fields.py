@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator
 
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, USES, Field, ListingKind
+from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, Field, ListingKind
 from supportable.facts.ways import ASK
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
 from supportable.files.yaml_nodes import Scalar, Table
@@ -165,7 +165,7 @@ def parse_topic(key: Scalar, entry: Table, problems: Problems) -> Field:
         )
     name, question = text_of(entry, "name", problems), text_or_empty(entry, "question")
     formerly = tuple(texts_of(entry, "formerly", problems))
-    topic = Field(USES + key.text, kind, name, ASK, like=like if like in FIELDS else "", question=question, formerly=formerly)
+    topic = Field(TOPIC_PREFIX + key.text, kind, name, ASK, like=like if like in FIELDS else "", question=question, formerly=formerly)
     return topic._replace(runs_on=_parse_runs_on(entry, problems))
 
 

@@ -13,7 +13,7 @@ from collections.abc import Collection
 
 from supportable.facts.conditions import Condition, InMatrix, Is, walk
 from supportable.facts.fact import Absence, Value
-from supportable.facts.fields import FIELDS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.files.yaml_checks import Problems, known_keys, near, required_scalar
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.policy.parsing.parse_conditions import parse_condition, parse_test
@@ -39,7 +39,7 @@ CHANGE: Keys = {**MOVE_KEYS, **_GIVEN}
 def parse_changes(file: Table, problems: Problems) -> list[FieldChange]:
     """Return the `change` of each field and topic of a vocabulary file that has one."""
     changes = []
-    topics = [(name._replace(text=USES + name.text), topic) for name, topic in mappings_of(file, "topics", Problems())]
+    topics = [(name._replace(text=TOPIC_PREFIX + name.text), topic) for name, topic in mappings_of(file, "topics", Problems())]
     for name, field in (*mappings_of(file, "fields", Problems()), *topics):
         change = mapping_of(field, "change", problems)
         if change is None or name.text not in FIELDS:

@@ -9,7 +9,7 @@ from functools import cache
 from supportable.facts.conditions import All
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import ORDINARY_PARTS
-from supportable.facts.fields import FIELDS, TOPICS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import ALWAYS
 from supportable.files.cache import dumps
 from supportable.files.strict_yaml import read_marked
@@ -76,7 +76,7 @@ def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
     phrases = []
     for name, entry in mappings_of(file, "topics", Problems()):
         phrase = reader.phrase(entry, "topics")
-        topic = USES + name.text
+        topic = TOPIC_PREFIX + name.text
         if phrase.say and topic in TOPICS:
             phrases.append(_make_topic_phrase(topic, phrase, entry))
     for entry in tables_of(file, "phrases", problems, optional=True):

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from supportable.facts.conditions import Condition
 from supportable.facts.derived import Rule
 from supportable.facts.fact import ABSENT
-from supportable.facts.fields import FIELDS, TOPICS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import BY_FIELD, BY_TOPIC, Definition, Own, Setting, Settings
 from supportable.files.yaml_checks import Problems, place_of
@@ -54,7 +54,9 @@ def parse_rules_of_topics(file: Table) -> Iterator[Rule]:
 
 
 def _list_topics(file: Table) -> Iterator[tuple[str, Table]]:
-    return ((USES + name.text, entry) for name, entry in mappings_of(file, "topics", Problems()) if USES + name.text in TOPICS)
+    return (
+        (TOPIC_PREFIX + name.text, entry) for name, entry in mappings_of(file, "topics", Problems()) if TOPIC_PREFIX + name.text in TOPICS
+    )
 
 
 def _parse_definition(topic: str, entry: Table, problems: Problems) -> Definition:

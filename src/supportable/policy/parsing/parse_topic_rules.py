@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from supportable.facts.conditions import All, Always, Condition, Matrix
-from supportable.facts.fields import USES
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.scopes import ALWAYS, topic_test
 from supportable.facts.truth import FALSE
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
@@ -186,12 +186,12 @@ def _rules_from_matrix(entry: Table, parent: str, matrix: Matrix, problems: Prob
         rule = rule._replace(matrix=matrix.id)
         if not rule.uses:
             continue
-        cells = cells_of(matrix, USES + name)
+        cells = cells_of(matrix, TOPIC_PREFIX + name)
         if not rows:
-            yield rule_for(rule, USES + name, cells)
+            yield rule_for(rule, TOPIC_PREFIX + name, cells)
         for cell in cells:
             if cell.row in rows:
-                yield rule_for(rule._replace(id=f"{rule.id}-{cell.row}"), USES + name, [cell])
+                yield rule_for(rule._replace(id=f"{rule.id}-{cell.row}"), TOPIC_PREFIX + name, [cell])
 
 
 def _fits_matrix(entry: Table, matrix: Matrix, problems: Problems) -> bool:
@@ -200,7 +200,7 @@ def _fits_matrix(entry: Table, matrix: Matrix, problems: Problems) -> bool:
     if not texts_of(entry, "columns", problems) or entry.get("requires") or not isinstance(entry.get("uses"), Scalar | None):
         hint = "give it `columns`, no `requires`, and at most one topic in `uses`"
         problems.add("this rule cannot take its conditions from a matrix", entry.place, hint)
-    columns = [column.removeprefix(USES) for column in matrix.columns[1:]]
+    columns = [column.removeprefix(TOPIC_PREFIX) for column in matrix.columns[1:]]
     for key, known in (("columns", columns), ("rows", [row.id for row in matrix.rows])):
         for name in (name for name in texts_of(entry, key, problems) if name not in known):
             hint = near(name, known, f"its {key} are {', '.join(known)}")
@@ -224,7 +224,7 @@ def _parse_rule(entry: Table, parent: str, problems: Problems, placeholders: tup
         scope.append(applies)
     effects = parse_effects(entry, problems)
     return TopicRule(
-        id=f"{parent}.{optional_text(entry, 'id') or '-'.join(topic.removeprefix(USES) for topic in uses)}",
+        id=f"{parent}.{optional_text(entry, 'id') or '-'.join(topic.removeprefix(TOPIC_PREFIX) for topic in uses)}",
         part_of=parent,
         uses=uses,
         unless_uses=parse_topics(entry.get("unless_uses"), problems),

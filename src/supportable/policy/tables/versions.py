@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition
-from supportable.facts.field_names import ON_NODE
+from supportable.facts.field_names import NODE_FIELD_OF
 from supportable.facts.scopes import Known, atoms_of, fits
 from supportable.facts.versions import version_key
 from supportable.facts.vocabulary import table
@@ -89,4 +89,4 @@ def fields_of_assumptions() -> set[str]:
     tables: list[Versions] = [*table("current_builds"), *table("known_releases")]
     conditions = [*(entry.when for entry in defaults()), *(entry.when for entry in tables)]
     versions = [*(entry.builds for entry in defaults()), *(entry.fields for entry in tables)]
-    return {atom.field for condition in conditions for atom in atoms_of(condition)}.union(*versions, ON_NODE.values())
+    return {atom.field for condition in conditions for atom in atoms_of(condition)}.union(*versions, NODE_FIELD_OF.values())

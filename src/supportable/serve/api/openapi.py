@@ -21,7 +21,7 @@ from typing import Any
 import yaml
 from starlette.responses import Response
 
-from supportable.facts.fields import FIELDS, LISTINGS, USES
+from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX
 from supportable.facts.schema import facts_schema, program_schema
 from supportable.serve.api import audit, cases, deployments, fleets, nodes, policies, risks, sources, systems
 from supportable.serve.api.replies import reply
@@ -113,7 +113,7 @@ def _schemas() -> dict[str, Any]:
         schema = json.loads(text.replace('"#/$defs/', f'"{_REF_PREFIX}{name}.'))
         schemas |= {f"{name}.{part}": definition for part, definition in schema.get("$defs", {}).items()}
         schemas[name] = {key: value for key, value in schema.items() if key not in ("$id", "$schema", "$defs")}
-    schemas["Answers"]["propertyNames"] = {"anyOf": [{"enum": [*FIELDS, *LISTINGS]}, {"pattern": f"^{re.escape(USES)}"}]}
+    schemas["Answers"]["propertyNames"] = {"anyOf": [{"enum": [*FIELDS, *LISTINGS]}, {"pattern": f"^{re.escape(TOPIC_PREFIX)}"}]}
     about = "The structure of a deployment file. It lists identifiers; common names, such as `RHEL 9.6` for `os`, are also accepted."
     return schemas | {"Facts": {"description": about, **facts_schema()}}
 

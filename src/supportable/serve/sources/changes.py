@@ -16,7 +16,7 @@ from supportable.evidence.names.keys import label
 from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
 from supportable.facts.fact import Fact, ReportUse
-from supportable.facts.field_names import OF_CLUSTER, ON_NODE
+from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_FIELD_OF
 from supportable.facts.fields import in_order
 from supportable.facts.programs import Presence, Program
 from supportable.facts.unsettled import find_doubted, list_unsettled
@@ -66,7 +66,7 @@ def changes_between(old: Knowledge, new: Knowledge) -> list[Change]:
     before, after = old.reading.deployment, new.reading.deployment
     changes = [Change("name", before.name, after.name)] if before.name != after.name else []
     changes += _list_newly_set_aside(before, after)
-    per_node = [field for field in ON_NODE if _is_only_on_nodes(field, before) or _is_only_on_nodes(field, after)]
+    per_node = [field for field in NODE_FIELD_OF if _is_only_on_nodes(field, before) or _is_only_on_nodes(field, after)]
     before, after = _show_on_nodes(per_node, before), _show_on_nodes(per_node, after)
     changes += _compare_facts(before.facts, after.facts)
     for name in {**before.listings, **after.listings}:
@@ -128,12 +128,12 @@ def _describe_program(program: Program | None) -> str:
 
 def _is_only_on_nodes(field: str, deployment: Deployment) -> bool:
     """Whether the nodes differ in a version, as they do during an upgrade, so that the cluster as a whole has none."""
-    return field not in deployment.facts and differ_in(deployment, ON_NODE[field])
+    return field not in deployment.facts and differ_in(deployment, NODE_FIELD_OF[field])
 
 
 def _show_on_nodes(fields: list[str], deployment: Deployment) -> Deployment:
     """Give the cluster's version to its nodes, so that the upgrade of one node is one change."""
-    shared = {ON_NODE[field]: deployment.facts[field] for field in fields if field in deployment.facts}
+    shared = {NODE_FIELD_OF[field]: deployment.facts[field] for field in fields if field in deployment.facts}
     if not shared:
         return deployment
     on_nodes = deployment.map_nodes(lambda node: node.with_facts({**shared, **node.facts}))
@@ -166,7 +166,7 @@ def _compare_facts(old: Mapping[str, Fact], new: Mapping[str, Fact]) -> Iterator
             continue
         is_only_inferred = all(fact is None or is_derived(fact) for fact in facts)
         if not is_only_inferred:
-            yield Change(fact_label(OF_CLUSTER.get(field, field)), before, after, field)
+            yield Change(fact_label(CLUSTER_FIELD_OF.get(field, field)), before, after, field)
 
 
 def _compare_listing(name: str, old: Listing, new: Listing) -> Iterator[Change]:

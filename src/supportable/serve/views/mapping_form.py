@@ -23,7 +23,7 @@ import yaml
 
 from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.keys import label
-from supportable.facts.fields import FIELDS, TOPICS, USES
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_nodes import Items, Node, Scalar
 from supportable.fleet.inventory.mapping.model import NOT_CLUSTERED
@@ -298,7 +298,7 @@ def _topics_for(column: str, current: object) -> list[str]:
     similar = []
     if len(title) > 2:
         for name, topic in TOPICS.items():
-            if title in joined(name[len(USES) :]) or title in joined(topic.meaning):
+            if title in joined(name[len(TOPIC_PREFIX) :]) or title in joined(topic.meaning):
                 similar.append(name)
     mapped = [current] if isinstance(current, str) and current in TOPICS else []
     return mapped + sorted(similar, key=len)[:TOPICS_OFFERED]

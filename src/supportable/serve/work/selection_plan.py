@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 from supportable.evidence.read import Reading
 from supportable.facts.fact import Source
-from supportable.facts.field_names import HYPERVISOR_VERSION, ON_NODE, OS_MINOR_RELEASE, OS_RELEASE
+from supportable.facts.field_names import HYPERVISOR_VERSION, NODE_FIELD_OF, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.fleet.configuration_plans import NOT_SEARCHED, ConfigurationPlan, plan_configuration
 from supportable.fleet.configurations import FactCodes, without_names
 from supportable.fleet.plan import CONFIGURATIONS_MAX
@@ -38,7 +38,7 @@ from supportable.serve.work.fleet_tasks import report_progress
 
 _REQUEST = Request(reasons=False)
 _NAMES_SHOWN = 5
-_VERSIONS = (OS_RELEASE, OS_MINOR_RELEASE, HYPERVISOR_VERSION, *ON_NODE.values())
+_VERSIONS = (OS_RELEASE, OS_MINOR_RELEASE, HYPERVISOR_VERSION, *NODE_FIELD_OF.values())
 _LISTS = {
     "checks": "Before these changes",
     "waiting": "Change needed now, but more information is needed to plan it",

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from supportable.facts.build_levels import find_levels
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
-from supportable.facts.field_names import ON_NODE, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_FIELD_OF, WORKLOAD_RELEASE
 from supportable.facts.item_names import placeholder_name
 
 _SERVERS_MAX = 500
@@ -59,7 +59,7 @@ def server_facts(servers: Sequence[Server], *, nodes_listed: bool = False) -> It
             if field.startswith("nodes."):
                 yield observation._replace(item=machine)
             elif machine and field in (WORKLOAD_RELEASE, VERSION):
-                yield observation._replace(field=ON_NODE[field], item=machine)
+                yield observation._replace(field=NODE_FIELD_OF[field], item=machine)
 
 
 def _application_facts(servers: Sequence[Server]) -> Iterator[Observation]:

@@ -18,7 +18,7 @@ from supportable.evidence.names.written import WrittenValue
 from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import SERVICE_PACK
 from supportable.facts.fact import THIS_MACHINE, Absence, Interpretation, Listed, Observation, Source, Unsettled, Value
-from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OF_CLUSTER, ON_NODE, WORKLOAD_RELEASE
+from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, CLUSTER_FIELD_OF, NODE_FIELD_OF, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.namesakes import Namesakes
 from supportable.facts.node_releases import list_finer_fields
@@ -165,7 +165,7 @@ class WrittenFacts:
 
     def _find_owner(self, field: str, item: str | None) -> str | None:
         """Return the item for which a line inside it sets a field, or `None` if it sets it for the whole deployment."""
-        return item if FIELDS[field].listing or field in ON_NODE else None
+        return item if FIELDS[field].listing or field in NODE_FIELD_OF else None
 
     def imply(self, fields: Mapping[str, Value | Absence], item: str | None, line: Line) -> None:
         """Record values that a name implies."""
@@ -207,14 +207,14 @@ class WrittenFacts:
             self._record_shared_and_implied()
         if self._side_lines:
             self._entries = set_aside(self._entries, find_side_applications(self._applications))
-        # `ON_NODE` maps each of the application's fields that a node may have for itself to the node's field.
+        # `NODE_FIELD_OF` maps each of the application's fields that a node may have for itself to the node's field.
         per_node_fields = self._list_per_node_fields([entry for entry in self._entries if type(entry) is Observation])
         for entry in map(Namesakes([self.nodes()]).mark, self._entries):
-            if type(entry) is not Observation or entry.field not in ON_NODE or entry.item is None:
+            if type(entry) is not Observation or entry.field not in NODE_FIELD_OF or entry.item is None:
                 yield entry
             elif entry.field in per_node_fields:
                 # The nodes differ, so `workload.release` becomes this node's `nodes.workload_release`.
-                yield entry._replace(field=ON_NODE[entry.field])
+                yield entry._replace(field=NODE_FIELD_OF[entry.field])
             else:
                 # The nodes agree, so the value is the cluster's.
                 yield entry._replace(item=None, seen_on=entry.item)
@@ -222,15 +222,15 @@ class WrittenFacts:
     def _list_per_node_fields(self, observations: list[Observation]) -> set[str]:
         """Return the fields of the application that the nodes do not share."""
         per_node: set[str] = set()
-        if not any(entry.item and entry.field in ON_NODE for entry in observations):
+        if not any(entry.item and entry.field in NODE_FIELD_OF for entry in observations):
             return per_node
         if list_contradicting_packs(observations):
             per_node |= {SERVICE_PACK, *list_finer_fields(SERVICE_PACK)}
-        for field in ON_NODE:
+        for field in NODE_FIELD_OF:
             stated_values = {
                 (item, _comparison_key(field, value))
                 for (item, name), (value, _) in self._statements.items()
-                if OF_CLUSTER.get(name, name) == field
+                if CLUSTER_FIELD_OF.get(name, name) == field
             }
             owners = {item for item, _ in stated_values}
             # One node's release or purchase says nothing about another's.

@@ -21,7 +21,7 @@ from supportable.evidence.readers.written.deployment_keys import (
 )
 from supportable.facts.fact import Interpretation
 from supportable.facts.field_names import SERVICE
-from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, TOPIC_LIST, TOPICS, UNKNOWN_KEY, USES, Field
+from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, TOPIC_LIST, TOPIC_PREFIX, TOPICS, UNKNOWN_KEY, Field
 from supportable.facts.written_dates import is_ambiguous
 from supportable.files.yaml_nodes import Scalar
 
@@ -45,7 +45,7 @@ def report_topic(key: Scalar, facts: WrittenFacts, *, in_pack: bool) -> None:
     """
     from supportable.evidence.phrases.features import has_phrase
 
-    suggestion = nearest(key.text.lower(), [topic.removeprefix(USES) for topic in TOPICS], _TOPIC_SIMILARITY_MIN)
+    suggestion = nearest(key.text.lower(), [topic.removeprefix(TOPIC_PREFIX) for topic in TOPICS], _TOPIC_SIMILARITY_MIN)
     is_typo = False
     if suggestion and not in_pack and not has_phrase(key.text):
         is_typo = is_misspelling(letters_of(key.text), letters_of(suggestion))

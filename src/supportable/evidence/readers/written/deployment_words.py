@@ -34,7 +34,7 @@ from supportable.evidence.readers.written.deployment_keys import NOTES, is_null
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, Interpretation, SourceKind, Unsettled
 from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, SERVICE, TOPOLOGY, VIRTUAL
-from supportable.facts.fields import FIELDS, THIRD_PARTY, TOPICS, USES, topic_called, topics_in
+from supportable.facts.fields import FIELDS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, topic_called, topics_in
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
 from supportable.language.words import word_list
 
@@ -188,7 +188,7 @@ def _list_absence_meanings(key: str, value: str) -> list[Meaning]:
     if truth_of(value) is not False:
         return []
     ending = f"-{key.casefold().removesuffix('s')}"
-    absence_topics = [topic for topic in TOPICS if topic.startswith(f"{USES}no-")]
+    absence_topics = [topic for topic in TOPICS if topic.startswith(f"{TOPIC_PREFIX}no-")]
     return [Meaning({topic: True}, {}) for topic in absence_topics if topic.endswith(ending)]
 
 

@@ -22,7 +22,7 @@ from supportable.evidence.names.applications import name_application, read_appli
 from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.derived import topics_from
 from supportable.facts.fact import ABSENT, Absence, Source, Value
-from supportable.facts.field_names import ON_NODE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import NODE_FIELD_OF, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, Field, fold, topics_in
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.cell_values import (
@@ -420,7 +420,7 @@ class InventoryMapping(NamedTuple):
         """Return the fields that a listing has in the normal form. Rows of nodes may each have their own version of the application."""
         fields = set(self.fields_of(listing))
         if listing == "nodes" and self.rows == "node":
-            fields |= {ON_NODE[field] for field in self.fields_of(None) if field in ON_NODE}
+            fields |= {NODE_FIELD_OF[field] for field in self.fields_of(None) if field in NODE_FIELD_OF}
         return in_order(fields)
 
     @property

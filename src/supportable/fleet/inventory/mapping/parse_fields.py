@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPICS, USES, Field
+from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, Field
 from supportable.files.yaml_checks import Problems, near, place_of
 from supportable.files.yaml_nodes import Node, Scalar, Table
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, absent_value
@@ -28,7 +28,7 @@ def parse_field(key: Scalar, problems: Problems) -> Field | None:
         hint = "map the column to a topic, such as `uses.antivirus`, or to a field, such as `nodes.third_party_storage_software`"
         problems.add(f"an inventory cannot list `{THIRD_PARTY}` components", key.place, hint)
         return None
-    if field is None and key.text.startswith(USES):
+    if field is None and key.text.startswith(TOPIC_PREFIX):
         problems.add(f"unknown topic `{key.text}`", key.place, near(key.text, TOPICS, "All topics: `supportable facts --topics`"))
     elif field is None:
         problems.add(f"unknown field `{key.text}`", key.place, near(key.text, [*FIELDS, *ITEM_NAMES], FIELDS_HINT))

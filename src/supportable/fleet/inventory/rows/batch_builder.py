@@ -14,7 +14,7 @@ from typing import Any
 from supportable.evidence.readers.written.deployment_inference import infer_software
 from supportable.facts.deployment import derive
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import NODES, ON_NODE, OS_RELEASE, SERVICE
+from supportable.facts.field_names import NODE_FIELD_OF, NODES, OS_RELEASE, SERVICE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import Cells, FieldCoder, unknown_cells
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
@@ -82,7 +82,7 @@ def _list_absent_fields(mapping: InventoryMapping) -> set[str]:
     """Return the fields that a column or `everywhere` can mark as absent."""
     by_columns = {field for column in mapping.all_columns for field in _absent_fields(column)}
     if mapping.rows == "node":
-        by_columns |= {node_field for field, node_field in ON_NODE.items() if field in by_columns}
+        by_columns |= {node_field for field, node_field in NODE_FIELD_OF.items() if field in by_columns}
     return by_columns | {field for field, value in mapping.everywhere.items() if value is ABSENT}
 
 

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.facts.field_names import NODES, OF_CLUSTER, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.cells import (
     UNKNOWN,
@@ -105,7 +105,7 @@ class NodeRows:
 
         is_node = table["x"].to_numpy()
         node_rows = numpy.flatnonzero(is_node)
-        node_fields = {*self._node_fields, *OF_CLUSTER}  # `OF_CLUSTER` has the fields that `versions.move` adds.
+        node_fields = {*self._node_fields, *CLUSTER_FIELD_OF}  # `CLUSTER_FIELD_OF` has the fields that `versions.move` adds.
         node_cells = {field: cells[field].take(node_rows) for field in cells if field in node_fields}
         node_cells, runs_of_nodes = self._merge_repeated_nodes(node_cells, runs[is_node], run_keys)
         node_counts = numpy.bincount(runs_of_nodes, minlength=len(starts))

@@ -1,7 +1,7 @@
 """Give each node its own version of the application, where the rows of a cluster differ in it.
 
 If one row has `SQL Server 2016` on `a1` and another `SQL Server 2019` on `a2`, the release moves from the cluster's field to the nodes'
-field (`ON_NODE` has the pairs). If both rows are about `a1`, no field can hold both. The releases are then recorded in the tally, as
+field (`NODE_FIELD_OF` has the pairs). If both rows are about `a1`, no field can hold both. The releases are then recorded in the tally, as
 marks on the cluster's key.
 
 The rows are sorted, and those of one cluster form a *run*. `starts` has the first row of each run, `runs` the run of each row, and
@@ -18,7 +18,7 @@ from supportable.facts.builds import SERVICE_PACK, VERSION
 from supportable.facts.field_names import (
     APPLICATION_EXTENDED_SUPPORT,
     EDITION,
-    ON_NODE,
+    NODE_FIELD_OF,
     RELEASES_OF_A_NODE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
@@ -42,7 +42,7 @@ class NodeVersions:
 
     def __init__(self, fleet: MappedRows, cells: Mapping[str, Cells], starts: Any, keys: Any) -> None:
         self._fleet, self._cells, self._starts, self._keys = fleet, cells, starts, keys
-        self._differing_runs = {field: self._find_differing(field) for field in ON_NODE if field in cells}
+        self._differing_runs = {field: self._find_differing(field) for field in NODE_FIELD_OF if field in cells}
         for field, other_field in _NOT_SHARED.items():
             if field in cells and other_field in cells:
                 self._differing_runs[field] |= self._find_gaps(field, other_field)
@@ -65,7 +65,7 @@ class NodeVersions:
 
         changed_cells = {}
         for field, is_moving in should_move.items():
-            node_field = ON_NODE[field]
+            node_field = NODE_FIELD_OF[field]
             moved = only_where(self._cells[field], is_moving & ~is_unclear[field])
             # A column that is mapped to the node's field comes first.
             mapped = self._cells.get(node_field)
