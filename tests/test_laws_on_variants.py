@@ -20,7 +20,7 @@ from supportable.evidence.names.written import absent_text
 from supportable.evidence.plain_values import with_answers
 from supportable.facts.deployment import derive
 from supportable.facts.derived import is_derived
-from supportable.facts.fact import ABSENT, Collected, Observation, Source
+from supportable.facts.fact import ABSENT, NodeReport, Observation, Source
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.updating import derive_again
 from supportable.plan import apply, make
@@ -185,7 +185,7 @@ def parts_of(deployment: Deployment) -> set[tuple[object, ...]]:
 def lost_facts(case: Case) -> Iterator[str]:
     """Change a fact of the cluster and one of the nodes, on which no other depends, in each way that the product has."""
     source = Source("bundle/MANIFEST.json")
-    before = case.deployment._replace(collected=(Collected("", source),))
+    before = case.deployment._replace(collected=(NodeReport("", source),))
     with_loose_fact = before._replace(unattributed=(Observation("nodes.os.kernel", "5.14", source, ""),))
     for field in ("cluster.name", "nodes.domain"):
         with_fact = with_loose_fact.with_facts({field: Known("example")})

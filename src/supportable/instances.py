@@ -13,7 +13,7 @@ from supportable.answer.make import complete_decision, judge_strictly
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.evidence.read import Reading, each_instance
-from supportable.facts.fact import Unread
+from supportable.facts.fact import UnreadFile
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.load import compiled_packs
@@ -42,7 +42,7 @@ def keep_worst_instance(reading: Reading, query: PolicyQuery) -> Reading:
         return reading
     ranked = rank_instances(reading, query)
     worst, *others = ranked
-    left_out = (Unread(name, f"only the most urgent is used here: {worst}") for name in others)
+    left_out = (UnreadFile(name, f"only the most urgent is used here: {worst}") for name in others)
     return ranked[worst]._replace(unread=(*left_out, *reading.unread))
 
 

@@ -27,7 +27,7 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Values
-from supportable.facts.fact import ABSENT, TYPED_TEXT, Unread
+from supportable.facts.fact import ABSENT, TYPED_TEXT, UnreadFile
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.arguments import as_day, as_text
 from supportable.language.phrases import END_OF_SUPPORT, MOST_NODES, WHICH
@@ -135,7 +135,7 @@ def _add_statements(reading: Reading, sentences: _Sentences, today: str, context
     deployment = deployment.with_words((*deployment.words, *map(unrecognised, sentences.unanswered)))
     new_phrases = (phrase for phrase in deployment.words if phrase not in reading.deployment.words)
     if any(phrase == rival or suggests_another_system(phrase) for phrase in new_phrases):
-        notes = [Unread(TYPED_TEXT, "not used, because it may describe another system")]
+        notes = [UnreadFile(TYPED_TEXT, "not used, because it may describe another system")]
     else:
         notes = _note_unused_words(parsed, sentences.statements, context)
     unread_files = [entry for entry in reading.unread if entry.file != TYPED_TEXT]
@@ -191,7 +191,7 @@ def _changes_in(parsed: Parsed) -> Iterator[str]:
                 yield f"{field}={written}"
 
 
-def _note_unused_words(parsed: Parsed, statements: list[str], context: Values) -> list[Unread]:
+def _note_unused_words(parsed: Parsed, statements: list[str], context: Values) -> list[UnreadFile]:
     """Return the note on words that were taken for background, if there are any. `parsed` is all statements together."""
     unused_sentences = []
     for statement in statements:
@@ -205,4 +205,4 @@ def _note_unused_words(parsed: Parsed, statements: list[str], context: Values) -
     if not unused:
         return []
     quoted = [f"`{unrecognised(words).words}`" for words in unused]
-    return [Unread(TYPED_TEXT, f"not used: {', '.join(shortened(quoted, _UNUSED_NAMED))}")]
+    return [UnreadFile(TYPED_TEXT, f"not used: {', '.join(shortened(quoted, _UNUSED_NAMED))}")]

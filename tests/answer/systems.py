@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Listed, Observation, Source
+from supportable.facts.fact import ABSENT, NameList, Observation, Source
 
 SOURCE = Source("system.yaml", 1)
 DAY = "2026-12-18"
@@ -49,7 +49,7 @@ Facts = dict[str, object]
 
 def deployment(facts: Facts, nodes: tuple[str, ...] = ("A", "B")) -> Deployment:
     """Return the deployment with these facts, those about nodes on every node."""
-    found: list[object] = [Listed("nodes", nodes, SOURCE)]
+    found: list[object] = [NameList("nodes", nodes, SOURCE)]
     for field, value in facts.items():
         items = nodes if field.startswith("nodes.") else (None,)
         found += [Observation(field, value, SOURCE, item) for item in items]  # type: ignore[arg-type]

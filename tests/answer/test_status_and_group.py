@@ -20,7 +20,7 @@ from supportable.answer.steps.decide import status_by_known_facts
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.evidence.names.newer import NewerRelease
 from supportable.facts.dates import add_days
-from supportable.facts.fact import Loss, Obstacle, Unsettled
+from supportable.facts.fact import ArchiveLoss, Obstacle, Unsettled
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.health import Fault, FaultKind
 from supportable.policy.engine.clauses import Level
@@ -33,7 +33,7 @@ ENDS = Failure(LIFE_CYCLE, Level.UNSUPPORTED)
 LIMITS = Failure(ClauseOutcome(rule(FENCING, True), judgements.pack(), CODE_FALSE), Level.LIMITED)
 ON_SALE = ENDS._replace(sold_by=LIFE_CYCLE)
 BOUGHT = ON_SALE._replace(bought=True)
-LOST = [Loss("a.tar", "is cut off", "Copy it again.")]
+LOST = [ArchiveLoss("a.tar", "is cut off", "Copy it again.")]
 UNREAD = Unsettled((FENCING,), "is cut off", SOURCE)
 NEWER = [NewerRelease(OS_RELEASE, "A 4", "A 3")]
 STRANGE_SYSTEM = Product(Layer.OPERATING_SYSTEM, "Zork", (OS_RELEASE,), {}, ())

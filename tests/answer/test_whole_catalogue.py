@@ -17,7 +17,7 @@ from supportable.answer.make import answer_of
 from supportable.authoring.testing.examples import example_deployment
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Listed, Observation
+from supportable.facts.fact import NameList, Observation
 from supportable.facts.fields import FIELDS
 from supportable.policy.load import prepare
 from supportable.verdict.judge import judge
@@ -71,7 +71,7 @@ def on_release(example: Deployment, before: str, newest: str) -> Deployment:
         for field, value in values.items()
         if field not in gone
     ]
-    return assemble("moved", [Listed("nodes", tuple(node.name for node in nodes), SOURCE), *facts])
+    return assemble("moved", [NameList("nodes", tuple(node.name for node in nodes), SOURCE), *facts])
 
 
 def faults() -> Iterator[tuple[str, Deployment]]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from supportable.facts.assembly import assemble
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Absent, Known, Listed, Observation, Source, Unknown
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Absent, Known, NameList, Observation, Source, Unknown
 
 A, B = Source("b/a/one.xml", 3), Source("b/b/two.xml", 5)
 
@@ -81,7 +81,7 @@ def test_a_folder_named_after_a_node_identifies_its_files(file: str, owner: str 
     """Files belong to the innermost folder with a listed node's name, unless a file in it names another node."""
     unnamed = Observation("nodes.domain_role", "member-server", Source(file, 1), THIS_MACHINE)
     named = Observation("nodes.virtual", True, Source("report/named/n2/hostname.txt", 1), "other")
-    made = assemble("d", [unnamed, Listed("nodes", ("n1", "n2"), Source("report/cib.xml", 1)), *([named] if owner == "other" else [])])
+    made = assemble("d", [unnamed, NameList("nodes", ("n1", "n2"), Source("report/cib.xml", 1)), *([named] if owner == "other" else [])])
     owners = [item.name for item in made.listing("nodes").items if isinstance(item.fact("nodes.domain_role"), Known)]
 
     assert owners == ([owner] if owner else [])
@@ -90,11 +90,11 @@ def test_a_folder_named_after_a_node_identifies_its_files(file: str, owner: str 
 
 def test_a_list_is_complete_only_if_all_sources_of_it_agree():
     """One list is complete; a conflicting list, or a machine that is not listed, makes it incomplete, with the reason."""
-    first = Listed("nodes", ("a", "b"), A)
+    first = NameList("nodes", ("a", "b"), A)
 
     assert assemble("d", [first]).listing("nodes").complete
-    assert assemble("d", [first, Listed("nodes", ("B", "A.example"), B)]).listing("nodes").complete
-    assert "disagree" in assemble("d", [first, Listed("nodes", ("a",), B)]).listing("nodes").reason
+    assert assemble("d", [first, NameList("nodes", ("B", "A.example"), B)]).listing("nodes").complete
+    assert "disagree" in assemble("d", [first, NameList("nodes", ("a",), B)]).listing("nodes").reason
     assert "`c`" in assemble("d", [first, Observation("nodes.virtual", True, B, "c")]).listing("nodes").reason
 
 
@@ -111,6 +111,6 @@ def test_an_unnamed_file_adds_no_machine_to_a_list():
     """With several listed machines the fact is unassigned, with one it is that machine's, and with none it is an unnamed machine's."""
     beside = Observation("nodes.domain_role", "member-server", A, THIS_MACHINE)
 
-    assert assemble("d", [beside, Listed("nodes", ("n1", "n2"), B)]).unattributed == (beside,)
-    assert [item.name for item in assemble("d", [beside, Listed("nodes", ("n1",), B)]).listing("nodes").items] == ["n1"]
+    assert assemble("d", [beside, NameList("nodes", ("n1", "n2"), B)]).unattributed == (beside,)
+    assert [item.name for item in assemble("d", [beside, NameList("nodes", ("n1",), B)]).listing("nodes").items] == ["n1"]
     assert [item.name for item in assemble("d", [beside]).listing("nodes").items] == ["(unnamed machine)"]

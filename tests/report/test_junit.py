@@ -23,7 +23,7 @@ from judgements import (
     undecided,
     unsupported,
 )
-from supportable.facts.fact import Unread
+from supportable.facts.fact import UnreadFile
 from supportable.pages.words import printable
 from supportable.report import junit
 
@@ -114,7 +114,7 @@ def test_a_failure_is_self_explanatory():
 
 def test_unread_files_are_listed_in_every_suite():
     """Files that gave no facts are in system-out, with or without a pack."""
-    unread = (Unread("x.bin", "no reader knows this format"),)
+    unread = (UnreadFile("x.bin", "no reader knows this format"),)
 
     for made in (judgement(deployment(), pack(), unread=unread), nothing_asked()._replace(unread=unread)):
         assert [out.text for out in root_of(made).iter("system-out") if "not read: x.bin: no reader knows this format" in (out.text or "")]

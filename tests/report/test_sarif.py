@@ -11,7 +11,7 @@ import pytest
 
 from judgements import HOSTILE, deployment, failing_clause, hostile, judgement, pack, scope_unknown, several, silent, undecided, unsupported
 from supportable.evidence.waiver import Ending, Waiver
-from supportable.facts.fact import Source, Unread
+from supportable.facts.fact import Source, UnreadFile
 from supportable.pages.words import printable
 from supportable.report import sarif
 from supportable.verdict.waivers import WaiverStatus
@@ -176,7 +176,7 @@ def test_messages_are_escaped():
 
 def test_unread_files_are_notifications():
     """A file that gave no facts is a warning of the run with its location, and points to a declared notification."""
-    run = run_of(judgement(deployment(), pack(), unread=(Unread("logs/x.bin", "no reader knows this format"),)))
+    run = run_of(judgement(deployment(), pack(), unread=(UnreadFile("logs/x.bin", "no reader knows this format"),)))
     notification = run["invocations"][0]["toolExecutionNotifications"][0]
 
     assert notification["message"]["text"] == "Not read: logs/x.bin: no reader knows this format" and notification["level"] == "warning"

@@ -13,7 +13,7 @@ from supportable.errors import Place
 from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always, Condition, Every, InMatrix, Is, Present
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Listed, Observation, Source, Unread
+from supportable.facts.fact import ABSENT, NameList, Observation, Source, UnreadFile
 from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier, YieldsTo, select
 from supportable.policy.engine.compile import Compiled, Outcomes, compile_pack
@@ -74,7 +74,7 @@ def deployment(
     file: str = "mail.yaml",
 ) -> Deployment:
     """Return a deployment with these values; `None` means unknown."""
-    found: list[Observation | Listed] = []
+    found: list[Observation | NameList] = []
     if service is not None:
         found.append(Observation("cluster.service", service, Source(file, 3, "cluster.service")))  # type: ignore[arg-type]
     if listing is not None:
@@ -84,11 +84,11 @@ def deployment(
         found.append(Observation("nodes", node, Source(file, line), node))
         if role is not None:
             found.append(Observation("nodes.domain_role", role, Source(file, line, "nodes.domain_role"), node))
-    found.append(Listed("nodes", tuple(node for node, _ in rows), Source(file, 10, "nodes")))
+    found.append(NameList("nodes", tuple(node for node, _ in rows), Source(file, 10, "nodes")))
     return assemble(name, found)
 
 
-def judgement(made: Deployment, *packs: Pack, read: str = "mail.yaml", unread: tuple[Unread, ...] = ()) -> Judgement:
+def judgement(made: Deployment, *packs: Pack, read: str = "mail.yaml", unread: tuple[UnreadFile, ...] = ()) -> Judgement:
     compiled = [compile_pack(select(source, (), "2026-11-24", "2026-11-24")) for source in packs]
     return Judgement(made, judge(made, compiled), "2026-11-24", "2026-11-24", ((read, "deployment-file"),), unread)
 
@@ -120,7 +120,7 @@ def silent() -> Judgement:
 
 def nothing_known() -> Judgement:
     """No file gave a fact."""
-    return judgement(assemble("mail", []), pack(), unread=(Unread("notes.txt", "no reader knows this format"),))
+    return judgement(assemble("mail", []), pack(), unread=(UnreadFile("notes.txt", "no reader knows this format"),))
 
 
 def against() -> Judgement:
@@ -186,7 +186,7 @@ def hostile() -> Judgement:
         clause("doc1.helps", "duty", party="customer", modality="must", act="x", says=HOSTILE),
     )
     source = pack(HOSTILE, bad, (document("DOC1", title=HOSTILE, revision=HOSTILE, address="javascript:alert(1)", note=HOSTILE),))
-    return judgement(made, source, read=HOSTILE, unread=(Unread(HOSTILE, HOSTILE),))
+    return judgement(made, source, read=HOSTILE, unread=(UnreadFile(HOSTILE, HOSTILE),))
 
 
 ALL: dict[str, Callable[[], Judgement]] = {

@@ -9,7 +9,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.read import gather
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, GroupName
-from supportable.facts.fact import Listed, Unsettled
+from supportable.facts.fact import NameList, Unsettled
 
 
 def said(module: str, data: str | bytes, name: str = "file") -> dict[str, object]:
@@ -26,8 +26,8 @@ def table(found) -> dict[str, object]:
     for entry in resolve_hints(Findings(found)):
         if isinstance(entry, Unsettled | GroupName):
             continue
-        key = f"all {entry.listing}" if isinstance(entry, Listed) else f"{entry.field} of {entry.item}" if entry.item else entry.field
-        value = entry.names if isinstance(entry, Listed) else entry.value
+        key = f"all {entry.listing}" if isinstance(entry, NameList) else f"{entry.field} of {entry.item}" if entry.item else entry.field
+        value = entry.names if isinstance(entry, NameList) else entry.value
         assert made.setdefault(key, value) == value, (key, made[key], value)
     return made
 

@@ -12,7 +12,7 @@ from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import PRODUCT_FIELDS, absent_text
 from supportable.evidence.readers.written.deployment_file import observe
-from supportable.facts.fact import ABSENT, Listed, Observation
+from supportable.facts.fact import ABSENT, NameList, Observation
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.pages.words import counted
@@ -40,7 +40,7 @@ class Failing:
     def read(self) -> Stated:
         stated = Stated()
         for entry in observe(self.example.deployment, [], in_pack=True):
-            if isinstance(entry, Listed):
+            if isinstance(entry, NameList):
                 stated.listings.setdefault(entry.listing, {})
             elif isinstance(entry, Observation) and entry.item is None:
                 stated.own[entry.field] = entry.value

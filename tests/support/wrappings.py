@@ -15,7 +15,7 @@ from supportable.evidence.file_text import as_evidence
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, Interface, LinkAddresses, NodeEntry
-from supportable.facts.fact import Listed, Observation, Unsettled
+from supportable.facts.fact import NameList, Observation, Unsettled
 
 # What people write is reported with its mistakes; a manifest names files, not facts.
 WRITTEN = ("deployment_file", "waiver_file", "collected_manifest")
@@ -96,12 +96,14 @@ def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ..
         entry for entry in found if not isinstance(entry, DevicesFound | Interface | LinkAddresses | NodeEntry | FencingShown | Unsettled)
     ]
     nodes = {
-        name for entry in found for name in (entry.names if isinstance(entry, Listed) else [entry.value] if entry.field == "nodes" else [])
+        name
+        for entry in found
+        for name in (entry.names if isinstance(entry, NameList) else [entry.value] if entry.field == "nodes" else [])
     }
     return (
         reported
         | {("a node", name) for name in nodes}
-        | {("all nodes", tuple(sorted(entry.names))) for entry in found if isinstance(entry, Listed)}
+        | {("all nodes", tuple(sorted(entry.names))) for entry in found if isinstance(entry, NameList)}
     )
 
 

@@ -26,7 +26,7 @@ from supportable.answer.problem import Problem, depends_on_purchase, needs_actio
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import ONE_SYSTEM, OPEN, SUPPORTED, Status, Subject
 from supportable.evidence.names.newer import NewerRelease
-from supportable.facts.fact import Loss, Unsettled
+from supportable.facts.fact import ArchiveLoss, Unsettled
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.tables.choices import Choice
 
@@ -104,7 +104,7 @@ class Decision(NamedTuple):
     unchecked: tuple[StackRow, ...] = ()
     """The application, cluster software or operating systems that no rule covers."""
     newer: tuple[NewerRelease, ...] = ()
-    lost: tuple[Loss, ...] = ()
+    lost: tuple[ArchiveLoss, ...] = ()
     """The evidence that could not be read. Without it, the system is not called supported."""
     doubts: tuple[Unsettled, ...] = ()
     """The unclear input that could make the status worse."""

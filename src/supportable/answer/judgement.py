@@ -6,7 +6,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Unread
+from supportable.facts.fact import UnreadFile
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.vocabulary import Vocabulary
 from supportable.policy.engine.compile import Compiled
@@ -26,7 +26,7 @@ class Judgement(NamedTuple):
     as_of: str
     known: str
     read: tuple[tuple[str, str], ...] = ()
-    unread: tuple[Unread, ...] = ()
+    unread: tuple[UnreadFile, ...] = ()
     waivers: tuple[WaiverStatus, ...] = ()
     silent: tuple[str, ...] = ()
     answer: Answer | None = None

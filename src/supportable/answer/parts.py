@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from supportable.answer.status import Status
 from supportable.facts.component import Component
-from supportable.facts.fact import Absence, Collected, Value
+from supportable.facts.fact import Absence, NodeReport, Value
 from supportable.pages.words import counted
 
 
@@ -208,10 +208,10 @@ class EvidenceNotes(NamedTuple):
     """Whether database queries that the collector skipped may answer a question."""
     remedies: tuple[str, ...] = ()
     """What to do about the items that a collector failed to get."""
-    set_aside: tuple[Collected, ...] = ()
+    set_aside: tuple[NodeReport, ...] = ()
     """The reports that were not used, or only in part."""
     other_unread_names: tuple[str, ...] = ()
-    problems_from: tuple[Collected, ...] = ()
+    problems_from: tuple[NodeReport, ...] = ()
     """The older or damaged reports on which a problem rests."""
     spare_copies: tuple[str, ...] = ()
     """The backups and examples that were ignored in favour of a live file."""

@@ -36,7 +36,7 @@ from supportable.evidence.reader_calls import (
 )
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import CUT, Evidence, Found, Reader
-from supportable.facts.fact import Listed
+from supportable.facts.fact import NameList
 
 if TYPE_CHECKING:
     from supportable.evidence.readers.parsing.parts import Part
@@ -256,7 +256,7 @@ def _is_better(retry: FileResult, first: FileResult) -> bool:
     """Whether a retry finds more, or as much without a problem. It is never accepted if it finds one of the `NEVER_QUOTED` formats."""
 
     def score(result: FileResult) -> tuple[int, bool]:
-        count = sum(len(entry.names) + 1 if type(entry) is Listed else 1 for entry in result.found)
+        count = sum(len(entry.names) + 1 if type(entry) is NameList else 1 for entry in result.found)
         return count, result.reason is None
 
     return bool(retry.known) and set(retry.known).isdisjoint(NEVER_QUOTED) and score(retry) > score(first)

@@ -17,7 +17,7 @@ from typing import Any, TypeVar, overload
 
 from supportable.evidence.readers.reader import Found, Hint
 from supportable.facts.attribution import attributed
-from supportable.facts.fact import THIS_MACHINE, Absence, Collected, Interpretation, Listed, Observation, Unsettled, Value
+from supportable.facts.fact import THIS_MACHINE, Absence, Interpretation, NameList, NodeReport, Observation, Unsettled, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
@@ -31,8 +31,8 @@ class Findings:
     """Records in the order in which they were read. They never change: a conclusion returns new ones.
 
     >>> from supportable.facts.fact import Source
-    >>> found = Findings([Observation("cluster.name", "web", Source("a")), Listed("nodes", ("n1", "n2"), Source("b"))])
-    >>> found.values_of("cluster.name"), found.members(), found.without(found.of(Listed)).files()
+    >>> found = Findings([Observation("cluster.name", "web", Source("a")), NameList("nodes", ("n1", "n2"), Source("b"))])
+    >>> found.values_of("cluster.name"), found.members(), found.without(found.of(NameList)).files()
     ({'web'}, ['n1', 'n2'], {'a'})
     """
 
@@ -79,16 +79,16 @@ class Findings:
         """Return the files that gave a record."""
         return {entry.source.file for entry in self._entries}
 
-    def to_assemble(self) -> list[Observation | Listed | Collected | Interpretation | Program]:
+    def to_assemble(self) -> list[Observation | NameList | NodeReport | Interpretation | Program]:
         """Return the records from which a deployment is assembled."""
-        kinds = (Observation, Listed, Collected, Interpretation, Program)
+        kinds = (Observation, NameList, NodeReport, Interpretation, Program)
         return [entry for entry in self._entries if isinstance(entry, kinds)]
 
     # Which machines it is about.
 
-    def member_lists(self) -> list[Listed]:
+    def member_lists(self) -> list[NameList]:
         """Return the complete lists of nodes."""
-        return [listed for listed in self.of(Listed) if listed.listing == NODES]
+        return [listed for listed in self.of(NameList) if listed.listing == NODES]
 
     def members(self) -> list[str]:
         """Return the names in all complete lists of nodes."""
@@ -104,7 +104,7 @@ class Findings:
 
     def assign_to_nodes(self, observations: Iterable[Observation]) -> list[Observation]:
         """Return observations with the node in place of `THIS_MACHINE`. Those whose node these records leave open are omitted."""
-        assigned, _ = attributed(list(observations), self.member_lists(), self.of(Collected))
+        assigned, _ = attributed(list(observations), self.member_lists(), self.of(NodeReport))
         return assigned
 
     def machine_of(self, entry: Observation | Hint | Unsettled) -> str:

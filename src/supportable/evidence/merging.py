@@ -17,7 +17,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.names.side_applications import find_side_applications, set_aside
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, deployment_of
-from supportable.facts.fact import ABSENT, Fact, Interpretation, Known, Listed, Observation, Source, Unknown
+from supportable.facts.fact import ABSENT, Fact, Interpretation, Known, NameList, Observation, Source, Unknown
 from supportable.facts.field_names import NODE_VERSION_FIELDS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
@@ -35,11 +35,11 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
 
     # These steps compare records, so they can conclude more from all parts than they did from each.
     if side_applications := find_side_applications(records.of(Observation)):
-        kept = Findings(set_aside([*records.of(Observation, Listed), *phrases], side_applications))
-        records, phrases = Findings(kept.of(Observation, Listed)), list(kept.of(Interpretation))
+        kept = Findings(set_aside([*records.of(Observation, NameList), *phrases], side_applications))
+        records, phrases = Findings(kept.of(Observation, NameList)), list(kept.of(Interpretation))
         programs += kept.of(Program)
     if comparisons := list(compare_servers(records, outsiders=())):
-        records = Findings(resolve_hints(records.plus(comparisons)).of(Observation, Listed))
+        records = Findings(resolve_hints(records.plus(comparisons)).of(Observation, NameList))
     whole = assemble("", move_versions_to_nodes(records, written_files=()).to_assemble())
 
     for part in parts:
@@ -51,7 +51,7 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
     return derived_again._replace(unattributed=unattributed, unsettled=unsettled, words=tuple(phrases), collected=collected)
 
 
-def _list_records(deployment: Deployment) -> Iterator[Observation | Listed]:
+def _list_records(deployment: Deployment) -> Iterator[Observation | NameList]:
     """Yield observations from which `assemble` makes the known facts and the lists of a deployment."""
     reporting_nodes = list(list_reporting_nodes(deployment).values())
     for entry in _as_observations(deployment.facts, None):
@@ -63,7 +63,7 @@ def _list_records(deployment: Deployment) -> Iterator[Observation | Listed]:
             yield from _as_observations(item.facts, item.name)
         if listing.complete:
             names = tuple(item.name for item in listing.items)
-            yield from (Listed(name, names, source) for source in listing.sources)
+            yield from (NameList(name, names, source) for source in listing.sources)
 
 
 def _as_observations(facts: Mapping[str, Fact], item: str | None) -> Iterator[Observation]:

@@ -22,7 +22,7 @@ from supportable.facts.fact import (
     USER_INPUT,
     Fact,
     Interpretation,
-    Listed,
+    NameList,
     Observation,
     Source,
     SourceKind,
@@ -46,7 +46,7 @@ from supportable.redaction.text import redact
 Answers = Mapping[str, Value | None]
 """Answers by full field name. `None` means "I don't know"."""
 
-Entry = Observation | Listed | Interpretation | Program | Unsettled
+Entry = Observation | NameList | Interpretation | Program | Unsettled
 
 _NODES_MAX = 2_000
 
@@ -164,7 +164,7 @@ def _set_facts(deployment: Deployment, entries: Sequence[Entry]) -> Deployment:
     changed = _with_cluster_answers(changed, facts.get(None, {}))
     changed = changed.map_nodes(lambda node: node.with_facts(facts.get(item_key(NODES, node.name), {})))
     for entry in entries:
-        if isinstance(entry, Listed) and entry.listing != NODES and not entry.names:
+        if isinstance(entry, NameList) and entry.listing != NODES and not entry.names:
             changed = changed.with_listing(entry.listing, Listing((), complete=True, reason="", sources=(entry.source,)))
     return changed
 
@@ -236,7 +236,7 @@ def _quote_entry(entry: Entry) -> str:
         return typed if entry.field in LISTINGS else f"{entry.source.place}: {typed}"
     if isinstance(entry, Program):
         return entry.name
-    return entry.listing if isinstance(entry, Listed) else entry.words
+    return entry.listing if isinstance(entry, NameList) else entry.words
 
 
 def _to_yaml(value: object, pointer: str, problems: list[ErrorDetail]) -> Node | None:

@@ -2,7 +2,7 @@
 
 >>> reading = read_files({"os-release": 'NAME="SLES"\\nVERSION_ID="15.6"\\nID="sles"\\n', "notes.txt": ""})
 >>> reading.deployment.nodes[0].fact("nodes.os.release").value, reading.unread
-('sles-15', (Unread(file='notes.txt', reason='the file is empty'),))
+('sles-15', (UnreadFile(file='notes.txt', reason='the file is empty'),))
 
 The steps are:
 
@@ -33,7 +33,7 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import INFERRED, Observation, Unread, Unsettled
+from supportable.facts.fact import INFERRED, Observation, UnreadFile, Unsettled
 from supportable.facts.instances import Instance, switch_instance
 from supportable.files.arguments import Paths, as_files, as_integer, as_optional_text, as_paths, wrong_type
 
@@ -49,7 +49,7 @@ class Reading(NamedTuple):
 
     deployment: Deployment
     read: tuple[tuple[str, str], ...]
-    unread: tuple[Unread, ...]
+    unread: tuple[UnreadFile, ...]
     waivers: tuple[Waiver, ...] = ()
     silent: tuple[str, ...] = ()
     unrecognised: tuple[Unsettled, ...] = ()
@@ -187,7 +187,7 @@ def _read_each_system(files: FileFindings, deployment_files: Sequence[set[str]])
 
     assigned = waiver_files.union(*groups)
     reasons = dict(files.unread)
-    unassigned = [Unread(name, reasons.get(name, "it does not say which system it is from")) for name in names if name not in assigned]
+    unassigned = [UnreadFile(name, reasons.get(name, "it does not say which system it is from")) for name in names if name not in assigned]
     systems = []
     for group in groups:
         system = _read_system(files.only(group | shared), default_name=min(group))
@@ -197,7 +197,7 @@ def _read_each_system(files: FileFindings, deployment_files: Sequence[set[str]])
     return tuple(systems)
 
 
-def _refuse_as_several_clusters(gathered: Gathered, refusal: Unread) -> Reading:
+def _refuse_as_several_clusters(gathered: Gathered, refusal: UnreadFile) -> Reading:
     """Return a reading without facts, whose first unread file says why."""
     read = tuple((file, readers) for file, readers in gathered.read if file != refusal.file)
     unread = (refusal, *(entry for entry in gathered.unread if entry.file != refusal.file))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from supportable.facts.fact import Listed, Observation
+from supportable.facts.fact import NameList, Observation
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 
@@ -12,14 +12,14 @@ def is_address(name: str) -> bool:
     return name.count(".") == 3 and not name.strip("0123456789.:")
 
 
-def drop_address_nodes(observations: list[Observation], name_lists: list[Listed]) -> tuple[list[Observation], list[Listed]]:
+def drop_address_nodes(observations: list[Observation], name_lists: list[NameList]) -> tuple[list[Observation], list[NameList]]:
     """Return the observations and lists without address-only nodes, if other nodes have names.
 
     A list of addresses still gives the node count, so it is replaced by the named nodes plus a placeholder for each remaining one.
 
     >>> from supportable.facts.fact import Source
     >>> named = Observation("nodes.virtual", True, Source("a"), item="db1")
-    >>> _, [nodes] = drop_address_nodes([named], [Listed("nodes", ("10.0.0.1", "10.0.0.2"), Source("b"))])
+    >>> _, [nodes] = drop_address_nodes([named], [NameList("nodes", ("10.0.0.1", "10.0.0.2"), Source("b"))])
     >>> nodes.names
     ('db1', '(node 2)')
     """
@@ -49,7 +49,7 @@ def _only_gives_address(observation: Observation) -> bool:
     return observation.field == NODES and is_address(observation.item or "")
 
 
-def _replace_addresses(address_lists: list[Listed], host_names: tuple[str, ...]) -> list[Listed]:
+def _replace_addresses(address_lists: list[NameList], host_names: tuple[str, ...]) -> list[NameList]:
     # A node has an address in each of its networks, so lists of the same length do not disagree. They get the same names.
     names_by_count: dict[int, tuple[str, ...]] = {}
     for entry in address_lists:

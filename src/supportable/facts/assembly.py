@@ -19,11 +19,11 @@ from supportable.facts.fact import (
     INFERRED,
     Absence,
     Absent,
-    Collected,
     Fact,
     Interpretation,
     Known,
-    Listed,
+    NameList,
+    NodeReport,
     Observation,
     Unknown,
     Unsettled,
@@ -41,14 +41,14 @@ from supportable.facts.shared_names import displaced_names, field_for
 from supportable.facts.versions import version_key
 from supportable.redaction.text import redact_with_accounts
 
-_Entry = Observation | Listed | Collected | Interpretation | Program | Unsettled
+_Entry = Observation | NameList | NodeReport | Interpretation | Program | Unsettled
 
 
 class _DraftListing:
     """A listing during assembly: the complete lists that sources give, and each item's name and facts by `item_key`."""
 
     def __init__(self) -> None:
-        self.lists: list[Listed] = []
+        self.lists: list[NameList] = []
         self.names: dict[str, str] = {}
         self.facts: dict[str, dict[str, Fact]] = {}
 
@@ -73,10 +73,10 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     entries = _drop_overruled_inferences(list(tell_apart(list(observations))))
     if displaced_names():
         entries = [entry._replace(field=field_for(entry.field, entry.value)) if type(entry) is Observation else entry for entry in entries]
-    name_lists = [entry for entry in entries if isinstance(entry, Listed)]
+    name_lists = [entry for entry in entries if isinstance(entry, NameList)]
     # The texts under these two keys of a deployment file arrive as lists too, but are no listings.
     name_lists = [entry for entry in name_lists if entry.listing not in (ACCEPT_UNCHECKED, UNCLEAR)]
-    node_reports = [entry for entry in entries if isinstance(entry, Collected)]
+    node_reports = [entry for entry in entries if isinstance(entry, NodeReport)]
     entries = _rename_hosts_to_nodes(entries, node_reports)
     assigned, unattributed = attributed([entry for entry in entries if isinstance(entry, Observation)], name_lists, node_reports)
     assigned, name_lists = drop_address_nodes(assigned, name_lists)
@@ -111,7 +111,7 @@ def _drop_overruled_inferences(entries: list[_Entry]) -> list[_Entry]:
     return entries
 
 
-def _rename_hosts_to_nodes(entries: list[_Entry], node_reports: Sequence[Collected]) -> list[_Entry]:
+def _rename_hosts_to_nodes(entries: list[_Entry], node_reports: Sequence[NodeReport]) -> list[_Entry]:
     """Replace a bundle's host name with its node's name in the cluster, where the two differ."""
     for bundle in node_reports:
         if bundle.machine and item_key(NODES, bundle.host) != item_key(NODES, bundle.machine):
@@ -127,7 +127,7 @@ def facts_by_field(observations: Iterable[Observation]) -> dict[str, Fact]:
     return {field: fact_of(of_field) for field, of_field in by_field.items()}
 
 
-def _draft_listings(observations: Sequence[Observation], name_lists: Sequence[Listed]) -> dict[str, _DraftListing]:
+def _draft_listings(observations: Sequence[Observation], name_lists: Sequence[NameList]) -> dict[str, _DraftListing]:
     """Return a draft of every listing: the observed items with their facts, then the items that only a list names."""
     drafts = {listing: _DraftListing() for listing in LISTINGS}
     by_item_and_field: dict[tuple[str, str, str], list[Observation]] = {}
@@ -180,7 +180,7 @@ def _list_programs(entries: Sequence[_Entry]) -> tuple[Program, ...]:
     return tuple(by_content.values())
 
 
-def _gather_unsettled(entries: Sequence[_Entry], node_reports: Sequence[Collected]) -> tuple[Unsettled, ...]:
+def _gather_unsettled(entries: Sequence[_Entry], node_reports: Sequence[NodeReport]) -> tuple[Unsettled, ...]:
     """Return each unsettled record once, without secrets. Unrecognised values are left out, because they became unknown facts."""
     records = [record for report in node_reports for record in report.unsettled]
     unsettled = [entry for entry in entries if type(entry) is Unsettled]
@@ -197,7 +197,7 @@ def list_accepted(entries: Iterable[object]) -> list[str]:
 def _list_names(entries: Iterable[object], key: str) -> list[str]:
     names: list[str] = []
     for entry in entries:
-        if type(entry) is Listed and entry.listing == key:
+        if type(entry) is NameList and entry.listing == key:
             names += entry.names
     return names
 
@@ -237,7 +237,7 @@ def _record_unrecognised(
                 facts.setdefault(entry.field, Unknown(redact_with_accounts(entry.reason), (entry.source,)))
 
 
-def _make_listing(listing: str, items: tuple[Item, ...], lists: list[Listed]) -> Listing:
+def _make_listing(listing: str, items: tuple[Item, ...], lists: list[NameList]) -> Listing:
     """Return a listing that is complete if all `lists` name the same items, and no other item was found."""
     if not lists:
         return Listing(items)

@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TypeVar, cast
 
-from supportable.facts.fact import THIS_MACHINE, Collected, Listed, Observation, Unsettled
+from supportable.facts.fact import THIS_MACHINE, NameList, NodeReport, Observation, Unsettled
 from supportable.facts.field_names import FROM_ANY_MEMBER
 from supportable.facts.item_names import UNNAMED_MACHINE, item_key
 
@@ -19,7 +19,9 @@ _Machines = dict[str, str]
 """The names of machines, by `item_key`."""
 
 
-def attributed(observations: list[_Entry], name_lists: list[Listed], collected: Sequence[Collected]) -> tuple[list[_Entry], list[_Entry]]:
+def attributed(
+    observations: list[_Entry], name_lists: list[NameList], collected: Sequence[NodeReport]
+) -> tuple[list[_Entry], list[_Entry]]:
     """Assign `THIS_MACHINE` observations to a node; return the assigned observations, in order, and the remaining ones.
 
     The node is the one that collected the folder, or else the only one named nearest to the file, or else the only one listed. A folder
@@ -80,7 +82,7 @@ def _find_machines_near(observations: Sequence[_Entry], members: Mapping[str, st
     return mentioned | identified
 
 
-def with_node_name(entry: _Entry, bundle: Collected) -> _Entry:
+def with_node_name(entry: _Entry, bundle: NodeReport) -> _Entry:
     """Replace a bundle's host name with its node name in an observation, so that the machine is not counted twice."""
     if not entry.item or not entry.field.startswith("nodes"):
         return entry

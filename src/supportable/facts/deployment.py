@@ -16,10 +16,10 @@ from supportable.facts.fact import (
     DISAGREE,
     NO_EVIDENCE,
     Absence,
-    Collected,
     Fact,
     Interpretation,
     Known,
+    NodeReport,
     Observation,
     Source,
     Unknown,
@@ -99,7 +99,7 @@ class Deployment(NamedTuple):
     values: Values = {}  # noqa: RUF012 - the default is never changed
     words: tuple[Interpretation, ...] = ()
     """The distinct phrases that the user typed, with their interpretations."""
-    collected: tuple[Collected, ...] = ()
+    collected: tuple[NodeReport, ...] = ()
     """The bundles and support archives in the evidence, one for each machine."""
     from_question: bool = False
     """Whether it was built from a typed question, so that the names of its nodes are invented."""

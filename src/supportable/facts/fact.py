@@ -210,7 +210,7 @@ class Interpretation(NamedTuple):
         return f"{self.words} ({self.text}?)" if self.text else self.words
 
 
-class Listed(NamedTuple):
+class NameList(NamedTuple):
     """A source that lists *all* items of a listing (`nodes`). Conditions on "every node" can be true only with such a list."""
 
     listing: str
@@ -249,7 +249,7 @@ class ReportUse(Enum):
         return self in (ReportUse.WHOLE, ReportUse.WITHOUT_SETTINGS)
 
 
-class Belonging(Enum):
+class MembershipSign(Enum):
     """How likely it is, by its report, that a machine is a member of any cluster. The server stores the value."""
 
     LIKELY = "likely"
@@ -275,7 +275,7 @@ class FileGap(NamedTuple):
     problem: FileProblem
 
 
-class Loss(NamedTuple):
+class ArchiveLoss(NamedTuple):
     """An archive, by name, that was not read to its end. The rest could show anything, so no system is called supported."""
 
     what: str
@@ -283,7 +283,7 @@ class Loss(NamedTuple):
     remedy: str
 
 
-class Collected(NamedTuple):
+class NodeReport(NamedTuple):
     """A bundle or a support archive: all files in its folder were collected on `machine` (`THIS_MACHINE` if unnamed).
 
     `file_hashes` holds the relative name and SHA-256 hash of each collected file, and `lacking` the missing items with their reasons.
@@ -292,10 +292,10 @@ class Collected(NamedTuple):
     machine: str
     source: Source
     file_hashes: tuple[tuple[str, str], ...] = ()
-    lacking: tuple[tuple[str, str], ...] = ()
+    missing_items: tuple[tuple[str, str], ...] = ()
     host: str = ""
     """The host name, which can differ from the node name in `machine`."""
-    unasked: tuple[str, ...] = ()
+    login_items: tuple[str, ...] = ()
     """The relative names of the items that `--login` would have added."""
     kind: CollectedBy = CollectedBy.COLLECT
     date: str = ""
@@ -303,7 +303,7 @@ class Collected(NamedTuple):
     gaps: tuple[FileGap, ...] = ()
     remedies: tuple[str, ...] = ()
     """Sentences on what to do about the items that the collector failed to get; empty if there are none."""
-    losses: tuple[Loss, ...] = ()
+    losses: tuple[ArchiveLoss, ...] = ()
     time: str = ""
     """The ISO date and time of collection, if they are known, in a `zone` such as `UTC` or `CET`."""
     zone: str = ""
@@ -311,9 +311,9 @@ class Collected(NamedTuple):
     """With `node_id` and `addresses`, this tells machines of the same name apart."""
     node_id: int | None = None
     addresses: tuple[str, ...] = ()
-    configured: tuple[tuple[str, int | None, tuple[str, ...]], ...] = ()
+    configured_nodes: tuple[tuple[str, int | None, tuple[str, ...]], ...] = ()
     """The name, id and addresses of each node in its configuration."""
-    belonging: Belonging = Belonging.LIKELY
+    belonging: MembershipSign = MembershipSign.LIKELY
     use: ReportUse = ReportUse.WHOLE
     unsettled: tuple[Unsettled, ...] = ()
     """The facts that are unknown because the collector failed to get an item."""
@@ -401,7 +401,7 @@ def spell_value(value: Value | Absence) -> str:
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-class Read(NamedTuple):
+class FactUsed(NamedTuple):
     """A fact that an evaluation used: its field (or listing name), its item, and the fact itself."""
 
     field: str
@@ -414,10 +414,10 @@ class Read(NamedTuple):
 
 
 SPARE_COPY = "set aside, because the live file is beside it"
-"""The `Unread.reason` of a backup or an example. Stored readings are recognised by it."""
+"""The `UnreadFile.reason` of a backup or an example. Stored readings are recognised by it."""
 
 
-class Unread(NamedTuple):
+class UnreadFile(NamedTuple):
     """A file that was not read, or not completely, with a one-sentence reason."""
 
     file: str

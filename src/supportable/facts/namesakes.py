@@ -10,7 +10,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any, TypeVar
 
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import THIS_MACHINE, Listed, Observation
+from supportable.facts.fact import THIS_MACHINE, NameList, Observation
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import FullName, host_key
 
@@ -87,7 +87,7 @@ def _list_names(entries: Iterable[object]) -> list[Sequence[str]]:
     complete: list[Sequence[str]] = []
     partial: dict[tuple[str, str | None], list[str]] = {}
     for entry in entries:
-        if type(entry) is Listed and entry.listing == NODES:
+        if type(entry) is NameList and entry.listing == NODES:
             complete.append(entry.names)
         elif type(entry) is Observation and entry.field == NODES and entry.item:
             partial.setdefault((entry.source.file, entry.source.place), []).append(entry.item)

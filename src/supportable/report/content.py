@@ -20,7 +20,7 @@ from supportable.facts.fact import Known, Source, Unknown
 from supportable.facts.fields import LISTINGS
 from supportable.facts.truth import Truth
 from supportable.pages.words import counted, day_in_words, days_in_words, joined, printable, shortened
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content_parts import (
     Disagreement,
     FactLine,
@@ -254,7 +254,7 @@ def _list_excluding_facts(verdict: Verdict) -> tuple[FactLine, ...]:
     """Return the facts that keep every requirement from applying."""
     if verdict.applies:
         return ()
-    reads: list[Read] = []
+    reads: list[FactUsed] = []
     for finding in verdict.findings:
         if finding.clause.kind == "requirement":
             reads += finding.facts
@@ -263,7 +263,7 @@ def _list_excluding_facts(verdict: Verdict) -> tuple[FactLine, ...]:
 
 def _list_deciding_facts(verdict: Verdict) -> tuple[Gap, ...]:
     """Return the missing facts that would decide a verdict, starting with those that most requirements need."""
-    missing = [Read(field, item, Unknown("")) for field, item in verdict.deciding.slots]
+    missing = [FactUsed(field, item, Unknown("")) for field, item in verdict.deciding.slots]
     rules_waiting: Counter[str] = Counter()
     for finding in verdict.open:
         rules_waiting.update({read.field for read in finding.missing})
@@ -363,7 +363,7 @@ def subject_of(finding: Finding) -> str:
     return describe_failure(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
 
 
-def fact_lines(reads: Iterable[Read]) -> tuple[FactLine, ...]:
+def fact_lines(reads: Iterable[FactUsed]) -> tuple[FactLine, ...]:
     """Return facts with the same field and value as one line, in the order in which they were first read."""
     by_fact: dict[tuple[str, str], list[FactSource]] = {}
     for read in reads:
@@ -380,7 +380,7 @@ def _describe_source(source: Source, field: str) -> str:
     return printable(where if source.place in (None, field) else f"{where} ({source.place})")
 
 
-def gaps(reads: Iterable[Read]) -> tuple[Gap, ...]:
+def gaps(reads: Iterable[FactUsed]) -> tuple[Gap, ...]:
     """Return missing facts of the same field as one gap, in the order in which they were first missed."""
     items: dict[str, list[str]] = {}
     reasons: dict[str, list[str]] = {}

@@ -17,7 +17,7 @@ from supportable.facts.fact import Known
 from supportable.facts.fields import LISTINGS
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.deciding import DecidingFacts
 from supportable.verdict.expired_rows import endings
 from supportable.verdict.judge import Finding, Verdict
@@ -176,12 +176,12 @@ def _table_rows_of(finding: Finding) -> dict[str, Any]:
     return values
 
 
-def _fact_of(read: Read) -> dict[str, Any]:
+def _fact_of(read: FactUsed) -> dict[str, Any]:
     sources = [source.as_json() for source in read.fact.sources]
     return {**_place_of(read), "value": read.fact.value if isinstance(read.fact, Known) else None, "sources": sources}
 
 
-def _place_of(read: Read) -> dict[str, Any]:
+def _place_of(read: FactUsed) -> dict[str, Any]:
     """Return the field of a fact, and the node or other list item that it belongs to."""
     of_node = read.field.startswith("nodes.")
     place: dict[str, Any] = {"field": read.field, "node": read.item if of_node else None}

@@ -14,7 +14,7 @@ from supportable.answer.judgement import Judgement
 from supportable.errors import SupportableError
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.pages.words import printable
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
 from supportable.verdict.words import named
 
@@ -83,7 +83,7 @@ def location_keys(finding: Finding | None, files: SystemFiles) -> dict[str, Any]
     return keys
 
 
-def _list_facts(finding: Finding | None) -> list[Read]:
+def _list_facts(finding: Finding | None) -> list[FactUsed]:
     """Return the facts that a finding used or lacked: those that the rule requires, then those that decide whether it applies.
 
     Facts without a source go to the end.
@@ -97,7 +97,7 @@ def _list_facts(finding: Finding | None) -> list[Read]:
     return sorted(used, key=lambda read: not read.fact.sources)
 
 
-def _list_locations(reads: Iterable[Read], files: SystemFiles) -> Iterator[dict[str, Any]]:
+def _list_locations(reads: Iterable[FactUsed], files: SystemFiles) -> Iterator[dict[str, Any]]:
     """Yield the locations of facts, each file and line once. Facts without a source are listed at the first file."""
     seen: set[tuple[str, int | None]] = set()
     without_source: list[dict[str, str]] = []

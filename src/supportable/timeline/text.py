@@ -8,7 +8,7 @@ from supportable.answer.output.stack_text import stack_paragraph
 from supportable.answer.output.stack_words import describe_stack
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import summarise_files_read
-from supportable.facts.fact import Unread
+from supportable.facts.fact import UnreadFile
 from supportable.pages.words import counted, day_in_words, printable, wrap_lines
 from supportable.timeline.answers import OverTime
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
@@ -37,7 +37,7 @@ def render(over_time: OverTime, width: int = 80, *, full: bool = False, past: bo
     return "\n".join([*lines, *_unread(over_time.reading.unread, width), "", *wrap_lines(f"{FOOTNOTE} {more}", width)]) + "\n"
 
 
-def _unread(files: Sequence[Unread], width: int) -> list[str]:
+def _unread(files: Sequence[UnreadFile], width: int) -> list[str]:
     lines = [line for file in files for line in wrap_lines(f"{printable(file.file)}: {file.reason}", width, 2, 4)]
     return ["", "Not read", *lines] if lines else []
 

@@ -17,7 +17,7 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.contracts import CONTRACTS, list_expiry_days, with_active_contracts
 from supportable.facts.dates import NO_DATE, add_days, next_date
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Unread
+from supportable.facts.fact import UnreadFile
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, listings_of
 from supportable.policy.question import PolicyQuery
@@ -107,7 +107,7 @@ class Timeline(NamedTuple):
     first: str | None
     last: str | None
     read: tuple[tuple[str, str], ...] = ()
-    unread: tuple[Unread, ...] = ()
+    unread: tuple[UnreadFile, ...] = ()
     waivers: tuple[Waiver, ...] = ()
 
 

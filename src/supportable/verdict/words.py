@@ -16,7 +16,7 @@ from supportable.pages.words import counted, printable
 from supportable.policy.engine.clauses import Basis, Citation, Clause, Pack, Tier
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.expired_rows import endings
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.nearest_rows import NearRow, near_rows
@@ -35,7 +35,7 @@ CONFIDENCE_WORDS = {
 }
 
 
-def named(read: Read) -> str:
+def named(read: FactUsed) -> str:
     """Return the name of a fact: the field, and the item it belongs to."""
     if read.field in LISTINGS:
         return f"number of {read.field}" if isinstance(read.fact, Known) else f"the complete list of {read.field}"

@@ -17,7 +17,7 @@ from supportable.facts.conditions import All, Condition, Matrix, Not
 from supportable.facts.deployment import Deployment
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN, NOT_APPLICABLE, Compiled, Outcomes, ends_of
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding, Verdict, judge
 from supportable.verdict.pack_runs import evaluate_clause, judge_by_reference
 from supportable.verdict.waivers import WaiverStatus, waive
@@ -43,7 +43,7 @@ class RuleChange(NamedTuple):
     clause: Clause
     tables: tuple[Matrix, ...] = ()
     also: tuple[str, ...] = ()
-    missing: tuple[Read, ...] = ()
+    missing: tuple[FactUsed, ...] = ()
 
     @property
     def waives(self) -> bool:

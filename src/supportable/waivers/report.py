@@ -20,7 +20,7 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import slot_name
 from supportable.pages.words import and_more, counted, days_in_words, printable, wrap_lines
 from supportable.policy.engine.clauses import Level
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content import fact_lines, gaps
 from supportable.verdict.words import answer, cited
 from supportable.waivers.readings import BlockingRule, VendorBlockers, list_verdicts_at_level
@@ -172,7 +172,7 @@ def _unchecked_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
     number = len(vendor.to_check)
     unchecked = f"{counted(number, 'requirement')} could not be checked and may limit the level to less than {vendor.level.word}"
     yield from wrap_lines(f"more information needed: {unchecked}", width, 2, 4)
-    reads: list[Read] = []
+    reads: list[FactUsed] = []
     requirements_by_field: Counter[str] = Counter()
     for finding in vendor.to_check:
         reads += finding.missing

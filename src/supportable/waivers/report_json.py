@@ -14,7 +14,7 @@ from supportable.answer.judgement import Judgement
 from supportable.evidence.output.formatting import shown
 from supportable.pages.words import printable
 from supportable.policy.engine.clauses import Level
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
 from supportable.verdict.words import answer_for_programs, cited
 from supportable.waivers.readings import BlockingRule, RuleChange, VendorBlockers, list_verdicts_at_level
@@ -91,7 +91,7 @@ def _change_json(change: RuleChange, finding: Finding) -> dict[str, Any]:
     }
 
 
-def _fact_json(read: Read) -> dict[str, Any]:
+def _fact_json(read: FactUsed) -> dict[str, Any]:
     return {
         "field": read.field,
         "item": None if read.item is None else printable(read.item),

@@ -10,7 +10,7 @@ from answer.systems import DAY, SYSTEMS, deployment
 from schema_checks import validator
 from supportable.advisor import Advisor
 from supportable.evidence.read import Reading
-from supportable.facts.fact import Collected, CollectedBy, FileGap, FileProblem, Source, Unread
+from supportable.facts.fact import CollectedBy, FileGap, FileProblem, NodeReport, Source, UnreadFile
 from supportable.fleet.answered import refined_status
 from supportable.report.rendering import render
 
@@ -27,11 +27,11 @@ def advise():
 def of_archives(advise):
     gaps = (FileGap("a/rpm.txt", "rpm.txt", FileProblem.MISSING), FileGap("a/ha.txt", "ha.txt", FileProblem.TOO_LARGE))
     archives = (
-        Collected("A", Source("a/x"), kind=CollectedBy.SUPPORTCONFIG, date="2026-12-01", gaps=gaps),
-        Collected("B", Source("b/x"), kind=CollectedBy.SUPPORTCONFIG, date="2026-11-30"),
+        NodeReport("A", Source("a/x"), kind=CollectedBy.SUPPORTCONFIG, date="2026-12-01", gaps=gaps),
+        NodeReport("B", Source("b/x"), kind=CollectedBy.SUPPORTCONFIG, date="2026-11-30"),
     )
     system = deployment(SYSTEMS["sles"])._replace(collected=archives)
-    return advise(Reading(system, (), tuple(Unread(gap.file, "not read") for gap in gaps))).judgement
+    return advise(Reading(system, (), tuple(UnreadFile(gap.file, "not read") for gap in gaps))).judgement
 
 
 @pytest.mark.parametrize(("form", "full"), [("text", False), ("text", True), ("markdown", False), ("html", False)])

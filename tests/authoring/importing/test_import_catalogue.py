@@ -15,7 +15,7 @@ from supportable.authoring.imports import import_catalogue
 from supportable.authoring.packs import run_examples
 from supportable.errors import CatalogueError
 from supportable.facts.assembly import assemble
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 from supportable.facts.versions import version_key
 from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import compile_pack
@@ -80,7 +80,7 @@ def test_a_part_is_listed_if_and_only_if_a_row_matches(tmp_path_factory, rows, p
         for number, part in enumerate(parts)
         for field, value in part.items()
     ]
-    listed = Listed("components", tuple(f"part {number}" for number in range(len(parts))), SOURCE)
+    listed = NameList("components", tuple(f"part {number}" for number in range(len(parts))), SOURCE)
     deployment = assemble("sample", [*observations, listed])
 
     verdict = judge(deployment, [compile_pack(select(pack, (), DAY, DAY))])[0]

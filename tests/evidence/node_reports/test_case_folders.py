@@ -18,7 +18,7 @@ from supportable.evidence.layouts.manifest import CollectedItem, Manifest, writt
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.read import read_evidence, read_files
-from supportable.facts.fact import Collected, ReportUse, Source
+from supportable.facts.fact import NodeReport, ReportUse, Source
 from supportable.report.rendering import render
 from supportable.serve.storage.knowledge import Knowledge, knowledge_from_json, knowledge_to_json
 from supportable.serve.use_cases.merging import add_evidence
@@ -373,7 +373,7 @@ def test_the_upload_of_a_non_member_changes_no_fact():
 
 
 def dated(text):
-    return add_time(Collected("", Source("")), text.splitlines())
+    return add_time(NodeReport("", Source("")), text.splitlines())
 
 
 TIMES = [

@@ -8,7 +8,7 @@ from hypothesis import strategies as st
 
 from supportable.evidence.output.origins import origins
 from supportable.facts.assembly import assemble
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Listed, Observation, Source, Unknown
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, NameList, Observation, Source, Unknown
 
 FILES = st.sampled_from(["a/x", "a/y", "b/x", "c"])
 ITEMS = st.sampled_from([THIS_MACHINE, "n1", "n2", "N1.example"])
@@ -21,7 +21,7 @@ OBSERVED = st.lists(
     st.one_of(
         NODE_FIELDS,
         st.builds(lambda name, source: Observation("cluster.name", name, source), st.sampled_from(["c1", "c2"]), SOURCES),
-        st.builds(Listed, st.just("nodes"), st.sampled_from([("n1",), ("n1", "n2")]), SOURCES),
+        st.builds(NameList, st.just("nodes"), st.sampled_from([("n1",), ("n1", "n2")]), SOURCES),
     ),
     max_size=6,
 )

@@ -5,7 +5,7 @@ from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import text_of
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import ABSENT, Listed, Observation
+from supportable.facts.fact import ABSENT, NameList, Observation
 
 TERMINAL = (
     b"[root@n1 ~]# pcs status\n"
@@ -67,7 +67,7 @@ def test_nothing_is_inferred_from_what_a_filtered_output_omits():
     assert ("cluster.fencing_enabled", None, ABSENT) in whole - part
     assert (found, None, "freeze") in part
     assert not [
-        entry for entry in read_file(Evidence("a", text_of(b"$ pcs config | grep -v x\n" + text))).found if isinstance(entry, Listed)
+        entry for entry in read_file(Evidence("a", text_of(b"$ pcs config | grep -v x\n" + text))).found if isinstance(entry, NameList)
     ]
 
 

@@ -12,7 +12,7 @@ from supportable.evidence.file_text import text_of
 from supportable.evidence.read import gather
 from supportable.evidence.readers import READERS, likely_readers, open_reader
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import ABSENT, Listed, Observation
+from supportable.facts.fact import ABSENT, NameList, Observation
 from supportable.facts.fields import FIELDS, LISTINGS
 
 ALL = [(module, name, data) for module, samples in SAMPLES.items() for name, data in samples]
@@ -29,7 +29,7 @@ def reader(module: str) -> Reader:
     return found
 
 
-def read(known: Reader, data: bytes, name: str = "dir/file") -> list[Observation | Listed]:
+def read(known: Reader, data: bytes, name: str = "dir/file") -> list[Observation | NameList]:
     """Read, and check that all that comes out may come out."""
     evidence, lines = Evidence(name, text_of(data)), data.count(b"\n") + 1
     known.recognises(evidence)
@@ -46,7 +46,7 @@ def read(known: Reader, data: bytes, name: str = "dir/file") -> list[Observation
         assert 0 < entry.source.line <= lines
         if isinstance(entry, Observation):
             assert fits(entry), entry
-        elif isinstance(entry, Listed):
+        elif isinstance(entry, NameList):
             assert entry.names
             assert all(entry.names)
     return found

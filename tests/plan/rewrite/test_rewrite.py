@@ -18,7 +18,7 @@ from supportable.errors import DeploymentFileError, SupportableError, UsageError
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
 from supportable.facts.assembly import assemble
-from supportable.facts.fact import ABSENT, INFERRED, Known, Listed, Observation, Source
+from supportable.facts.fact import ABSENT, INFERRED, Known, NameList, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
 from supportable.plan.apply import rewrite, save
@@ -212,7 +212,7 @@ def files(draw) -> str:
     return text.replace("\n", draw(st.sampled_from(["\n", "\r\n"])))
 
 
-def observations(text: str) -> list[Observation | Listed]:
+def observations(text: str) -> list[Observation | NameList]:
     """Return what a text states, without what the reader infers from it."""
     return [entry for entry in READER.read(Evidence("d.yaml", text)) if entry.source is not INFERRED]
 
@@ -235,9 +235,9 @@ def changes_of(draw, text: str) -> tuple[list[Change], list[str]]:
     return draw(st.permutations(list(made.values()))), added
 
 
-def changed(old: list[Observation | Listed], changes: list[Change], added=()) -> list[Observation | Listed]:
+def changed(old: list[Observation | NameList], changes: list[Change], added=()) -> list[Observation | NameList]:
     """Return the observations expected after the changes, computed without any text."""
-    made = [one._replace(names=(*one.names, *added)) if isinstance(one, Listed) and one.listing == "nodes" else one for one in old]
+    made = [one._replace(names=(*one.names, *added)) if isinstance(one, NameList) and one.listing == "nodes" else one for one in old]
     made += [Observation("nodes", name, Source("d.yaml"), name) for name in added]
     for change in changes:
         listing = change.field.partition(".")[0]
@@ -250,7 +250,7 @@ def changed(old: list[Observation | Listed], changes: list[Change], added=()) ->
     return made
 
 
-def plain(found: list[Observation | Listed]):
+def plain(found: list[Observation | NameList]):
     """Return the deployment without its sources, for comparison; the order of items matters, but not that of fields.
 
     A yes/no field is absent only as part of a group that is `none`, which a file cannot say of the field alone.
@@ -280,7 +280,7 @@ def test_a_rewrite_makes_exactly_the_requested_changes(data):
     except DeploymentFileError:
         assume(False)
     # Some generated values have the wrong kind, and stay unread.
-    assume(all(isinstance(entry, Observation | Listed) for entry in before))
+    assume(all(isinstance(entry, Observation | NameList) for entry in before))
     changes, added = data.draw(changes_of(text))
     # An empty value is read as an omitted one.
     assume(all(change.value != "" for change in changes))

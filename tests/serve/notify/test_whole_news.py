@@ -10,7 +10,7 @@ from mail_server import MailServer, WebhookReceiver, eventually
 from shipped import shipped_packs
 from supportable.evidence.merging import merged
 from supportable.facts.assembly import assemble
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.report.fact_words import fact_label
 from supportable.serve.notify.answer_changes import Transition, change_event, count_further_problems
@@ -95,7 +95,7 @@ def test_the_sentence_stays_short_in_a_large_cluster():
 
 
 def test_lists_that_differ_are_told_by_their_difference():
-    lists = {node: Listed("nodes", names, Source("")) for node, names in (("a", ("a", "b", "c")), ("b", ("a", "b")))}
+    lists = {node: NameList("nodes", names, Source("")) for node, names in (("a", ("a", "b", "c")), ("b", ("a", "b")))}
 
     assert sentences(**lists) == ["a reports that the number of nodes is 3, including c; b last reported 2."]
 

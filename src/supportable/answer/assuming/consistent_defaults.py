@@ -17,7 +17,7 @@ from supportable.facts.fact import Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.unsettled import list_withheld
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.tables.products import minor_release_rules
 
 ROUNDS_MAX = 25
@@ -37,12 +37,12 @@ class WithDefaults(NamedTuple):
     would_break: Mapping[str, ClauseOutcome]
     """For each field whose default was withdrawn, the rule that it would fail."""
 
-    def undecided(self) -> Iterator[tuple[ClauseOutcome, tuple[Read, ...]]]:
+    def undecided(self) -> Iterator[tuple[ClauseOutcome, tuple[FactUsed, ...]]]:
         """Yield each undecided requirement with its missing facts, which are empty if the document itself is silent."""
         return list_undecided(self.judged, self.evaluator)
 
 
-def list_undecided(outcomes: Iterable[ClauseOutcome], evaluator: Evaluator) -> Iterator[tuple[ClauseOutcome, tuple[Read, ...]]]:
+def list_undecided(outcomes: Iterable[ClauseOutcome], evaluator: Evaluator) -> Iterator[tuple[ClauseOutcome, tuple[FactUsed, ...]]]:
     """Yield each undecided requirement among some outcomes, with its missing facts."""
     for outcome in outcomes:
         if outcome.code == CODE_UNKNOWN and outcome.can_lower_status:
@@ -117,11 +117,11 @@ def _list_waiting(outcomes: Iterable[ClauseOutcome], evaluator: Evaluator) -> It
             yield Waiting(outcome, frozenset(read.field for read in missing))
 
 
-def _list_missing_facts(outcome: ClauseOutcome, evaluator: Evaluator) -> tuple[Read, ...]:
+def _list_missing_facts(outcome: ClauseOutcome, evaluator: Evaluator) -> tuple[FactUsed, ...]:
     applies, requires = evaluator.at(outcome)
     return tuple(dict.fromkeys(read for read in (*applies.reads, *requires.reads) if isinstance(read.fact, Unknown)))
 
 
-def assumed_fields(reads: Iterable[Read]) -> set[str]:
+def assumed_fields(reads: Iterable[FactUsed]) -> set[str]:
     """Return the assumed fields among these reads."""
     return {read.field for read in reads if is_assumed(read.fact) and (read.field in FIELDS or read.field in LISTINGS)}

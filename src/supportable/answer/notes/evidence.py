@@ -13,14 +13,14 @@ from supportable.answer.assuming.missing_nodes import missing_nodes
 from supportable.answer.decision import Decision
 from supportable.answer.parts import EvidenceNotes
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import PASTED_TEXT, SPARE_COPY, TYPED_TEXT, Collected, FileGap, FileProblem, ReportUse, Unknown, Unread
+from supportable.facts.fact import PASTED_TEXT, SPARE_COPY, TYPED_TEXT, FileGap, FileProblem, NodeReport, ReportUse, Unknown, UnreadFile
 from supportable.facts.field_names import OS_RELEASE
 
 _TYPED_INPUTS = (PASTED_TEXT, TYPED_TEXT)
 """These are no files, and the pages that take them say what became of them."""
 
 
-def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[Unread], empty_files: Sequence[str]) -> EvidenceNotes:
+def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[UnreadFile], empty_files: Sequence[str]) -> EvidenceNotes:
     """Return the notes on the evidence. `deployment` is the deployment before its missing nodes were filled."""
     reports = [report for report in deployment.collected if report.use.is_current]
     # Nobody misses the files of a report that is not current.
@@ -36,9 +36,9 @@ def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[
 
     unknown_os_files = _find_files_with_unknown_os(deployment)
     in_manifests = {_path(report, name) for report in reports for name, _ in report.file_hashes}
-    lacking_files = {file for report in reports for file, _ in report.lacking}  # A collector did not get these, or only in part.
+    lacking_files = {file for report in reports for file, _ in report.missing_items}  # A collector did not get these, or only in part.
     # Database queries that were skipped for lack of a login have a note of their own.
-    needing_login = {_path(report, name) for report in reports for name in report.unasked}
+    needing_login = {_path(report, name) for report in reports for name in report.login_items}
     uncollected = lacking_files - in_manifests - needing_login - {report.source.file for report in reports}
     spare_copies = {unread_file.file for unread_file in unread if unread_file.reason == SPARE_COPY}
     expected_files = in_manifests | lacking_files | {gap.file for gap in gaps}
@@ -67,11 +67,11 @@ def evidence_notes(decision: Decision, deployment: Deployment, unread: Sequence[
     )
 
 
-def _find_dates(reports: Sequence[Collected]) -> set[str]:
+def _find_dates(reports: Sequence[NodeReport]) -> set[str]:
     return {report.date for report in reports if report.date}
 
 
-def _find_doubtful_sources(decision: Decision, reports: Sequence[Collected]) -> tuple[Collected, ...]:
+def _find_doubtful_sources(decision: Decision, reports: Sequence[NodeReport]) -> tuple[NodeReport, ...]:
     """Return the reports that a problem cites and that may be outdated: partly replaced, or damaged among several dates."""
     problems = [*decision.findings, *(problem for group in decision.forbidden_elsewhere for problem in group)]
     locations = [location for problem in problems for location in problem.where]
@@ -85,7 +85,7 @@ def _find_doubtful_sources(decision: Decision, reports: Sequence[Collected]) -> 
     return tuple(doubtful_reports)
 
 
-def _path(bundle: Collected, name: str) -> str:
+def _path(bundle: NodeReport, name: str) -> str:
     return f"{bundle.folder}/{name}".removeprefix("/")
 
 
@@ -103,7 +103,7 @@ def _name_gaps(gaps: Sequence[FileGap], problem: FileProblem) -> list[str]:
     return [gap.name for gap in gaps if gap.problem is problem]
 
 
-def _name_unread(unread: Sequence[Unread], files: Collection[str]) -> list[str]:
+def _name_unread(unread: Sequence[UnreadFile], files: Collection[str]) -> list[str]:
     """Return the names, without folders, of those of the files that are unread."""
     return [unread_file.file.rpartition("/")[2] for unread_file in unread if unread_file.file in files]
 

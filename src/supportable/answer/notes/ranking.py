@@ -22,7 +22,7 @@ from supportable.evidence.names import issuer_name
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_PREFIX, OS_RELEASE, ROLLING_UPGRADE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.policy.engine.clauses import fields_in
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.tables.defaults import Default
 
 QUESTIONS_MAX = 5
@@ -34,7 +34,7 @@ def ranked_questions(
     *,
     unless_bought: Sequence[Failure],
     lacking: Sequence[str],
-    waiting: Sequence[tuple[ClauseOutcome, tuple[Read, ...]]],
+    waiting: Sequence[tuple[ClauseOutcome, tuple[FactUsed, ...]]],
     assumed: Sequence[Assumption],
 ) -> tuple[OpenQuestion, ...]:
     """Return the top questions.
@@ -66,7 +66,7 @@ def ranked_questions(
 
 
 def _rank_missing_fields(
-    lacking: Sequence[str], waiting: Sequence[tuple[ClauseOutcome, tuple[Read, ...]]], doubtful_defaults: Mapping[str, Default]
+    lacking: Sequence[str], waiting: Sequence[tuple[ClauseOutcome, tuple[FactUsed, ...]]], doubtful_defaults: Mapping[str, Default]
 ) -> list[str]:
     """Return the fields that required questions are `lacking` or that clauses are `waiting` for, the most important first."""
     waiting_counts = Counter(name for outcome, missing in waiting for name in _list_fields_to_ask(outcome, missing))
@@ -99,7 +99,7 @@ def _name_broken_rule(field: str, with_defaults: WithDefaults) -> str:
     return f"{issuer_name(rule.pack.issuer)}: {rule.clause.says}"
 
 
-def _contradicts_design(waiting: Sequence[tuple[ClauseOutcome, tuple[Read, ...]]], with_defaults: WithDefaults) -> bool:
+def _contradicts_design(waiting: Sequence[tuple[ClauseOutcome, tuple[FactUsed, ...]]], with_defaults: WithDefaults) -> bool:
     """Return whether usual values would break a rule of the assumed topology. Another topology is then likelier than an unusual value."""
     for outcome, missing in waiting:
         is_of_design = TOPOLOGY in fields_in(outcome.clause.applies, outcome.pack.matrices)
@@ -121,7 +121,7 @@ def purchases_to_ask(unless_bought: Sequence[Failure], known: Deployment) -> lis
     return list(dict.fromkeys(fields))
 
 
-def _list_fields_to_ask(outcome: ClauseOutcome, missing: Sequence[Read]) -> list[str]:
+def _list_fields_to_ask(outcome: ClauseOutcome, missing: Sequence[FactUsed]) -> list[str]:
     """Return the fields to ask for a clause. One that is only for some operating systems waits until the system is known."""
     fields = list(dict.fromkeys(read.field for read in missing))
     if ROLLING_UPGRADE in fields and outcome.compares_nodes:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.parts import EvidenceNotes
-from supportable.facts.fact import Collected, ReportUse
+from supportable.facts.fact import NodeReport, ReportUse
 from supportable.facts.field_names import NODES
 from supportable.pages.words import day_in_words, joined, printable, shortened
 
@@ -59,7 +59,7 @@ def describe_reports(notes: EvidenceNotes) -> Iterator[str]:
         yield f"A problem rests on {_name_reports(notes.problems_from)}. If it was fixed since, collect the same evidence again."
 
 
-def _name_reports(reports: Sequence[Collected]) -> str:
+def _name_reports(reports: Sequence[NodeReport]) -> str:
     names = []
     for report in sorted(reports, key=lambda report: (report.date, report.folder), reverse=True):
         # A packed report is known by its file, whose name begins like the folder in it.

@@ -18,7 +18,7 @@ from supportable.answer.stack_row import Layer, StackRow
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, SUPPORTED
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
-from supportable.facts.fact import Loss, Obstacle, Unsettled
+from supportable.facts.fact import ArchiveLoss, Obstacle, Unsettled
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.pages.words import capitalised, day_in_words, end_in_words, joined, printable, shortened
 
@@ -312,7 +312,7 @@ def _describe_day(end: End, machine: Machine) -> str:
 
 def describe_losses(decision: Decision) -> tuple[str, ...]:
     """Return what evidence was lost and how to get it, once for each remedy."""
-    by_remedy: dict[str, list[Loss]] = {}
+    by_remedy: dict[str, list[ArchiveLoss]] = {}
     for loss in decision.lost:
         by_remedy.setdefault(loss.remedy, []).append(loss)
     sentences = []

@@ -20,7 +20,7 @@ from supportable.facts.field_names import NODES, WORKLOAD_RELEASE
 from supportable.facts.scopes import atoms_of
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.tables.causes import Cause, find_cause, list_causes
@@ -39,7 +39,7 @@ class Wording(NamedTuple):
 
     text: str | None
     fix: Fix | None
-    reads: tuple[Read, ...]
+    reads: tuple[FactUsed, ...]
     ended: str | None
     date_tables: tuple[str, ...]
     without_nodes: str
@@ -59,7 +59,7 @@ def wordings_of(clause: Clause, pack: Pack, deployment: Deployment, *, names_nod
     reads_no_node = all(read.item is None for read in reads)
     if names_nodes and clause.life_cycle and reads_no_node:
         clause = clause._replace(failed=_RELEASE_PLACEHOLDER.sub(r"\g<0>[ on {nodes}]", clause.failed))
-        reads += tuple(Read(NODES, node.name, deployment.fact(WORKLOAD_RELEASE)) for node in deployment.nodes)
+        reads += tuple(FactUsed(NODES, node.name, deployment.fact(WORKLOAD_RELEASE)) for node in deployment.nodes)
     if by_cause := _word_causes(clause, pack, deployment, reads):
         return by_cause
     affected = _with_nodes_read(deployment, reads) or _with_nodes_read(deployment, applies.reads) or deployment
@@ -71,7 +71,7 @@ def wordings_of(clause: Clause, pack: Pack, deployment: Deployment, *, names_nod
     return sorted(wordings, key=lambda wording: wording.ended or "")
 
 
-def _reads_of_failed_alternatives(clause: Clause, explainer: Explainer) -> tuple[Read, ...]:
+def _reads_of_failed_alternatives(clause: Clause, explainer: Explainer) -> tuple[FactUsed, ...]:
     """Return the stated facts that rule out alternatives of a clause, where only an assumption rules out the last alternative.
 
     For example, a node needs a fence device or a watchdog. It is stated that web2 has no device, and assumed that it has no watchdog.
@@ -82,7 +82,7 @@ def _reads_of_failed_alternatives(clause: Clause, explainer: Explainer) -> tuple
     return tuple(read for alternative in alternatives if alternative.truth is FALSE for read in alternative.reads)
 
 
-def _word_causes(clause: Clause, pack: Pack, deployment: Deployment, reads: tuple[Read, ...]) -> list[Wording]:
+def _word_causes(clause: Clause, pack: Pack, deployment: Deployment, reads: tuple[FactUsed, ...]) -> list[Wording]:
     """Word a failure once for each cause that the nodes show. The facts that show the cause are cited first."""
     if not deployment.nodes or not list_causes(clause):
         return []
@@ -94,22 +94,22 @@ def _word_causes(clause: Clause, pack: Pack, deployment: Deployment, reads: tupl
     for cause, nodes in by_cause.items():
         group = deployment.with_nodes(nodes)
         fields = [atom.field for atom in atoms_of(cause.when)]
-        cause_reads: list[Read] = []
+        cause_reads: list[FactUsed] = []
         for node in nodes:
-            cause_reads += [Read(field, node.name, node.facts[field]) for field in fields if field in node.facts]
-        cause_reads += [Read(field, None, deployment.facts[field]) for field in fields if field in deployment.facts]
+            cause_reads += [FactUsed(field, node.name, node.facts[field]) for field in fields if field in node.facts]
+        cause_reads += [FactUsed(field, None, deployment.facts[field]) for field in fields if field in deployment.facts]
         wordings.append(_word_group(cause.reword(clause), pack, group, (*cause_reads, *_reads_about(group, reads))))
     return wordings
 
 
-def _with_nodes_read(deployment: Deployment, reads: Sequence[Read]) -> Deployment | None:
+def _with_nodes_read(deployment: Deployment, reads: Sequence[FactUsed]) -> Deployment | None:
     """Return the deployment with only the nodes that these facts are about; `None` if they are about no node."""
     names = {read.item for read in reads if read.field.startswith("nodes.")}
     items = [node for node in deployment.nodes if node.name in names]
     return deployment.with_nodes(items) if items else None
 
 
-def _reads_about(group: Deployment, reads: Sequence[Read]) -> tuple[Read, ...]:
+def _reads_about(group: Deployment, reads: Sequence[FactUsed]) -> tuple[FactUsed, ...]:
     """Return the facts without those of other nodes."""
     names = {node.name for node in group.nodes}
     return tuple(read for read in reads if read.item in names or not read.field.startswith("nodes."))
@@ -125,7 +125,7 @@ def _fails_alone(clause: Clause, pack: Pack, group: Deployment) -> bool:
     return requires.truth is FALSE and (bool(requires.reads) or applies.truth is TRUE)
 
 
-def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[Read, ...]) -> Wording:
+def _word_group(clause: Clause, pack: Pack, group: Deployment, reads: tuple[FactUsed, ...]) -> Wording:
     """Fill a clause's sentence and fix for one group of nodes."""
     expired_rows = endings(clause, pack.matrices, group)
     ended = _last_day(clause, pack, group)

@@ -29,7 +29,7 @@ from supportable.facts.scopes import atoms_of
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import Basis, Clause, Level, Offer, Pack
 from supportable.policy.engine.compile import CODE_FALSE
-from supportable.policy.engine.evaluate import Read, evaluate
+from supportable.policy.engine.evaluate import FactUsed, evaluate
 from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.tables.required_questions import required_questions
 
@@ -215,7 +215,7 @@ def _count_nodes(problem: Problem, deployment: Deployment) -> Problem:
     return problem._replace(node_count=count)
 
 
-def _find_cause(failure: Failure, reads: Iterable[Read]) -> tuple[tuple[str, str], ...]:
+def _find_cause(failure: Failure, reads: Iterable[FactUsed]) -> tuple[tuple[str, str], ...]:
     """Return the fields and values behind a failure."""
     facts = set()
     for read in reads:

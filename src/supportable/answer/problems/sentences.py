@@ -17,7 +17,7 @@ from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, OS_SERVI
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, written_question
 from supportable.facts.scopes import fits
 from supportable.pages.words import end_in_words, joined
-from supportable.policy.engine.evaluate import Evaluation, Read
+from supportable.policy.engine.evaluate import Evaluation, FactUsed
 from supportable.policy.engine.templates import render_template
 from supportable.policy.tables.procedures import numbered_releases
 from supportable.policy.tables.required_questions import not_covered_text
@@ -52,7 +52,7 @@ class Placeholders:
         self,
         issuer: str,
         deployment: Deployment,
-        reads: Iterable[Read] = (),
+        reads: Iterable[FactUsed] = (),
         end: str | None = None,
         ended_by: Collection[str] = (),
         *,
@@ -144,7 +144,7 @@ def names_of(field: str, values: Iterable[Value | Absence]) -> list[str]:
     return [name_of(field, value) for value in distinct_values]
 
 
-def reads_that_fail(applies: Evaluation, requires: Evaluation) -> tuple[Read, ...]:
+def reads_that_fail(applies: Evaluation, requires: Evaluation) -> tuple[FactUsed, ...]:
     """Return the facts behind a failed requirement; for an unconditional prohibition, the facts that make it apply."""
     return requires.reads or applies.reads
 

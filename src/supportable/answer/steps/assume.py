@@ -21,7 +21,7 @@ from supportable.answer.parts import Assumption
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.normalise import Normalised
 from supportable.facts.field_names import OS_MINOR_RELEASE, WORKLOAD_PRODUCT
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 
 
 class Review(NamedTuple):
@@ -31,7 +31,7 @@ class Review(NamedTuple):
     """The deployment with its defaults, and the outcome of each rule for it."""
     completeness: Completeness
     """Which of the required questions a rule answers."""
-    waiting: Sequence[tuple[ClauseOutcome, tuple[Read, ...]]]
+    waiting: Sequence[tuple[ClauseOutcome, tuple[FactUsed, ...]]]
     """The requirements that still need facts, each with those facts."""
 
     @property

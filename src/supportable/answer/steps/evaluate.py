@@ -16,7 +16,7 @@ from supportable.answer.stack_row import Layer
 from supportable.answer.steps.normalise import Normalised
 from supportable.evidence.names.newer import NewerRelease
 from supportable.evidence.node_reports.losses import find_losses
-from supportable.facts.fact import Loss, Obstacle, Unsettled
+from supportable.facts.fact import ArchiveLoss, Obstacle, Unsettled
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.unsettled import list_unsettled
 from supportable.policy.engine.clauses import Level
@@ -45,7 +45,7 @@ class Evaluated(NamedTuple):
     """What must be asked before anything is assumed, such as the operating system."""
     newer: tuple[NewerRelease, ...] = ()
     """The stated releases that are newer than the packs."""
-    lost: tuple[Loss, ...] = ()
+    lost: tuple[ArchiveLoss, ...] = ()
     """The archives whose lost part could show any failure."""
     unsettled: Sequence[Unsettled] = ()
     """The input that mentions a point without giving a fact."""

@@ -30,7 +30,7 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, Listed, Observation, Source, Unsettled
+from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, NameList, Observation, Source, Unsettled
 from supportable.facts.field_names import HYPERVISOR_VERSION, ORDINARY_PARTS, OS_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.programs import Program
@@ -38,7 +38,7 @@ from supportable.facts.single_server import says_no_cluster
 from supportable.language.phrases import COUNTS, MOST_NODES
 from supportable.redaction.text import redact
 
-_ReadItem = Observation | Listed | Interpretation | Unsettled
+_ReadItem = Observation | NameList | Interpretation | Unsettled
 
 
 class System(NamedTuple):
@@ -179,7 +179,9 @@ def _name_nodes(count: NodeCount, mixes: Sequence[Statement], facts: Sequence[Fi
     return tuple(f"node {number}" for number in range(1, size + 1))
 
 
-def _list_nodes(reading: Statements, nodes: tuple[str, ...], count: NodeCount, sourced_facts: Sequence[_SourcedFacts]) -> Iterator[Listed]:
+def _list_nodes(
+    reading: Statements, nodes: tuple[str, ...], count: NodeCount, sourced_facts: Sequence[_SourcedFacts]
+) -> Iterator[NameList]:
     """Yield the nodes as a complete list if the words count them, or say that there is no cluster."""
     if count.statement:
         words = reading.written(*count.statement.span)
@@ -187,7 +189,7 @@ def _list_nodes(reading: Statements, nodes: tuple[str, ...], count: NodeCount, s
         words = next((words for words, facts in sourced_facts if says_no_cluster(facts)), "")
     else:
         return
-    yield Listed("nodes", nodes, Source(USER_INPUT, place=words))
+    yield NameList("nodes", nodes, Source(USER_INPUT, place=words))
 
 
 def _observe(words: str, facts: Fields, nodes: Sequence[str], *, implied: bool) -> Iterator[_ReadItem]:

@@ -19,7 +19,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always, Count, Is, Matrix, Row, walk
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Absence, Listed, Observation, Source, Value
+from supportable.facts.fact import Absence, NameList, Observation, Source, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
@@ -198,7 +198,7 @@ def applicability(clause: Clause, pack: Pack, deployment: Deployment) -> Truth:
 def one_node_deployment(facts: Mapping[str, Value | Absence]) -> Deployment:
     """Return a deployment with one node, of which only these facts are known."""
     source = Source("example")
-    observations: list[Observation | Listed] = [Listed("nodes", ("a",), source)]
+    observations: list[Observation | NameList] = [NameList("nodes", ("a",), source)]
     for field, value in facts.items():
         item = "a" if FIELDS[field].listing else None
         observations.append(Observation(field=field, value=value, source=source, item=item))

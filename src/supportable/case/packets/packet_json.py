@@ -21,7 +21,7 @@ from supportable.case.packets.redaction import Renamed
 from supportable.case.words import event_words
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known, Unknown
-from supportable.policy.engine.evaluate import Read
+from supportable.policy.engine.evaluate import FactUsed
 from supportable.trials.decision import Decision
 
 SCHEMA = "supportable/packet/1"
@@ -153,15 +153,15 @@ def _round_floats(value: Any) -> Any:
     return [_round_floats(inner) for inner in value] if isinstance(value, list | tuple) else value
 
 
-def list_facts(deployment: Deployment) -> Iterator[Read]:
+def list_facts(deployment: Deployment) -> Iterator[FactUsed]:
     """Yield every recorded fact of a deployment, and the completeness of each list."""
     for name, fact in sorted(deployment.facts.items()):
-        yield Read(name, None, fact)
+        yield FactUsed(name, None, fact)
     for listing, listed in sorted(deployment.listings.items()):
         item_count = Known(len(listed.items), listed.sources) if listed.complete else Unknown(listed.reason, listed.sources)
-        yield Read(listing, None, item_count)
+        yield FactUsed(listing, None, item_count)
         for name in dict.fromkeys(name for item in listed.items for name in sorted(item.facts)):
-            yield from (Read(name, item.name, item.facts[name]) for item in listed.items if name in item.facts)
+            yield from (FactUsed(name, item.name, item.facts[name]) for item in listed.items if name in item.facts)
 
 
 def _deployment_of(deployment: Deployment) -> dict[str, Any]:
@@ -172,7 +172,7 @@ def _deployment_of(deployment: Deployment) -> dict[str, Any]:
     return {"name": deployment.name, "listings": listings, "facts": [_fact_of(read) for read in list_facts(deployment)]}
 
 
-def _fact_of(read: Read) -> dict[str, Any]:
+def _fact_of(read: FactUsed) -> dict[str, Any]:
     fact = read.fact
     sources = [source.as_json() for source in fact.sources]
     state, value, reason = "absent", None, None

@@ -17,10 +17,10 @@ from supportable.evidence.node_reports.members import find_member, identify
 from supportable.evidence.pasted.unwrapping import unwrapped
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import Collected
+from supportable.facts.fact import NodeReport
 
 
-def add_provenance(report: Collected, archive: SupportArchive, contents: Contents, records: Findings) -> Collected:
+def add_provenance(report: NodeReport, archive: SupportArchive, contents: Contents, records: Findings) -> NodeReport:
     """Return the record with its node and time. File times are not used, because copying changes them."""
     report = identify(add_time(report, _list_dated_lines(archive, contents)), records)
     host_in_name = machine_name(_in_folder_name(archive, "host").partition(".")[0])

@@ -32,12 +32,12 @@ from supportable.evidence.readers.reader import Evidence, Found, Hint
 from supportable.facts.fact import (
     ABSENT,
     THIS_MACHINE,
-    Collected,
     FileGap,
     FileProblem,
+    NodeReport,
     Observation,
     Source,
-    Unread,
+    UnreadFile,
     Unsettled,
     is_unknown_value,
 )
@@ -86,9 +86,9 @@ class ArchiveReading:
         return [(file, ", ".join(readers)) for file, readers in sorted(self._readers.items()) if file not in self._reasons]
 
     @property
-    def unread(self) -> list[Unread]:
+    def unread(self) -> list[UnreadFile]:
         """The listed files that are too large or damaged, and the expected ones that are missing."""
-        return [Unread(file, "; ".join(reasons)) for file, reasons in self._reasons.items()]
+        return [UnreadFile(file, "; ".join(reasons)) for file, reasons in self._reasons.items()]
 
     def _read_machine(self, contents: Contents, items: list[Item], folder: str) -> None:
         """Read the items of one machine, and add its `NodeReport` record."""
@@ -113,7 +113,7 @@ class ArchiveReading:
             return
         roles_expected = _list_expected_roles(records)
         gaps += [self._record_missing(item, contents, folder) for item in items_without_result if item.role in roles_expected]
-        report = Collected(
+        report = NodeReport(
             machine=host,
             source=Source(f"{folder}/"),
             host=host,

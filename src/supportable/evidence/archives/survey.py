@@ -19,7 +19,7 @@ from supportable.evidence.archives.roots import MARKER_NAMES, Roots, outermost
 from supportable.evidence.layouts.expected_items import lose_archive
 from supportable.evidence.layouts.layout import Layout
 from supportable.evidence.layouts.vendor_archives import COMPANIONS, OWN_FILES, SUPPORTCONFIG
-from supportable.facts.fact import Loss, Unread
+from supportable.facts.fact import ArchiveLoss, UnreadFile
 
 NESTING_MAX = 3
 """Enough for a zip with the archive of `sos collect`, which holds each node's."""
@@ -38,7 +38,7 @@ class SupportArchive(NamedTuple):
     root: str
     layout: Layout
     files: list[KeptFile]
-    fault: Unread | None = None
+    fault: UnreadFile | None = None
 
 
 class Survey:
@@ -50,9 +50,9 @@ class Survey:
         self._kept: dict[str, list[KeptFile]] = {}  # By file name: the file, or its sections.
         self._faults: dict[str, str] = {}  # Why a packed file or a root was not read to its end.
         self._covered: set[str] = set()  # The roots and packed files that must not be read again as loose files.
-        self.unread: list[Unread] = []
+        self.unread: list[UnreadFile] = []
         """What could be read neither as a support archive nor as loose files."""
-        self.losses: dict[str, Loss] = {}
+        self.losses: dict[str, ArchiveLoss] = {}
         """The archives that were not read to their end, by name."""
         try:
             self._visit(self._count_entries(entries), "", 0, set())
@@ -68,7 +68,7 @@ class Survey:
         for root in sorted(layouts):
             if outermost(root, layouts) == root:
                 damaged_name = outermost(root, self._faults)
-                fault = Unread(damaged_name, self._faults[damaged_name]) if damaged_name else None
+                fault = UnreadFile(damaged_name, self._faults[damaged_name]) if damaged_name else None
                 archives[root] = SupportArchive(root, layouts[root], [], fault)
         for name in sorted(self._kept):
             if root_of_file := outermost(name, archives):
@@ -180,12 +180,12 @@ class Survey:
         elif has_loose_files and nesting == 0:
             return  # `walking.py` opens it again for the loose files. It does not open an archive inside another.
         elif has_loose_files:
-            self.unread.append(Unread(name, "only the support archive in it was read: extract it to have its other files read"))
+            self.unread.append(UnreadFile(name, "only the support archive in it was read: extract it to have its other files read"))
         self._covered.add(name)
 
 
-def _make_over_limit_loss(name: str) -> Loss:
-    return Loss(name, "is too large to be read to its end", "Extract it, remove the logs, and check the folder.")
+def _make_over_limit_loss(name: str) -> ArchiveLoss:
+    return ArchiveLoss(name, "is too large to be read to its end", "Extract it, remove the logs, and check the folder.")
 
 
 def _add_folder(folders: set[str], folder: str, container: str) -> None:

@@ -24,7 +24,17 @@ from supportable.evidence.readers.reader import INSTALLED_PROGRAM, Found, Hint, 
 from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides, Remark
 from supportable.facts.assembly import assemble
-from supportable.facts.fact import INFERRED, Collected, Interpretation, Listed, Observation, SourceKind, Unread, Unsettled, is_unknown_value
+from supportable.facts.fact import (
+    INFERRED,
+    Interpretation,
+    NameList,
+    NodeReport,
+    Observation,
+    SourceKind,
+    UnreadFile,
+    Unsettled,
+    is_unknown_value,
+)
 from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.programs import Program
 
@@ -36,16 +46,16 @@ class Gathered(NamedTuple):
     """
 
     name: str
-    observations: tuple[Observation | Listed | Collected | Interpretation | Program, ...]
+    observations: tuple[Observation | NameList | NodeReport | Interpretation | Program, ...]
     read: tuple[tuple[str, str], ...]
-    unread: tuple[Unread, ...]
+    unread: tuple[UnreadFile, ...]
     waivers: tuple[Waiver, ...] = ()
     silent: tuple[str, ...] = ()
     unrecognised: tuple[Unsettled, ...] = ()
     asides: Asides = NO_ASIDES
     is_named: bool = False
     """Whether the user chose `name`. Otherwise it is that of the first path."""
-    unplaced: tuple[Collected, ...] = ()
+    unplaced: tuple[NodeReport, ...] = ()
     """The damaged archives of which too little is left to tell what they are."""
     names: tuple[Named, ...] = ()
     """The names of machines, shares and the like, whether or not a fact has them."""
@@ -98,7 +108,7 @@ def combine_findings(files: FileFindings, default_name: str) -> Gathered:
 
 def _select_among_reports(records: Findings, files: FileFindings) -> tuple[Findings, set[str]]:
     """Return the records of the reports that count, and the files whose records were all set aside."""
-    if not records.has(Collected):
+    if not records.has(NodeReport):
         return records, set()
     # Imported lazily for fast startup: loose files need none of it.
     from supportable.evidence.node_reports.selecting import select_findings
@@ -129,7 +139,7 @@ def _conclude_from_outputs(records: Findings, asides: Asides, written_files: set
     return resolved, asides._replace(remarks=tuple(remarks), outsiders=(*outsiders, *unclustered, *unlisted))
 
 
-def _count_explained_as_read(files: FileFindings, *, before: Findings, after: Findings) -> tuple[list[tuple[str, str]], list[Unread]]:
+def _count_explained_as_read(files: FileFindings, *, before: Findings, after: Findings) -> tuple[list[tuple[str, str]], list[UnreadFile]]:
     """Return the read and the unread files. A file with an unknown value counts as read once none of its records is left.
 
     No policy mentions the operating system below a hypervisor, so that is not reported as a problem with the file.
@@ -177,7 +187,7 @@ def _list_machines(records: Findings) -> list[Named]:
     names = {name for name, _ in about_nodes}
     others = records.without(entry for _, entry in about_nodes)
     names.update(entry.seen_on for entry in others.of(Observation, Hint))
-    for report in records.of(Collected):
+    for report in records.of(NodeReport):
         names.update((report.machine, report.host))
     return [("node", name) for name in sorted(filter(None, names)) if not is_placeholder_name(name)]
 
@@ -199,10 +209,10 @@ def _resolve_hints_and_lines(records: Findings, remarks: list[Remark]) -> tuple[
     return resolve_hints(records.plus(line_observations)), [remark for remark in remarks if remark.source not in used_sources]
 
 
-def _note_labelled_lines(unread: Sequence[Unread], observations: Sequence[Found]) -> tuple[Unread, ...]:
+def _note_labelled_lines(unread: Sequence[UnreadFile], observations: Sequence[Found]) -> tuple[UnreadFile, ...]:
     """Return the unread files. Where labelled lines of one gave facts, its reason says so."""
     files = {entry.source.file for entry in observations if entry.source.kind is SourceKind.LABELLED_LINE}
     noted = []
     for file, reason in unread:
-        noted.append(Unread(file, f"apart from its labelled lines, {reason}" if file in files else reason))
+        noted.append(UnreadFile(file, f"apart from its labelled lines, {reason}" if file in files else reason))
     return tuple(noted)

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import InGroup
-from supportable.facts.fact import Listed, Observation
+from supportable.facts.fact import NameList, Observation
 
 _NAME = "cluster.name"
 _EXTREMES = {"workload.database_copies": max, "workload.fewest_database_copies": min}
@@ -33,7 +33,7 @@ class Group(NamedTuple):
     @property
     def is_listed(self) -> bool:
         """Whether all its members are known."""
-        return self.unwrap().has(Listed)
+        return self.unwrap().has(NameList)
 
 
 def list_nodes(records: Findings) -> set[str]:

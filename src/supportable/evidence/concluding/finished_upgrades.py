@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Hint
-from supportable.facts.fact import ABSENT, Collected, Observation
+from supportable.facts.fact import ABSENT, NodeReport, Observation
 
 _LEVEL, _OS_RELEASE, _BUILD = "cluster.functional_level", "nodes.os.release", "nodes.workload_build"
 
@@ -19,7 +19,7 @@ _LEVEL, _OS_RELEASE, _BUILD = "cluster.functional_level", "nodes.os.release", "n
 def with_finished_upgrade(records: Findings) -> Findings:
     """Add the hint if every node has the same build of the application, and the release of the cluster's functional level."""
     levels = records.about(_LEVEL, Observation)
-    if not (levels and records.has(Collected) and records.member_lists()):
+    if not (levels and records.has(NodeReport) and records.member_lists()):
         return records
     nodes = set(map(node_key, records.members()))
     node_records = Findings(records.assign_to_nodes(records.of(Observation)))

@@ -16,7 +16,7 @@ from supportable.evidence.concluding.topologies import is_of_application, list_s
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import RUNS, Found, Hint
 from supportable.facts.builds import VERSION, Numbers, numbers_of
-from supportable.facts.fact import Collected, CollectedBy, Observation
+from supportable.facts.fact import CollectedBy, NodeReport, Observation
 from supportable.facts.field_names import EDITION, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import EXPRESS, UNCLUSTERED
 
@@ -106,7 +106,7 @@ def _group_alike(values: Mapping[str, _Values]) -> dict[_Values, list[str]]:
 
 def _list_logs_of_instances(records: Findings) -> dict[str, str]:
     """Return the instance of each error log, if only these show that a machine has several."""
-    all_logs = [report for report in records.of(Collected) if report.kind is CollectedBy.LOG]
+    all_logs = [report for report in records.of(NodeReport) if report.kind is CollectedBy.LOG]
     logs = [log for log in all_logs if log.host]
     instances = {}
     for log in logs:

@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterable
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import Hint
-from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Observation, Source, SourceKind
+from supportable.facts.fact import THIS_MACHINE, CollectedBy, NodeReport, Observation, Source, SourceKind
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODES
 from supportable.facts.item_names import UNNAMED_MACHINE
 
@@ -25,9 +25,9 @@ class Machines:
         self._listed_members = records.members()
         self._named_nodes = [name for name, _ in records.about_named_nodes()]
         # A log is of an instance, whose name need not be a node's.
-        without_logs = records.without(report for report in records.of(Collected) if report.kind is CollectedBy.LOG)
+        without_logs = records.without(report for report in records.of(NodeReport) if report.kind is CollectedBy.LOG)
         self._node_by_host: dict[str, str] = {}
-        for report in without_logs.of(Collected):
+        for report in without_logs.of(NodeReport):
             if report.host and report.machine:
                 self._node_by_host[node_key(report.host)] = report.machine
         self._nodes_by_written_file: dict[str, set[str]] = {}

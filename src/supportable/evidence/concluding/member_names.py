@@ -14,7 +14,7 @@ from collections.abc import Mapping
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Found, Hint
-from supportable.facts.fact import THIS_MACHINE, Collected, Listed, Observation
+from supportable.facts.fact import THIS_MACHINE, NameList, NodeReport, Observation
 from supportable.facts.field_names import NODES
 
 
@@ -35,7 +35,7 @@ def _find_hosts_of_members(records: Findings) -> dict[str, str]:
     for hint in records.about(NODES, Hint):
         host_by_member[str(hint.value)] = hint.item or records.machines_by_file.get(hint.source.file, THIS_MACHINE)
     member_counts = Counter(host_by_member.values())
-    hosts_with_evidence = {name for name, _ in records.about_named_nodes()} | {report.machine for report in records.of(Collected)}
+    hosts_with_evidence = {name for name, _ in records.about_named_nodes()} | {report.machine for report in records.of(NodeReport)}
     listed_keys = set(map(node_key, records.members()))
 
     renamed = {}
@@ -53,7 +53,7 @@ def _find_hosts_of_members(records: Findings) -> dict[str, str]:
 def _rename(entry: Found, host_by_member: Mapping[str, str]) -> Found:
     """Return a record with the hosts' names. A hint at a member's name becomes the observation that there is such a node."""
     match entry:
-        case Listed(listing="nodes"):
+        case NameList(listing="nodes"):
             return entry._replace(names=tuple(host_by_member.get(name, name) for name in entry.names))
         case Hint(field="nodes") | Observation(field="nodes"):
             name = host_by_member.get(str(entry.value), str(entry.value))

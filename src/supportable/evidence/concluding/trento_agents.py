@@ -13,7 +13,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import find_member, find_unlisted
 from supportable.evidence.readers.marks import OF_AGENT
 from supportable.evidence.readers.reader import Found, Hint
-from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Listed, Observation, ReportUse, Source, SourceKind
+from supportable.facts.fact import THIS_MACHINE, CollectedBy, NameList, NodeReport, Observation, ReportUse, Source, SourceKind
 
 
 class _Agent:
@@ -23,7 +23,7 @@ class _Agent:
         self.records = records
         names = (entry.item for entry in records.of(Observation) if entry.source.kind is SourceKind.TRENTO_HOST)
         self.host = next(names, None) or THIS_MACHINE
-        self.members = next((listed.names for listed in records.of(Listed)), ())
+        self.members = next((listed.names for listed in records.of(NameList)), ())
         self.cluster_name = next((str(entry.value) for entry in records.about("cluster.name", Observation)), "")
 
     def is_among(self, members: Iterable[str]) -> bool:
@@ -45,7 +45,7 @@ def join_by_agent(records: Findings) -> Findings:
             joined += _assign_to_host(agent, has_named_host=has_named_host)
         elif agent.host:
             first = next(iter(agent.records))
-            joined.append(Collected(agent.host, Source(f"{first.source.file}/"), kind=CollectedBy.TRENTO, use=ReportUse.OUTSIDE))
+            joined.append(NodeReport(agent.host, Source(f"{first.source.file}/"), kind=CollectedBy.TRENTO, use=ReportUse.OUTSIDE))
     return others.plus(joined)
 
 

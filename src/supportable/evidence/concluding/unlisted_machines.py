@@ -15,7 +15,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.asides import NO_MEMBER
-from supportable.facts.fact import Collected, Observation, Unsettled
+from supportable.facts.fact import NodeReport, Observation, Unsettled
 from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.item_names import is_placeholder_name
@@ -54,7 +54,7 @@ def _list_claimed(records: Findings, written_files: Collection[str]) -> set[str]
     """Return the machines that may belong although no list has them: a deployment file's nodes, and those of the remaining reports."""
     in_written_files = [entry for entry in records.of(Observation) if entry.source.file in written_files]
     described = [entry.item or "" for entry in in_written_files]
-    collected = [report.machine for report in records.of(Collected)]
+    collected = [report.machine for report in records.of(NodeReport)]
     return set(map(node_key, [*described, *collected]))
 
 

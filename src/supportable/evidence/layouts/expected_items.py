@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.facts.fact import Collected, Loss, Obstacle, Source, Unsettled
+from supportable.facts.fact import ArchiveLoss, NodeReport, Obstacle, Source, Unsettled
 from supportable.facts.field_names import NODES
 
 COLLECT_AGAIN = "Collect it again."
@@ -38,12 +38,12 @@ EXPECTED = {
 }
 
 
-def lose_archive(name: str) -> Loss:
+def lose_archive(name: str) -> ArchiveLoss:
     """Return the loss of an archive that is cut off or damaged."""
-    return Loss(name, "is cut off or damaged", "Copy it again.")
+    return ArchiveLoss(name, "is cut off or damaged", "Copy it again.")
 
 
-def lose_item(report: Collected, file: str, reason: str, remedy: str = COLLECT_AGAIN) -> Collected:
+def lose_item(report: NodeReport, file: str, reason: str, remedy: str = COLLECT_AGAIN) -> NodeReport:
     """Return the report with an `UnclearInput` record for one of its files that could not be read, if that file has an expected field."""
     name = file.rpartition("/")[2]
     if name not in EXPECTED:

@@ -18,7 +18,7 @@ import re
 from typing import Any, NamedTuple
 
 from supportable.evidence.layouts.expected_items import lose_item
-from supportable.facts.fact import Collected
+from supportable.facts.fact import NodeReport
 
 SCHEMA = "supportable/collected/1"
 MANIFEST = "MANIFEST.json"
@@ -180,7 +180,7 @@ def remedies(manifest: Manifest) -> tuple[str, ...]:
     return tuple(dict.fromkeys(map(_choose_remedy, failed)))
 
 
-def add_losses(report: Collected, manifest: Manifest) -> Collected:
+def add_losses(report: NodeReport, manifest: Manifest) -> NodeReport:
     """Return a bundle's record with the fields that its failed items should have shown, so that no usual value is assumed for them."""
     for item in manifest.ended(*_REMEDIES):
         report = lose_item(report, item.name, item.reason or item.outcome, _choose_remedy(item))

@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from datetime import UTC, datetime
 
-from supportable.facts.fact import Collected
+from supportable.facts.fact import NodeReport
 from supportable.facts.written_dates import iso_date
 
 UTC_ZONE = "UTC"
@@ -30,7 +30,7 @@ _CLOCK = (
 )
 
 
-def add_time(record: Collected, lines: Iterable[str]) -> Collected:
+def add_time(record: NodeReport, lines: Iterable[str]) -> NodeReport:
     """Return the record with the day and time of the first line that begins with a day. A later line in UTC replaces the time."""
     for line in lines:
         day = _read_day(line)

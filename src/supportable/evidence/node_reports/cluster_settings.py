@@ -18,7 +18,7 @@ from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.replacing import Claim, View, make_claim, states_fact
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import FencingShown, Found, Hint
-from supportable.facts.fact import THIS_MACHINE, Listed, Observation, ReportUse
+from supportable.facts.fact import THIS_MACHINE, NameList, Observation, ReportUse
 from supportable.facts.field_names import NODES
 
 _QUORUM = "cluster.have_quorum"
@@ -140,4 +140,4 @@ def _list_settings(report: Report, scope: Scope) -> dict[int, Claim]:
 def _is_shared(entry: Found) -> bool:
     if isinstance(entry, Observation | Hint):
         return entry.item != THIS_MACHINE
-    return isinstance(entry, Listed | FencingShown)
+    return isinstance(entry, NameList | FencingShown)

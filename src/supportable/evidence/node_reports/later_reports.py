@@ -1,7 +1,7 @@
 """Fits reports that arrive later (bundles or archives, each of one machine) to the nodes of a stored deployment.
 
 The stored deployment may call a node `web1`, and the new report `web1-hb`. The new node then gets the earlier name, so that it updates
-that node instead of adding one. The files are no longer at hand, so this uses the *record* (`Collected`) that each side keeps of its
+that node instead of adding one. The files are no longer at hand, so this uses the *record* (`NodeReport`) that each side keeps of its
 reports. Names are compared by *key*: in lower case, without the domain.
 """
 
@@ -12,7 +12,7 @@ from collections.abc import Collection, Iterator, Sequence
 from supportable.evidence.node_reports.members import find_by_suffix, find_node, find_unlisted, match_stand_ins, node_key, rename_record
 from supportable.evidence.node_reports.non_members import mark_outside, may_belong
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Collected
+from supportable.facts.fact import NodeReport
 
 
 def place_reports(new: Deployment, old: Deployment, *, files: Sequence[str], reporting: Collection[str]) -> Deployment:
@@ -32,7 +32,7 @@ def place_reports(new: Deployment, old: Deployment, *, files: Sequence[str], rep
     return new
 
 
-def _list_current(deployment: Deployment) -> list[Collected]:
+def _list_current(deployment: Deployment) -> list[NodeReport]:
     """Return the record of the newest report of each named member."""
     current = [record for record in deployment.collected if record.use.is_current]
     return [record for record in current if record.machine]
@@ -68,7 +68,7 @@ def _pair_names(one: Deployment, other: Deployment) -> Iterator[tuple[str, str]]
         yield record.machine, find_node(record, _list_current(other))
 
 
-def _are_outside(records: Sequence[Collected], old: Deployment, reporting: Collection[str]) -> bool:
+def _are_outside(records: Sequence[NodeReport], old: Deployment, reporting: Collection[str]) -> bool:
     """Return whether all these reports are certainly of machines that are no members of the stored cluster."""
     if not old.node_list.complete:
         return False

@@ -2,7 +2,7 @@
 
 An archive that was not read to its end is a *loss*: the rest could show anything, so the system is not called supported. But if db1's sos
 report is cut short and the user adds a whole one of db1 that is at least as new, the loss no longer matters.
-Each report (the bundle or archive of one machine) has a `Collected` record in the deployment.
+Each report (the bundle or archive of one machine) has a `NodeReport` record in the deployment.
 """
 
 from __future__ import annotations
@@ -11,17 +11,17 @@ import re
 from collections.abc import Sequence
 
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Collected, CollectedBy, Loss
+from supportable.facts.fact import ArchiveLoss, CollectedBy, NodeReport
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 
 
-def find_losses(deployment: Deployment) -> tuple[Loss, ...]:
+def find_losses(deployment: Deployment) -> tuple[ArchiveLoss, ...]:
     """Return the losses that no other input makes up for."""
     return tuple(dict.fromkeys(loss for record in list_unreplaced(deployment) for loss in record.losses))
 
 
-def list_unreplaced(deployment: Deployment) -> list[Collected]:
+def list_unreplaced(deployment: Deployment) -> list[NodeReport]:
     """Return the damaged reports that no whole one replaces."""
     # The server keeps earlier uploads, and the last of one name counts.
     latest = {(record.folder, record.machine): record for record in deployment.collected}
@@ -30,7 +30,7 @@ def list_unreplaced(deployment: Deployment) -> list[Collected]:
     return [record for record in damaged if not _is_replaced(record, whole_reports, deployment)]
 
 
-def _is_replaced(damaged: Collected, whole_reports: Sequence[Collected], deployment: Deployment) -> bool:
+def _is_replaced(damaged: NodeReport, whole_reports: Sequence[NodeReport], deployment: Deployment) -> bool:
     """Return whether a whole report of the same machine, at least as new, was given."""
     # Imported lazily for fast startup: few archives are damaged.
     from supportable.evidence.node_reports.members import is_same_machine, list_names

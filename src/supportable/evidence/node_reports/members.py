@@ -1,6 +1,6 @@
 """Decides which member of a cluster a machine is, and whether two reports are of one machine.
 
-A *report* is the bundle or archive of one machine at one time, and its *record* (`Collected`) has the machine's names and addresses.
+A *report* is the bundle or archive of one machine at one time, and its *record* (`NodeReport`) has the machine's names and addresses.
 The host `vm17` may be the member `web2`: `identify` finds that from the cluster's configuration, which has an *entry* (`NodeEntry`) with
 the name, id and addresses of each node.
 
@@ -16,7 +16,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import Found, Hint, Interface, LinkAddresses, NodeEntry
 from supportable.facts.addresses import is_address
-from supportable.facts.fact import Collected, CollectedBy, Listed, Observation, Unsettled
+from supportable.facts.fact import CollectedBy, NameList, NodeReport, Observation, Unsettled
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 
@@ -49,7 +49,7 @@ def find_unlisted(machines: Collection[str], members: Iterable[str]) -> set[str]
     return set() if unlisted.issuperset(machines) else unlisted
 
 
-def identify(record: Collected, own_evidence: Findings, other_evidence: Findings | None = None) -> Collected:
+def identify(record: NodeReport, own_evidence: Findings, other_evidence: Findings | None = None) -> NodeReport:
     """Return a report's record with its node. `other_evidence` helps if its own evidence names no nodes."""
     other_evidence = other_evidence or Findings()
     own_entries = _list_entries(own_evidence)
@@ -74,7 +74,7 @@ def identify(record: Collected, own_evidence: Findings, other_evidence: Findings
         cluster=str(clusters[0].value).casefold() if clusters else "",
         node_id=node_id,
         addresses=addresses,
-        configured=tuple((entry.name, entry.node_id, entry.addresses) for entry in own_entries),
+        configured_nodes=tuple((entry.name, entry.node_id, entry.addresses) for entry in own_entries),
     )
 
 
@@ -86,20 +86,20 @@ def _choose_name(machine: str, other_names: Sequence[str], members: Sequence[str
     return find_member(other_names, named_members) or find_by_suffix(machine, own_evidence.members()) or machine
 
 
-def find_node(record: Collected, others: Sequence[Collected]) -> str:
+def find_node(record: NodeReport, others: Sequence[NodeReport]) -> str:
     """Return what the records of other reports of its cluster call a report's machine, or an empty string."""
     peers = [other for other in others if not are_different(record.cluster, other.cluster)]
     for other in peers:
         if is_same_machine(record, other):
             return other.machine
-    entries = [NodeEntry(*node, other.source) for other in peers for node in other.configured]
+    entries = [NodeEntry(*node, other.source) for other in peers for node in other.configured_nodes]
     # Every cluster has a node 1, so an id counts only without a configuration of its own.
-    node_id = None if record.configured else record.node_id
+    node_id = None if record.configured_nodes else record.node_id
     entry = _find_entry(entries, node_id, sorted(list_names(record)), record.addresses)
     return entry.name if entry else ""
 
 
-def match_stand_ins(record: Collected, model: Collected) -> dict[str, str]:
+def match_stand_ins(record: NodeReport, model: NodeReport) -> dict[str, str]:
     """Return the stand-ins that the nodes of a cleaned report have in the report `model`, by the key of their own. Node ids pair them."""
     if not (has_stand_in_name(record) and has_stand_in_name(model)) or record.cluster != model.cluster:
         return {}
@@ -109,21 +109,21 @@ def match_stand_ins(record: Collected, model: Collected) -> dict[str, str]:
     return {node_key(name): model_names[node_id] for node_id, name in own_names.items()}
 
 
-def _list_names_by_id(record: Collected) -> dict[int, str]:
+def _list_names_by_id(record: NodeReport) -> dict[int, str]:
     names = {}
-    for name, node_id, _ in record.configured:
+    for name, node_id, _ in record.configured_nodes:
         if node_id and name:
             names[node_id] = name
     return names
 
 
-def rename_record(record: Collected, names: Mapping[str, str]) -> Collected:
+def rename_record(record: NodeReport, names: Mapping[str, str]) -> NodeReport:
     """Return a record with new names for its nodes, which are listed by the key of the old ones."""
     machine = names.get(node_key(record.machine), record.machine)
-    configured = tuple((names.get(node_key(name), name), node_id, links) for name, node_id, links in record.configured)
+    configured = tuple((names.get(node_key(name), name), node_id, links) for name, node_id, links in record.configured_nodes)
     # Its stand-in may now be the name of another node.
     is_host_renamed = has_stand_in_name(record) and machine != record.machine
-    return record._replace(machine=machine, host=machine if is_host_renamed else record.host, configured=configured)
+    return record._replace(machine=machine, host=machine if is_host_renamed else record.host, configured_nodes=configured)
 
 
 def rename_nodes(entry: Found, names: Mapping[str, str]) -> Found:
@@ -133,7 +133,7 @@ def rename_nodes(entry: Found, names: Mapping[str, str]) -> Found:
         return names.get(node_key(name), name)
 
     match entry:
-        case Listed(listing="nodes"):
+        case NameList(listing="nodes"):
             return entry._replace(names=tuple(map(translate, entry.names)))
         case Observation(field="nodes") | Hint(field="nodes"):
             return entry._replace(value=translate(str(entry.value)), item=entry.item and translate(entry.item))
@@ -180,19 +180,19 @@ def find_by_suffix(host: str, members: Sequence[str]) -> str:
     return ""
 
 
-def list_names(record: Collected) -> set[str]:
+def list_names(record: NodeReport) -> set[str]:
     """Return the keys of a machine's names, as a node and as a host."""
     return {node_key(name) for name in (record.machine, record.host) if name}
 
 
-def has_stand_in_name(record: Collected) -> bool:
+def has_stand_in_name(record: NodeReport) -> bool:
     """Return whether the machine's name may stand for another machine in each report."""
     name = node_key(record.machine)
     may_be_cleaned = record.kind not in _NEVER_CLEANED and _STAND_IN.fullmatch(name) is not None
     return may_be_cleaned or name == "localhost"
 
 
-def is_same_machine(one: Collected, other: Collected) -> bool:
+def is_same_machine(one: NodeReport, other: NodeReport) -> bool:
     """Return whether two reports are certainly of one machine, or two logs of one instance."""
     if CollectedBy.LOG in (one.kind, other.kind):
         return one.kind is other.kind and _is_same_instance(one, other)
@@ -218,11 +218,11 @@ def are_different(one: str | int | None, other: str | int | None) -> bool:
     return bool(one and other) and one != other
 
 
-def _domain(record: Collected) -> str:
+def _domain(record: NodeReport) -> str:
     return record.host.casefold().partition(".")[2]
 
 
-def _is_same_instance(one: Collected, other: Collected) -> bool:
+def _is_same_instance(one: NodeReport, other: NodeReport) -> bool:
     if one.host and other.host:
         return one.host.casefold() == other.host.casefold()
     # A log that names no instance belongs to the numbered ones beside it, as `ERRORLOG` does to `ERRORLOG.1`.

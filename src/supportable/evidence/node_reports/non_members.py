@@ -1,6 +1,6 @@
 """Sets aside the reports (bundles or archives) of machines that are certainly not in the cluster, such as a client or a quorum server.
 
-If the cluster lists db1 and db2, a report of app1 may still be one of them under another name. So it depends on the report's `Belonging`:
+If the cluster lists db1 and db2, a report of app1 may still be one of them under another name. So it depends on the report's `MembershipSign`:
 
 - `LIKELY`: it has a cluster's configuration, or is damaged. It stays, unless newer reports show that the machine has left.
 - `POSSIBLE`: it has a member's software, or does not show its software. It stays while some member is *unreported*: has no report.
@@ -15,7 +15,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import find_unlisted, node_key
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, Hint, NodeEntry
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Belonging, Collected, ReportUse
+from supportable.facts.fact import ABSENT, THIS_MACHINE, MembershipSign, NodeReport, ReportUse
 from supportable.facts.field_names import SERVICE, WORKLOAD_PRODUCT
 
 _CLUSTER_FIELDS = (SERVICE, "cluster.name", "cluster.stack")
@@ -55,32 +55,32 @@ def _has_left(report: Report, unreported: set[str]) -> bool:
     return is_outdated and not unreported and not report.findings.members()
 
 
-def may_belong(record: Collected, unreported: set[str]) -> bool:
+def may_belong(record: NodeReport, unreported: set[str]) -> bool:
     """Return whether an unlisted machine may be a member, such as one of the `unreported` under another name."""
-    if record.belonging is Belonging.LIKELY:
+    if record.belonging is MembershipSign.LIKELY:
         return True
-    if record.belonging is Belonging.POSSIBLE:
+    if record.belonging is MembershipSign.POSSIBLE:
         return bool(unreported)
     name = node_key(record.machine)
     return any(name in member or member in name for member in unreported)
 
 
-def mark_outside(record: Collected) -> Collected:
+def mark_outside(record: NodeReport) -> NodeReport:
     """Return the record of a non-member. Its missing or damaged files no longer matter to the answer."""
     return record._replace(use=ReportUse.OUTSIDE, remedies=(), losses=(), unsettled=())
 
 
-def find_belonging(report: Report) -> Belonging:
+def find_belonging(report: Report) -> MembershipSign:
     """Return how strongly a report suggests that its machine is in any cluster."""
     evidence = report.findings
     if report.is_damaged or _shows_a_cluster(evidence):
-        return Belonging.LIKELY
+        return MembershipSign.LIKELY
     software = [entry.value for entry in evidence.showing(*_MEMBER_SOFTWARE_FIELDS)]
     has_packages = any(item.subject == "package-list" and item.is_whole for item in report.items)
     is_software_known = has_packages or bool(software)
     if is_software_known and all(value in (ABSENT, False) for value in software):
-        return Belonging.NO_SIGN
-    return Belonging.POSSIBLE
+        return MembershipSign.NO_SIGN
+    return MembershipSign.POSSIBLE
 
 
 def _shows_a_cluster(evidence: Findings) -> bool:

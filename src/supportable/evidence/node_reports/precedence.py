@@ -1,6 +1,6 @@
 """Decides which of two sources counts, for `check` and for the console.
 
-A *report* (`Collected`) is the bundle or archive of one machine, with the time of collection. A *statement* (`Entered`) is a person's.
+A *report* (`NodeReport`) is the bundle or archive of one machine, with the time of collection. A *statement* (`Entered`) is a person's.
 
 | one | other | counts |
 | --- | --- | --- |
@@ -15,7 +15,7 @@ from datetime import datetime, timedelta
 from typing import NamedTuple
 
 from supportable.evidence.layouts.times import UTC_ZONE
-from supportable.facts.fact import Collected
+from supportable.facts.fact import NodeReport
 
 _FROM_UTC_MAX = timedelta(hours=14)
 _BETWEEN_ZONES_MAX = timedelta(hours=26)
@@ -30,7 +30,7 @@ class Entered(NamedTuple):
     zone: str = UTC_ZONE
 
 
-def is_newer(one: Collected | Entered, other: Collected | Entered) -> bool:
+def is_newer(one: NodeReport | Entered, other: NodeReport | Entered) -> bool:
     """Return whether a source certainly shows a later state than another."""
     if isinstance(one, Entered) and not one.is_dated:
         return False

@@ -19,7 +19,7 @@ from supportable.evidence.node_reports.members import is_same_machine, node_key
 from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, FencingShown, Found, Hint, OptionFile, Part, ValidationRun
-from supportable.facts.fact import THIS_MACHINE, Listed, Observation, Obstacle, ReportUse, Unsettled, is_unknown_value
+from supportable.facts.fact import THIS_MACHINE, NameList, Observation, Obstacle, ReportUse, Unsettled, is_unknown_value
 from supportable.facts.field_names import CAN_BE_FENCED, NODE_VERSION_FIELDS, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import LISTINGS
 from supportable.facts.updating import DEPENDENT_FIELDS
@@ -52,7 +52,7 @@ def make_claim(entry: Found, machine: str) -> Claim:
             return Claim(Point(entry.field, entry.item, (entry.obstacle.value,)), entry.reason)
         case Unsettled():
             return Claim(Point(entry.field, _name_item(entry, machine)), entry.reason)
-        case Listed():
+        case NameList():
             return Claim(Point(entry.listing), frozenset(map(node_key, entry.names)))
         case FencingShown():
             return Claim(Point(CAN_BE_FENCED, variant=(entry.setup.detail.name,)), entry.setup)
@@ -72,7 +72,7 @@ def states_fact(entry: Found) -> bool:
     """Return whether a finding gives a value or a list, and does not only help to place others."""
     if isinstance(entry, Observation | Hint) or is_unknown_value(entry):
         return entry.field != NODES and ("." in entry.field or entry.field in LISTINGS)
-    return isinstance(entry, Listed | FencingShown | OptionFile)
+    return isinstance(entry, NameList | FencingShown | OptionFile)
 
 
 class View:

@@ -14,7 +14,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.items import ReportItem, Scope
 from supportable.evidence.node_reports.members import rename_nodes, rename_record
 from supportable.evidence.readers.reader import Found
-from supportable.facts.fact import Collected, CollectedBy, Source
+from supportable.facts.fact import CollectedBy, NodeReport, Source
 
 
 class Report:
@@ -24,7 +24,7 @@ class Report:
     `items` are its files and sections, and `item_at` has the item of each finding's source.
     """
 
-    def __init__(self, record: Collected) -> None:
+    def __init__(self, record: NodeReport) -> None:
         self.record = record
         self.found: dict[int, Found] = {}
         self.items: list[ReportItem] = []
@@ -52,7 +52,7 @@ class Report:
 
 def split_reports(evidence: Findings, items: Sequence[ReportItem], incomplete_files: Collection[str]) -> list[Report]:
     """Return the reports. `incomplete_files` are the files that were not fully read."""
-    records = list(dict.fromkeys(evidence.of(Collected)))
+    records = list(dict.fromkeys(evidence.of(NodeReport)))
     # The findings of different reports that were given under one name cannot be told apart.
     counts = Counter(record.folder for record in records)
     by_folder = {record.folder: Report(record) for record in records if counts[record.folder] == 1}

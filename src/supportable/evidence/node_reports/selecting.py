@@ -17,7 +17,7 @@ from supportable.evidence.node_reports.non_members import find_belonging, set_no
 from supportable.evidence.node_reports.replacing import replace_older
 from supportable.evidence.node_reports.report import Report, split_reports
 from supportable.evidence.readers.reader import NodeEntry
-from supportable.facts.fact import Collected, CollectedBy, Listed, Source
+from supportable.facts.fact import CollectedBy, NameList, NodeReport, Source
 
 
 def select_findings(evidence: Findings, items: Sequence[ReportItem], incomplete_files: Collection[str]) -> Findings:
@@ -47,9 +47,9 @@ def select_findings(evidence: Findings, items: Sequence[ReportItem], incomplete_
 def _with_records_of(reports: Sequence[Report], evidence: Findings) -> Findings:
     """Replace each report's record with the one that says how it was used."""
     records = {report.record.source: report.record for report in reports}
-    evidence = evidence.replace((record, [records.get(record.source, record)]) for record in evidence.of(Collected))
+    evidence = evidence.replace((record, [records.get(record.source, record)]) for record in evidence.of(NodeReport))
     # The start of a log is no date of collection, so its record is kept only to say that the log was replaced.
-    logs = [record for record in evidence.of(Collected) if record.kind is CollectedBy.LOG]
+    logs = [record for record in evidence.of(NodeReport) if record.kind is CollectedBy.LOG]
     return evidence.without(log for log in logs if log.use.is_current)
 
 
@@ -59,7 +59,7 @@ def _name_nodes(reports: Sequence[Report], evidence: Findings) -> None:
     If the host `vm17` is the member `web2`, its report may use both names. Afterwards it says `web2` throughout, and so does another
     report of `vm17` that does not show the cluster.
     """
-    node_lists = Findings(dict.fromkeys(entry._replace(source=Source("")) for entry in evidence.of(Listed, NodeEntry)))
+    node_lists = Findings(dict.fromkeys(entry._replace(source=Source("")) for entry in evidence.of(NameList, NodeEntry)))
     nodes_of_host: dict[str, set[str]] = {}
     for report in reports:
         report.record = identify(report.record, report.findings, node_lists)

@@ -1,6 +1,6 @@
 """Recognises the loose files that show one machine at one time: Proxmox's `pvereport`, and SQL Server's error log.
 
-Such a file gets a `Collected` record with its machine and time, as an archive does. So of two logs of one instance, the newer can replace
+Such a file gets a `NodeReport` record with its machine and time, as an archive does. So of two logs of one instance, the newer can replace
 the older, where two undated files would disagree.
 """
 
@@ -12,7 +12,7 @@ from supportable.evidence.layouts.times import add_time
 from supportable.evidence.reader_calls import FileResult
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import THIS_MACHINE, Collected, CollectedBy, Observation, Source
+from supportable.facts.fact import THIS_MACHINE, CollectedBy, NodeReport, Observation, Source
 
 # proxmox/pve-manager, PVE/Report.pm. Older reports have no `date`, but `pvecm status` prints one.
 _PVE_HOST = r"(?m)^==== general system info ====\s{1,20}# hostname\s{1,20}(\S{1,255})"
@@ -22,9 +22,9 @@ _LOG_START = r"(?m)^([0-9-]{10} [0-9:.]{8,12}) \w{1,20} {1,20}Microsoft SQL Serv
 _INSTANCE = r"Server name is '([^'\n]{1,255})'"
 
 
-def describe_file(evidence: Evidence, result: FileResult) -> Collected | None:
+def describe_file(evidence: Evidence, result: FileResult) -> NodeReport | None:
     """Return the record of a file that is a report by itself."""
-    record = Collected(THIS_MACHINE, Source(f"{evidence.name}/"))
+    record = NodeReport(THIS_MACHINE, Source(f"{evidence.name}/"))
     if "pveversion" in result.known:
         return _describe_pvereport(record, evidence.text)
     if result.known == ("sql-server-version",):
@@ -32,7 +32,7 @@ def describe_file(evidence: Evidence, result: FileResult) -> Collected | None:
     return None
 
 
-def _describe_pvereport(record: Collected, text: str) -> Collected | None:
+def _describe_pvereport(record: NodeReport, text: str) -> NodeReport | None:
     hosts = re.findall(_PVE_HOST, text)
     if len(hosts) != 1:
         return None
@@ -41,7 +41,7 @@ def _describe_pvereport(record: Collected, text: str) -> Collected | None:
     return add_time(record, re.findall(_PVE_DATE, text))
 
 
-def _describe_log(record: Collected, text: str, result: FileResult) -> Collected | None:
+def _describe_log(record: NodeReport, text: str, result: FileResult) -> NodeReport | None:
     """Return a record with the instance as its `host`, and with the time at which the log begins."""
     starts = re.findall(_LOG_START, text)
     if len(starts) != 1:

@@ -23,7 +23,7 @@ from supportable.evidence.reader_calls import NEVER_QUOTED, FileResult
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, Found, Unopened
 from supportable.facts.asides import KeyNotes, Remark
-from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, Collected, Loss, Source, Unread, Unsettled
+from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, ArchiveLoss, NodeReport, Source, UnreadFile, Unsettled
 from supportable.facts.namesakes import tell_apart
 
 if TYPE_CHECKING:
@@ -45,10 +45,10 @@ class FileFindings:
     def __init__(self) -> None:
         self.found: list[Found] = []
         self.read: list[tuple[str, str]] = []  # Each file that was read to its end, with the names of its readers.
-        self.unread: list[Unread] = []  # The other files, with the reason.
+        self.unread: list[UnreadFile] = []  # The other files, with the reason.
         self.items: list[ReportItem] = []  # A description of each output that a reader recognised.
         self.remarks: list[Remark] = []  # The lines that a person wrote beside pasted output.
-        self.unplaced: list[Collected] = []  # The damaged archives in which no machine's report was found.
+        self.unplaced: list[NodeReport] = []  # The damaged archives in which no machine's report was found.
         self.unopened: list[Unsettled] = []  # The fields that skipped or damaged files might have shown.
         self.written: dict[str, WrittenFile] = {}  # The deployment files.
         self.keys = KeyNotes()  # The notes on the keys of all deployment files.
@@ -97,7 +97,7 @@ class FileFindings:
         self.remarks = [remark for remark in self.remarks if remark.source.file not in copies]
         self.unopened = [record for record in self.unopened if record.source.file not in copies]
         self.unread = [entry for entry in self.unread if entry.file not in copies]
-        self.unread += [Unread(file, SPARE_COPY) for file in sorted(copies)]
+        self.unread += [UnreadFile(file, SPARE_COPY) for file in sorted(copies)]
 
     def add(self, survey: Survey, loose_files: Callable[[], Iterable[Member | Unopened]]) -> None:
         """Read one path: its support archives by their layouts, and then its loose files by content."""
@@ -111,7 +111,9 @@ class FileFindings:
         if losses:
             self._record_losses(losses, first_record)
 
-    def add_loose_files(self, loose_files: Callable[[], Iterable[Member | Unopened]], survey: Survey | None = None) -> dict[str, Loss]:
+    def add_loose_files(
+        self, loose_files: Callable[[], Iterable[Member | Unopened]], survey: Survey | None = None
+    ) -> dict[str, ArchiveLoss]:
         """Read files by their content, and return the archives among them that are damaged."""
         losses = {}
         verifier = ManifestVerifier(loose_files)
@@ -129,7 +131,7 @@ class FileFindings:
                 # Some formats have their facts at the start, as a server's log does.
                 result = read_oversized(beginning, member.reason)
                 self._add_records(beginning, result)
-                self.unread.append(Unread(member.name, result.reason or member.reason))
+                self.unread.append(UnreadFile(member.name, result.reason or member.reason))
                 if member.damaged_archive:
                     losses[member.damaged_archive] = lose_archive(member.damaged_archive)
                 elif not result.known:
@@ -147,7 +149,7 @@ class FileFindings:
         fields_to_skip = {record.field for record in self.unopened} if len(self.unopened) > RECORDS_MAX else ()
         self.unopened += [record for record in describe_unopened(file, beginning) if record.field not in fields_to_skip]
 
-    def _record_losses(self, losses: Mapping[str, Loss], first_record: int) -> None:
+    def _record_losses(self, losses: Mapping[str, ArchiveLoss], first_record: int) -> None:
         """Note on each machine's report, from `first_record` on, if it is inside one of the damaged archives in `losses`.
 
         A damaged archive without any report gets a record of its own in `unplaced`.
@@ -157,10 +159,10 @@ class FileFindings:
         self.unopened = [record for record in self.unopened if not outermost(record.source.file, losses)]
         unplaced = {name for name in losses if outermost(name, losses) == name}
         for place, entry in enumerate(self.found[first_record:], first_record):
-            if type(entry) is Collected and (archive := outermost(entry.folder, losses)):
+            if type(entry) is NodeReport and (archive := outermost(entry.folder, losses)):
                 self.found[place] = entry._replace(losses=(losses[archive],))
                 unplaced.discard(archive)
-        self.unplaced += [Collected(THIS_MACHINE, Source(f"{name}/"), losses=(losses[name],)) for name in sorted(unplaced)]
+        self.unplaced += [NodeReport(THIS_MACHINE, Source(f"{name}/"), losses=(losses[name],)) for name in sorted(unplaced)]
 
     def _add_archive(self, archive: SupportArchive, *, is_fragment: bool = False) -> None:
         # Imported lazily for fast startup: most paths have no archive.
@@ -197,7 +199,7 @@ class FileFindings:
         self.remarks += _list_remarks(evidence, result, len(self.remarks))
         self._add_records(evidence, result)
         if fault is not None:
-            self.unread.append(Unread(evidence.name, fault))
+            self.unread.append(UnreadFile(evidence.name, fault))
             self.unopened += describe_damaged(evidence.name, fault)
         else:
             self.read.append((evidence.name, ", ".join(readers)))

@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterable, Sequence
 from supportable.evidence.layouts.expected_items import lose_item
 from supportable.evidence.opening.walking import Member
 from supportable.evidence.readers.reader import Found, Unopened
-from supportable.facts.fact import Collected, Observation, Unread
+from supportable.facts.fact import NodeReport, Observation, UnreadFile
 from supportable.facts.field_names import SERVICE
 
 FOLDERS = ("commands/", "files/")
@@ -30,13 +30,13 @@ class ManifestVerifier:
 
     def __init__(self, reopen: Callable[[], Iterable[Member | Unopened]]) -> None:
         self._reopen = reopen
-        self._manifests: list[Collected] = []
+        self._manifests: list[NodeReport] = []
         self._unhashed_names: set[str] = set()
         self._digests: dict[str, str] = {}
 
     def see(self, member: Member, records: Iterable[Found]) -> None:
         """Record a file, and hash it if it is in the folder of a manifest seen so far."""
-        self._manifests += [entry for entry in records if isinstance(entry, Collected)]
+        self._manifests += [entry for entry in records if isinstance(entry, NodeReport)]
         if self._is_in_bundle(member.name):
             self._digests[member.name] = _sha256(member.data)
         else:
@@ -46,15 +46,15 @@ class ManifestVerifier:
         return any(name.startswith(_folder_prefix(manifest)) for manifest in self._manifests)
 
     def settle(
-        self, records: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[Unread]
-    ) -> tuple[list[Found], list[tuple[str, str]], list[Unread]]:
+        self, records: Sequence[Found], read: Sequence[tuple[str, str]], unread: Sequence[UnreadFile]
+    ) -> tuple[list[Found], list[tuple[str, str]], list[UnreadFile]]:
         """Return the records, read files and unread files, with files that fail verification moved to the unread ones."""
         if not self._manifests:
             return list(records), list(read), list(unread)
         records = self._complete_manifests(records)
         self._hash_early_files()
         broken_files = {file: reason for manifest in self._manifests for file, reason in mismatches(manifest, self._digests).items()}
-        records = [_add_losses(entry, broken_files) if isinstance(entry, Collected) else entry for entry in records]
+        records = [_add_losses(entry, broken_files) if isinstance(entry, NodeReport) else entry for entry in records]
         still_read = [(file, readers) for file, readers in read if file not in broken_files]
         return self._keep_verified(records, broken_files), still_read, self._list_unread(unread, broken_files)
 
@@ -62,7 +62,7 @@ class ManifestVerifier:
         """Add the gaps that the collector did not record to each manifest. Return the records with these manifests."""
         completed = {manifest.source: _with_unrecorded_gaps(manifest, records) for manifest in self._manifests}
         self._manifests = list(completed.values())
-        return [completed.get(entry.source, entry) if isinstance(entry, Collected) else entry for entry in records]
+        return [completed.get(entry.source, entry) if isinstance(entry, NodeReport) else entry for entry in records]
 
     def _hash_early_files(self) -> None:
         """Reopen the path to hash the files that came before their manifest, if there are any."""
@@ -79,7 +79,7 @@ class ManifestVerifier:
         from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 
         # Failed items have no file, so an item that is both reported as lacking and present is incomplete.
-        incomplete = {file for manifest in self._manifests for file, _ in manifest.lacking if file in self._digests}
+        incomplete = {file for manifest in self._manifests for file, _ in manifest.missing_items if file in self._digests}
         kept_records: list[Found] = []
         for entry in records:
             if entry.source.file in broken_files:
@@ -90,7 +90,7 @@ class ManifestVerifier:
                 kept_records.append(entry)
         return kept_records
 
-    def _list_unread(self, unread: Sequence[Unread], broken_files: dict[str, str]) -> list[Unread]:
+    def _list_unread(self, unread: Sequence[UnreadFile], broken_files: dict[str, str]) -> list[UnreadFile]:
         """Add the items that were not collected and the broken files to the unread ones.
 
         That a file was modified or added replaces any earlier reason. A file that could not be opened keeps its earlier reason.
@@ -98,12 +98,12 @@ class ManifestVerifier:
         altered = broken_files.keys() & self._digests.keys()
         earlier = [entry for entry in unread if entry.file not in altered]
         with_reason = {entry.file for entry in earlier}
-        not_collected = [Unread(file, reason) for manifest in self._manifests for file, reason in manifest.lacking]
-        mismatched = [Unread(file, reason) for file, reason in broken_files.items() if file not in with_reason]
+        not_collected = [UnreadFile(file, reason) for manifest in self._manifests for file, reason in manifest.missing_items]
+        mismatched = [UnreadFile(file, reason) for file, reason in broken_files.items() if file not in with_reason]
         return earlier + not_collected + mismatched
 
 
-def _add_losses(manifest: Collected, broken_files: dict[str, str]) -> Collected:
+def _add_losses(manifest: NodeReport, broken_files: dict[str, str]) -> NodeReport:
     """Return a manifest that also records the fields which its broken files should have shown."""
     for name, _ in manifest.file_hashes:
         if _folder_prefix(manifest) + name in broken_files:
@@ -111,7 +111,7 @@ def _add_losses(manifest: Collected, broken_files: dict[str, str]) -> Collected:
     return manifest
 
 
-def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
+def mismatches(manifest: NodeReport, digests: dict[str, str]) -> dict[str, str]:
     """Return the files that do not match a manifest, with reasons. `digests` holds the actual hashes by file name.
 
     Unlisted files are allowed next to the manifest, but not in `FOLDERS`.
@@ -130,7 +130,7 @@ def mismatches(manifest: Collected, digests: dict[str, str]) -> dict[str, str]:
     return reasons
 
 
-def _folder_prefix(manifest: Collected) -> str:
+def _folder_prefix(manifest: NodeReport) -> str:
     return f"{manifest.folder}/" if manifest.folder else ""
 
 
@@ -141,14 +141,14 @@ def _sha256(data: bytes) -> str:
     return sha256(data).hexdigest()
 
 
-def _with_unrecorded_gaps(bundle: Collected, records: Sequence[Found]) -> Collected:
+def _with_unrecorded_gaps(bundle: NodeReport, records: Sequence[Found]) -> NodeReport:
     """Return a bundle's entry with the missing cmdlets as a failure, if its list of services shows a running Windows cluster.
 
     Earlier Windows collectors took missing cluster cmdlets for a machine without a cluster. Such a bundle has `Get-Service.xml` with a
     running cluster service, but neither `Get-ClusterNode.xml` nor a failure to collect it.
     """
     prefix = _folder_prefix(bundle)
-    recorded = {name for name, _ in bundle.file_hashes} | {file.removeprefix(prefix) for file, _ in bundle.lacking}
+    recorded = {name for name, _ in bundle.file_hashes} | {file.removeprefix(prefix) for file, _ in bundle.missing_items}
     if _SERVICES_ITEM not in recorded or recorded & {_NODES_ITEM, _CLUSTER_ITEM}:
         return bundle
     observations = [entry for entry in records if type(entry) is Observation]
@@ -156,6 +156,6 @@ def _with_unrecorded_gaps(bundle: Collected, records: Sequence[Found]) -> Collec
     if (SERVICE, "mscs") not in service_facts:
         return bundle
     return lose_item(bundle, _CLUSTER_ITEM, _REASON, _REMEDY)._replace(
-        lacking=(*bundle.lacking, (prefix + _CLUSTER_ITEM, f"not collected: {_REASON}")),
+        missing_items=(*bundle.missing_items, (prefix + _CLUSTER_ITEM, f"not collected: {_REASON}")),
         remedies=(*bundle.remedies, _REMEDY),
     )

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import re
 
-from supportable.facts.fact import Unread
+from supportable.facts.fact import UnreadFile
 from supportable.facts.vocabulary import per_catalogue, table
 from supportable.files.installation import shell_word
 
@@ -35,11 +35,11 @@ def is_inventory(name: str, head: str) -> bool:
     return False
 
 
-def as_inventory(name: str) -> Unread:
+def as_inventory(name: str) -> UnreadFile:
     """Return why an inventory was not read, with the command that checks it. A part of a workbook is reported as the workbook."""
     workbook = _WORKBOOK.match(name)
     file = workbook[1] if workbook else name
-    return Unread(file, f"it is an inventory of many systems: {how_to_check(file)}")
+    return UnreadFile(file, f"it is an inventory of many systems: {how_to_check(file)}")
 
 
 def how_to_check(file: str) -> str:

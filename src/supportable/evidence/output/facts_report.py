@@ -13,13 +13,13 @@ from typing import Any
 from supportable.evidence.exported_values import write_program
 from supportable.evidence.output.formatting import collect, describe_file_read, shown
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Fact, Known, Unknown, Unread
+from supportable.facts.fact import Fact, Known, Unknown, UnreadFile
 from supportable.facts.fields import FIELDS, LISTINGS, topics_in
 from supportable.pages.words import printable, wrap_lines
 
 
 def render(
-    deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...], width: int, silent: tuple[str, ...] = ()
+    deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[UnreadFile, ...], width: int, silent: tuple[str, ...] = ()
 ) -> str:
     """Return the report as text. `read` has each file with its reader, and `silent` are those of them that gave no fact."""
     lines = [printable(deployment.name), "", *_render_unread_files(unread, width)]
@@ -88,7 +88,7 @@ def _render_unknown_of_listing(deployment: Deployment, listing: str, width: int)
                 yield from wrap_lines(f"{printable(item.name)}: {printable(fact.reason)}", width, 4, 6)
 
 
-def _render_unread_files(unread: tuple[Unread, ...], width: int) -> Iterator[str]:
+def _render_unread_files(unread: tuple[UnreadFile, ...], width: int) -> Iterator[str]:
     if unread:
         yield "Files not read"
         for unread_file in unread:
@@ -129,7 +129,7 @@ def _render_if_unknown(name: str, fact: Fact, width: int) -> Iterator[str]:
             yield from wrap_lines(printable(fact.reason), width, 4, 4)
 
 
-def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
+def render_json(deployment: Deployment, read: tuple[tuple[str, str], ...], unread: tuple[UnreadFile, ...]) -> str:
     """Return the same as JSON: `{"facts": [{field, item, state, value, reason, sources}], "listings": ..., "programs": ...}`."""
     cluster_fields = [*_list_fields(None), *topics_in(deployment.facts)]
     facts = [_fact_as_json(name, None, deployment.fact(name)) for name in cluster_fields]

@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.facts.assembly import assemble
 from supportable.facts.attribution import attributed
 from supportable.facts.deployment import Deployment, Item, Listing
-from supportable.facts.fact import Collected, Fact, Interpretation, Known, Listed, Observation, Unknown, Unsettled
+from supportable.facts.fact import Fact, Interpretation, Known, NameList, NodeReport, Observation, Unknown, Unsettled
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
@@ -53,7 +53,7 @@ class Origins(NamedTuple):
     field: str
     origins: tuple[Origin, ...]
     listing: Listing | None
-    listed: tuple[Listed, ...]
+    listed: tuple[NameList, ...]
     stray: tuple[Observation, ...]
 
 
@@ -64,13 +64,13 @@ class _Assigned(NamedTuple):
     item: str | None
 
 
-def origins(name: str, observations: Iterable[Observation | Listed | Collected | Interpretation | Program | Unsettled]) -> Origins:
+def origins(name: str, observations: Iterable[Observation | NameList | NodeReport | Interpretation | Program | Unsettled]) -> Origins:
     """Trace the value of a field, or the items of a listing."""
     records = list(observations)
     deployment = assemble("", records)
-    listed = [entry for entry in records if isinstance(entry, Listed)]
+    listed = [entry for entry in records if isinstance(entry, NameList)]
     observed = [entry for entry in records if isinstance(entry, Observation)]
-    collected = [entry for entry in records if isinstance(entry, Collected)]
+    collected = [entry for entry in records if isinstance(entry, NodeReport)]
     assigned, stray = _assign_to_items(name, observed, listed, collected)
 
     listing_name = name if name in LISTINGS else FIELDS[name].listing
@@ -85,7 +85,7 @@ def origins(name: str, observations: Iterable[Observation | Listed | Collected |
 
 
 def _assign_to_items(
-    name: str, observed: list[Observation], listed: list[Listed], collected: list[Collected]
+    name: str, observed: list[Observation], listed: list[NameList], collected: list[NodeReport]
 ) -> tuple[list[_Assigned], tuple[Observation, ...]]:
     """Return the observations of one field with their items, and those that could not be assigned to a node."""
     copies, unassigned = attributed(observed, listed, collected)

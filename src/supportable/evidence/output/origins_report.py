@@ -13,7 +13,7 @@ from typing import Any
 
 from supportable.evidence.output.formatting import collect, shown
 from supportable.evidence.output.origins import Origin, Origins
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Observation, Source, Unknown, Unread, spell_value
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Observation, Source, Unknown, UnreadFile, spell_value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.pages.words import printable, wrap_lines
 from supportable.redaction.text import redact_with_accounts
@@ -28,7 +28,7 @@ _UNREAD_MAX = 20
 _VALUES_MAX = 12
 
 
-def render(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...], width: int) -> str:
+def render(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[UnreadFile, ...], width: int) -> str:
     """Return the field's description, followed by each fact with its observations. `read` has each file with its reader."""
     readers = dict(read)
     lines = wrap_lines(f"{report.field}: {_describe_field(report.field)}", width, 0, 2)
@@ -111,7 +111,7 @@ def _render_listing(report: Origins, readers: dict[str, str], width: int) -> Ite
         yield from wrap_lines(f"{names} in {printable(str(entry.source))}, read as {reader}", width, 4, 6)
 
 
-def render_json(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unread, ...]) -> str:
+def render_json(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[UnreadFile, ...]) -> str:
     """Return the same report as JSON."""
     readers = dict(read)
     unread_files = [{"file": unread_file.file, "reason": unread_file.reason} for unread_file in unread]

@@ -15,9 +15,9 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import (
     THIS_MACHINE,
     Absence,
-    Collected,
     Interpretation,
-    Listed,
+    NameList,
+    NodeReport,
     Observation,
     Source,
     Unsettled,
@@ -175,7 +175,7 @@ class InGroup(NamedTuple):
 
     name: str
     members: tuple[str, ...]
-    entry: Observation | Listed | Hint
+    entry: Observation | NameList | Hint
     source: Source
 
 
@@ -186,9 +186,9 @@ Found = (
     | LinkAddresses
     | Interface
     | DevicesFound
-    | Listed
+    | NameList
     | Waiver
-    | Collected
+    | NodeReport
     | Interpretation
     | Program
     | Unsettled

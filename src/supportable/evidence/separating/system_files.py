@@ -24,7 +24,7 @@ from supportable.evidence.separating.several_clusters import ADDRESS
 from supportable.evidence.separating.stated_facts import StatedFacts
 from supportable.facts.attribution import list_path_and_parents
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Collected, Interpretation, Observation, Unsettled
+from supportable.facts.fact import ABSENT, Interpretation, NodeReport, Observation, Unsettled
 from supportable.facts.field_names import NODES, OS_RELEASE, SERVICE, TOPOLOGY
 from supportable.facts.item_names import is_placeholder_name, item_key
 from supportable.pages.words import shortened
@@ -238,7 +238,7 @@ def _clusters_by_file(records: Findings) -> dict[str, set[str]]:
 
 def _machines_by_file(records: Findings) -> dict[str, set[str]]:
     """Return the machines that each file names. A file in a report that was collected on one machine also has that machine."""
-    bundles = {report.folder: report.machine for report in records.of(Collected) if report.folder}
+    bundles = {report.folder: report.machine for report in records.of(NodeReport) if report.folder}
     machines: dict[str, set[str]] = {}
     for file, names in _list_named_machines(records).items():
         bundle_machine = [bundles[folder] for folder in list_path_and_parents(file) if folder in bundles][:1]
@@ -252,7 +252,7 @@ def _machines_by_file(records: Findings) -> dict[str, set[str]]:
 def _list_named_machines(records: Findings) -> dict[str, list[str]]:
     file_and_name = [(listed.source.file, name) for listed in records.member_lists() for name in listed.names]
     file_and_name += [(entry.source.file, name) for name, entry in records.about_named_nodes()]
-    file_and_name += [(report.source.file, report.machine) for report in records.of(Collected)]
+    file_and_name += [(report.source.file, report.machine) for report in records.of(NodeReport)]
     by_file: dict[str, list[str]] = {}
     for file, name in file_and_name:
         by_file.setdefault(file, []).append(name)

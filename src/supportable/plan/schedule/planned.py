@@ -7,7 +7,7 @@ from typing import NamedTuple
 from supportable.answer.gate import GateResult
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN
-from supportable.facts.fact import Unread
+from supportable.facts.fact import UnreadFile
 from supportable.plan.model.cost_model import Model
 from supportable.plan.path.path import Path
 from supportable.plan.schedule.advice import Advice
@@ -39,7 +39,7 @@ class Planned(NamedTuple):
     until: str
     advice: Advice
     read: tuple[tuple[str, str], ...] = ()
-    unread: tuple[Unread, ...] = ()
+    unread: tuple[UnreadFile, ...] = ()
     path: Path | None = None
     has_own_prices: bool = False
     """Whether the user gave a cost model. Only then are times and risks printed."""

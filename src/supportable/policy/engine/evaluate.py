@@ -27,7 +27,7 @@ from supportable.facts.conditions import (
 )
 from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import ABSENT, Absent, Fact, Known, Unknown
-from supportable.facts.fact import Read as Read
+from supportable.facts.fact import FactUsed as FactUsed
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate
 
@@ -36,10 +36,10 @@ class Evaluation(NamedTuple):
     """A truth and the facts it rests on, each once, in the order read."""
 
     truth: Truth
-    reads: tuple[Read, ...]
+    reads: tuple[FactUsed, ...]
 
     @property
-    def missing(self) -> tuple[Read, ...]:
+    def missing(self) -> tuple[FactUsed, ...]:
         return tuple(read for read in self.reads if isinstance(read.fact, Unknown))
 
 
@@ -73,7 +73,7 @@ def evaluate(
         case Every(listing, part, if_empty):
             listed = deployment.listing(listing)
             if listed.complete and not listed.items:
-                return Evaluation(if_empty, (Read(listing, None, Known(0, listed.sources)),))
+                return Evaluation(if_empty, (FactUsed(listing, None, Known(0, listed.sources)),))
             results = [evaluate_part(part, member) for member in listed.items]
             return _join(all_of, [*results, completeness(listing, listed, TRUE)])
         case Some(listing, part):
@@ -91,9 +91,9 @@ def evaluate(
 def _evaluate_atom(atom: Is | Order | Present, deployment: Deployment, item: Item | None) -> Evaluation:
     """Evaluate a test of one field. That of a listing, such as `nodes.os.release`, is read from the current item."""
     if item is not None and FIELDS[atom.field].listing is not None:
-        read = Read(atom.field, item.name, item.fact(atom.field))
+        read = FactUsed(atom.field, item.name, item.fact(atom.field))
     else:
-        read = Read(atom.field, None, deployment.fact(atom.field))
+        read = FactUsed(atom.field, None, deployment.fact(atom.field))
     match read.fact:
         case Known(value):
             return Evaluation(holds(atom, value), (read,))
@@ -113,15 +113,17 @@ def _join(join: Callable[[Iterable[Truth]], Truth], parts: list[Evaluation]) -> 
 def completeness(listing: str, listed: Listing, neutral: Truth) -> Evaluation:
     """Return the contribution of unlisted items: `neutral` if the list is complete, otherwise unknown."""
     if listed.complete:
-        return Evaluation(neutral, (Read(listing, None, Known(len(listed.items), listed.sources)),))
-    return Evaluation(UNKNOWN, (Read(listing, None, Unknown(f"the list of {listing} is not complete: {listed.reason}", listed.sources)),))
+        return Evaluation(neutral, (FactUsed(listing, None, Known(len(listed.items), listed.sources)),))
+    return Evaluation(
+        UNKNOWN, (FactUsed(listing, None, Unknown(f"the list of {listing} is not complete: {listed.reason}", listed.sources)),)
+    )
 
 
 def _evaluate_same(name: str, deployment: Deployment) -> Evaluation:
     """Evaluate whether all items have the same value in the field `name`."""
     listing = FIELDS[name].listing or ""
     listed = deployment.listing(listing)
-    reads = [Read(name, item.name, item.fact(name)) for item in listed.items]
+    reads = [FactUsed(name, item.name, item.fact(name)) for item in listed.items]
     known = [read for read in reads if not isinstance(read.fact, Unknown)]
     unknown = [read for read in reads if isinstance(read.fact, Unknown)]
 
@@ -152,7 +154,7 @@ def _evaluate_count(listing: str, operator: str, bound: int, listed: Listing) ->
     if listed.complete or truth is UNKNOWN:
         return Evaluation(truth, unlisted_items.reads)
     # A partial list can only grow, so its length may decide already: three nodes are "at least two".
-    return Evaluation(truth, (Read(listing, None, Known(len(listed.items), listed.sources)),))
+    return Evaluation(truth, (FactUsed(listing, None, Known(len(listed.items), listed.sources)),))
 
 
 def _evaluate_matrix(matrix: Matrix, deployment: Deployment, item: Item | None) -> Evaluation:

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from supportable.evidence.node_reports.precedence import Entered, is_newer
 from supportable.facts.assembly import fact_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, USER_INPUT, Collected, Fact, Known, Observation, Source, SourceKind, Unknown
+from supportable.facts.fact import ABSENT, USER_INPUT, Fact, Known, NodeReport, Observation, Source, SourceKind, Unknown
 from supportable.facts.updating import outdated_by
 from supportable.serve import clock
 from supportable.serve.identifying.citations import is_live
@@ -53,7 +53,7 @@ def list_entered(deployment: Deployment) -> set[tuple[str, Fact]]:
     return entered
 
 
-def _find_reports(source: Source, deployment: Deployment) -> list[Collected]:
+def _find_reports(source: Source, deployment: Deployment) -> list[NodeReport]:
     """Return the dated report that a source is part of, as a list of one or none."""
     if source.file == USER_INPUT:
         return []

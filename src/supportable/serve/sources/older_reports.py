@@ -5,7 +5,7 @@ report outdates what it shows of node1, and of the settings that all nodes share
 node2.
 
 Throughout, `sent` is the evidence that has just arrived, and `stored` what the deployment has. A sent report is *overtaken* if a stored one
-is newer, of whichever machine. A report's *record* (`Collected`) has its machine and date, `holds` its files, and says in `use` how much
+is newer, of whichever machine. A report's *record* (`NodeReport`) has its machine and date, `holds` its files, and says in `use` how much
 of it counts. A fact *cites* the files that it came from. `entered_facts.py` deals with sources that are no reports.
 """
 
@@ -20,7 +20,7 @@ from supportable.evidence.node_reports.replacing import View
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.reader_calls import FileResult
 from supportable.facts.deployment import Deployment, Listing
-from supportable.facts.fact import Collected, Fact, ReportUse, Source
+from supportable.facts.fact import Fact, NodeReport, ReportUse, Source
 from supportable.facts.field_names import FROM_ANY_MEMBER
 from supportable.facts.item_names import item_key
 from supportable.facts.updating import outdated_by, stated_facts
@@ -101,7 +101,7 @@ class _ReportComparison:
     newer report shows the same things.
     """
 
-    def __init__(self, record: Collected, sent: Knowledge, stored: Knowledge) -> None:
+    def __init__(self, record: NodeReport, sent: Knowledge, stored: Knowledge) -> None:
         self.record = record
         current = [other for other in stored.reading.deployment.collected if other.use.is_current]
         self.newer = [other for other in current if is_newer(other, record)]
@@ -125,12 +125,12 @@ class _ReportComparison:
         """Whether a source is about something that a newer report can speak for."""
         return source.file in self._shared_files or (self.has_newer_of_machine and self.holds(source))
 
-    def _is_of_machine(self, other: Collected) -> bool:
+    def _is_of_machine(self, other: NodeReport) -> bool:
         # The reports of one deployment have been placed among its nodes, so a name is enough.
         return not list_names(other).isdisjoint(list_names(self.record))
 
 
-def _list_items(record: Collected, evidence: Knowledge) -> list[ReportItem]:
+def _list_items(record: NodeReport, evidence: Knowledge) -> list[ReportItem]:
     """Return what each file of a report is about. Its content is not stored, so this goes by the readers (parsers) that read it."""
     items = []
     for file, readers in evidence.reading.read:
@@ -139,7 +139,7 @@ def _list_items(record: Collected, evidence: Knowledge) -> list[ReportItem]:
     return items
 
 
-def _view_of(record: Collected, evidence: Knowledge) -> View:
+def _view_of(record: NodeReport, evidence: Knowledge) -> View:
     """Return what a stored report shows, so that `View.covers` can tell whether it has all that an older file has."""
     report = Report(record)
     report.items = _list_items(record, evidence)
@@ -214,6 +214,6 @@ def _find_contradicted(sent: Deployment, stored: Deployment) -> Iterator[Source]
             yield from fact.sources
 
 
-def _cites(sources: Sequence[Source], records: Sequence[Collected]) -> bool:
+def _cites(sources: Sequence[Source], records: Sequence[NodeReport]) -> bool:
     """Whether any of the sources is a file of one of these reports."""
     return any(record.holds(source.file) for record in records for source in sources)

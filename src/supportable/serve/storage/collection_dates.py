@@ -1,6 +1,6 @@
 """Stores when and on which machines the evidence of a saved deployment was collected, as parts of the JSON of `knowledge.py`.
 
-A `Collected` record describes one bundle or support archive. It is either an *upload*, which a person sent, or *live*: a report that a
+A `NodeReport` record describes one bundle or support archive. It is either an *upload*, which a person sent, or *live*: a report that a
 node sent itself. The records are stored in four parts, each with a function that writes it and one that reads it back:
 
     dates_to_store      stored_dates     the date, and the *remedies*: what to do about items that the collector failed to get
@@ -21,7 +21,7 @@ from supportable.evidence.layouts.expected_items import lose_item
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.node_reports.losses import list_unreplaced
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Belonging, Collected, CollectedBy, Loss, ReportUse, Source, Unsettled
+from supportable.facts.fact import ArchiveLoss, CollectedBy, MembershipSign, NodeReport, ReportUse, Source, Unsettled
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.serve.identifying.citations import is_live, report_folder
@@ -44,7 +44,7 @@ def incomplete_reports(deployment: Deployment) -> list[tuple[str, ...]]:
     return sorted(stored)
 
 
-def _cited_uploads(deployment: Deployment) -> list[Collected]:
+def _cited_uploads(deployment: Deployment) -> list[NodeReport]:
     """Return each upload that a fact or a program still cites. The last of one folder counts."""
     uploaded = {record.folder: record for record in deployment.collected if not is_live(record.source)}
     if not uploaded:
@@ -57,9 +57,9 @@ def _cited_uploads(deployment: Deployment) -> list[Collected]:
     return [record for record in current if any(map(record.holds, files))]
 
 
-def stored_dates(stored: Iterable[Sequence[str]]) -> tuple[Collected, ...]:
+def stored_dates(stored: Iterable[Sequence[str]]) -> tuple[NodeReport, ...]:
     """Parse what `dates_to_store` returned."""
-    return tuple(Collected(machine, Source(file), date=date, remedies=tuple(remedies)) for machine, file, date, *remedies in stored)
+    return tuple(NodeReport(machine, Source(file), date=date, remedies=tuple(remedies)) for machine, file, date, *remedies in stored)
 
 
 def losses_to_store(deployment: Deployment) -> list[tuple[object, ...]]:
@@ -71,13 +71,13 @@ def losses_to_store(deployment: Deployment) -> list[tuple[object, ...]]:
     return list(dict.fromkeys(stored))
 
 
-def stored_losses(stored: Iterable[Sequence[Any]]) -> tuple[Collected, ...]:
+def stored_losses(stored: Iterable[Sequence[Any]]) -> tuple[NodeReport, ...]:
     """Parse what `losses_to_store` returned."""
     records = []
     for machine, file, date, losses in stored:
         # An entry with more than three values is a failed item, which `stored_configuration_losses` reads.
-        of_archives = tuple(Loss(*loss[:3]) for loss in losses if not any(loss[3:]))
-        records.append(Collected(machine, Source(file), date=date, losses=of_archives))
+        of_archives = tuple(ArchiveLoss(*loss[:3]) for loss in losses if not any(loss[3:]))
+        records.append(NodeReport(machine, Source(file), date=date, losses=of_archives))
     return tuple(records)
 
 
@@ -87,7 +87,7 @@ def stored_configuration_losses(stored: Iterable[Sequence[Any]]) -> list[Unsettl
     for machine, file, _, losses in stored:
         for item, reason, remedy, *shown in losses:
             if any(shown):
-                records += lose_item(Collected(machine, Source(file)), item, reason, remedy).unsettled
+                records += lose_item(NodeReport(machine, Source(file)), item, reason, remedy).unsettled
     return records
 
 
@@ -104,12 +104,12 @@ def set_aside_to_store(deployment: Deployment) -> list[tuple[str, ...]]:
     return stored
 
 
-def with_set_aside(records: Sequence[Collected], stored: Iterable[Sequence[str]]) -> tuple[Collected, ...]:
+def with_set_aside(records: Sequence[NodeReport], stored: Iterable[Sequence[str]]) -> tuple[NodeReport, ...]:
     """Add to the other stored records what `set_aside_to_store` returned."""
     set_aside = {}
     for machine, file, date, kind, use in stored:
         source = Source(file)
-        set_aside[source] = Collected(machine, source, date=date, kind=CollectedBy[kind], use=ReportUse(use))
+        set_aside[source] = NodeReport(machine, source, date=date, kind=CollectedBy[kind], use=ReportUse(use))
     marked = [record._replace(use=set_aside.get(record.source, record).use) for record in records]
     present_sources = {record.source for record in records}
     return (*marked, *(record for source, record in set_aside.items() if source not in present_sources))
@@ -126,7 +126,7 @@ def machines_to_store(deployment: Deployment) -> dict[str, dict[str, object]]:
                 "cluster": record.cluster,
                 "node_id": record.node_id,
                 "addresses": record.addresses,
-                "configured": record.configured,
+                "configured": record.configured_nodes,
                 "time": record.time,
                 "zone": record.zone,
                 "kind": record.kind.name,
@@ -135,14 +135,14 @@ def machines_to_store(deployment: Deployment) -> dict[str, dict[str, object]]:
     return dict(sorted(stored.items()))
 
 
-def with_machines(records: Sequence[Collected], stored: Mapping[str, Mapping[str, Any]]) -> tuple[Collected, ...]:
+def with_machines(records: Sequence[NodeReport], stored: Mapping[str, Mapping[str, Any]]) -> tuple[NodeReport, ...]:
     """Add to the other stored records what `machines_to_store` returned."""
     files = {record.source.file for record in records}
-    undated = [Collected(plain["machine"], Source(file)) for file, plain in stored.items() if file not in files]
+    undated = [NodeReport(plain["machine"], Source(file)) for file, plain in stored.items() if file not in files]
     return tuple(_add_machine(record, stored.get(record.source.file)) for record in (*records, *undated))
 
 
-def _add_machine(record: Collected, plain: Mapping[str, Any] | None) -> Collected:
+def _add_machine(record: NodeReport, plain: Mapping[str, Any] | None) -> NodeReport:
     if plain is None or plain["machine"] != record.machine:
         return record
     return record._replace(
@@ -153,19 +153,19 @@ def _add_machine(record: Collected, plain: Mapping[str, Any] | None) -> Collecte
         cluster=plain["cluster"],
         node_id=plain["node_id"],
         addresses=tuple(plain["addresses"]),
-        configured=tuple((name, node_id, tuple(links)) for name, node_id, links in plain["configured"]),
+        configured_nodes=tuple((name, node_id, tuple(links)) for name, node_id, links in plain["configured"]),
         kind=CollectedBy[plain["kind"]],
-        belonging=Belonging(plain["belonging"]),
+        belonging=MembershipSign(plain["belonging"]),
     )
 
 
-def dates_of_reports(database: Database, deployment: str) -> tuple[Collected, ...]:
+def dates_of_reports(database: Database, deployment: str) -> tuple[NodeReport, ...]:
     """Return when the last report of each node was collected, unless its facts were discarded."""
     query = "SELECT node, collected_at FROM node_reports WHERE tenant = 'local' AND deployment = ? AND known != '' ORDER BY node"
     rows = database.rows(query, deployment)
     return tuple(date_report(node, moment) for node, moment in rows)
 
 
-def date_report(node: str, collected_at: str) -> Collected:
+def date_report(node: str, collected_at: str) -> NodeReport:
     """Return the record of a node's report."""
-    return add_time(Collected(node, Source(f"{report_folder(node)}/")), [collected_at])
+    return add_time(NodeReport(node, Source(f"{report_folder(node)}/")), [collected_at])

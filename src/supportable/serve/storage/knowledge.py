@@ -28,14 +28,14 @@ from supportable.facts.fact import (
     ABSENT,
     INFERRED,
     USER_INPUT,
-    Collected,
     Fact,
     Interpretation,
+    NodeReport,
     Observation,
     Obstacle,
     Source,
     SourceKind,
-    Unread,
+    UnreadFile,
     Unsettled,
 )
 from supportable.facts.field_names import WORKLOAD_RELEASE
@@ -121,7 +121,7 @@ def with_programs(evidence: Knowledge, programs: Iterable[Program]) -> Knowledge
     return evidence._replace(reading=evidence.reading._replace(deployment=evidence.reading.deployment.with_programs(programs)))
 
 
-def with_collected(evidence: Knowledge, collected: Iterable[Collected]) -> Knowledge:
+def with_collected(evidence: Knowledge, collected: Iterable[NodeReport]) -> Knowledge:
     """Return the same facts with these records of when they were collected."""
     deployment = mark_namesakes(evidence.reading.deployment._replace(collected=tuple(collected)))
     return evidence._replace(reading=evidence.reading._replace(deployment=deployment))
@@ -214,7 +214,7 @@ def knowledge_from_json(text: str) -> Knowledge:
     deployment = deployment.with_programs((*deployment.programs, *installed, *_list_noted_releases(plain)))
     asides = Asides(mentioned=_load_observations(plain.get("mentioned", ())), outsiders=outsiders)
     read = tuple((file, reader) for file, reader in plain["read"])
-    unread = tuple(Unread(*entry) for entry in plain["unread"])
+    unread = tuple(UnreadFile(*entry) for entry in plain["unread"])
     unrecognised = tuple(_load_unknown_value(*entry) for entry in plain.get("unrecognised", ()))
     deployment = mark_namesakes(deployment._replace(unsettled=unsettled, words=words, collected=collected))
     reading = Reading(

@@ -9,7 +9,7 @@ from supportable.errors import UnreadableEvidence
 from supportable.evidence.file_text import text_of
 from supportable.evidence.readers.exchange.exchange_setup_log import READER
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import THIS_MACHINE, Listed, Observation
+from supportable.facts.fact import THIS_MACHINE, NameList, Observation
 from supportable.facts.fields import FIELDS
 
 LOGS = EVIDENCE / "css-exchange" / "setup-logs"
@@ -41,7 +41,7 @@ def log(*entries: str) -> bytes:
 def observations(data: bytes) -> list[Observation]:
     evidence = Evidence("ExchangeSetup.log", text_of(data))
     assert READER.recognises(evidence)
-    found = [entry for entry in READER.read(evidence) if not isinstance(entry, Listed)]
+    found = [entry for entry in READER.read(evidence) if not isinstance(entry, NameList)]
     assert len(found) == len(list(READER.read(evidence)))
     return found
 

@@ -7,7 +7,7 @@ from supportable.errors import UnreadableEvidence
 from supportable.evidence.file_text import text_of
 from supportable.evidence.readers.other_clusters.expresscluster_clp_conf import READER
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import Listed, Observation
+from supportable.facts.fact import NameList, Observation
 
 REAL_FILES = EVIDENCE / "expresscluster"
 
@@ -33,7 +33,7 @@ def sample(encoding: str = "UTF-8", name: str = "sample", codec: str = "utf-8", 
     return body.encode(codec, "replace")
 
 
-def read(data: bytes) -> list[Observation | Listed]:
+def read(data: bytes) -> list[Observation | NameList]:
     evidence = Evidence("clp.conf", text_of(data))
     assert READER.recognises(evidence)
     return list(READER.read(evidence))

@@ -7,7 +7,7 @@ from supportable.errors import UnreadableEvidence
 from supportable.evidence.file_text import text_of
 from supportable.evidence.readers.other_clusters.veritas_main_cf import READER
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import Listed, Observation
+from supportable.facts.fact import NameList, Observation
 
 SAMPLE = r"""include "types.cf"
 include "C:\\conf\\MSExchangeTypes.cf"
@@ -41,7 +41,7 @@ group mail_sg (
 """
 
 
-def read(text: str) -> list[Observation | Listed]:
+def read(text: str) -> list[Observation | NameList]:
     evidence = Evidence("main.cf", text_of(text.encode()))
     assert READER.recognises(evidence)
     return list(READER.read(evidence))

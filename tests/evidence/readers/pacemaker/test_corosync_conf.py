@@ -9,7 +9,7 @@ from supportable.evidence.file_text import text_of
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.pacemaker.corosync_conf import READER
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import ABSENT, Listed, Observation
+from supportable.facts.fact import ABSENT, NameList, Observation
 
 SAMPLE = """\
 # a sample, written for this project
@@ -42,7 +42,7 @@ quorum {
 """
 
 
-def read(text: str | bytes) -> list[Observation | Listed]:
+def read(text: str | bytes) -> list[Observation | NameList]:
     evidence = Evidence("corosync.conf", text_of(text if isinstance(text, bytes) else text.encode()))
     assert READER.recognises(evidence)
     return list(resolve_hints(Findings(READER.read(evidence))))

@@ -8,7 +8,7 @@ from supportable.evidence.file_text import text_of
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.pacemaker.crm_mon import READER
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import Listed, Observation
+from supportable.facts.fact import NameList, Observation
 
 DC = '<current_dc present="true" version="2.1.5-9.el9-a3f44794f94" name="n1" with_quorum="true"/>'
 OPTIONS = '<cluster_options stonith-enabled="false" no-quorum-policy="stop" maintenance-mode="true"/>'
@@ -21,10 +21,10 @@ def output(dc: str = DC, number: int = 3, nodes: str = NODES, more: str = OPTION
     return f'<pacemaker-result request="crm_mon --output-as=xml">\n{summary}\n<nodes>{nodes}</nodes></pacemaker-result>'.encode()
 
 
-def read(data: bytes) -> list[Observation | Listed]:
+def read(data: bytes) -> list[Observation | NameList]:
     evidence = Evidence("crm_mon.xml", text_of(data))
     assert READER.recognises(evidence)
-    return resolve_hints(Findings(READER.read(evidence))).of(Observation, Listed)
+    return resolve_hints(Findings(READER.read(evidence))).of(Observation, NameList)
 
 
 def facts(data: bytes) -> dict[str, object]:

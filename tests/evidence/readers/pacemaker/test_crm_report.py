@@ -12,7 +12,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.pacemaker.crm_report import READER
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import THIS_MACHINE, Listed, Observation, Unsettled
+from supportable.facts.fact import THIS_MACHINE, NameList, Observation, Unsettled
 
 SYSINFO = """\
 #####Cluster info:
@@ -41,7 +41,7 @@ Node List:
 """
 
 
-def read(text: str | bytes) -> list[Observation | Listed]:
+def read(text: str | bytes) -> list[Observation | NameList]:
     evidence = Evidence("sysinfo.txt", text_of(text if isinstance(text, bytes) else text.encode()))
     assert READER.recognises(evidence)
     return list(resolve_hints(Findings(READER.read(evidence))))

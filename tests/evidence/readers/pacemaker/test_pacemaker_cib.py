@@ -10,7 +10,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.readers.pacemaker.pacemaker_cib import READER
 from supportable.evidence.readers.pacemaker.pacemaker_values import version
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import ABSENT, Listed, Observation
+from supportable.facts.fact import ABSENT, NameList, Observation
 
 pytestmark = pytest.mark.quick
 
@@ -26,7 +26,7 @@ def options(*pairs: tuple[str, str], name: str = "cib-bootstrap-options", more: 
     return f'<cluster_property_set id="{name}"{score}>{more}{inside}</cluster_property_set>'
 
 
-def read(data: bytes) -> list[Observation | Listed]:
+def read(data: bytes) -> list[Observation | NameList]:
     evidence = Evidence("cib.xml", text_of(data))
     assert READER.recognises(evidence)
     return list(resolve_hints(Findings(READER.read(evidence))))
@@ -37,7 +37,7 @@ def values(data: bytes, field: str) -> list[object]:
 
 
 def members(data: bytes) -> list[tuple[str, ...]]:
-    return [entry.names for entry in read(data) if isinstance(entry, Listed)]
+    return [entry.names for entry in read(data) if isinstance(entry, NameList)]
 
 
 def test_options_are_read_with_their_line():
@@ -258,7 +258,7 @@ GOLDEN = {
 @pytest.mark.parametrize("name", GOLDEN)
 def test_real_cibs_give_the_expected_facts(name: str):
     """The facts of three real CIBs: SLES 15 SP1, a HANA cluster, and a reduced bug report with two property sets."""
-    found = [entry for entry in read((EVIDENCE / name).read_bytes()) if isinstance(entry, Observation | Listed)]
+    found = [entry for entry in read((EVIDENCE / name).read_bytes()) if isinstance(entry, Observation | NameList)]
 
     assert {entry.field if isinstance(entry, Observation) else entry.listing: entry[1] for entry in found} == GOLDEN[name]
 
@@ -274,7 +274,7 @@ def test_every_real_cib_is_read_and_cites_lines_that_exist():
         found = read(data)
         assert all(entry.source.line and entry.source.line <= data.count(b"\n") + 1 for entry in found)
         assert "cluster.fencing_devices" in {observation.field for observation in found if isinstance(observation, Observation)}
-        listed += sum(isinstance(entry, Listed) for entry in found)
+        listed += sum(isinstance(entry, NameList) for entry in found)
     assert listed > len(paths) * 0.9
 
 

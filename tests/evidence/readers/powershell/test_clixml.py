@@ -12,7 +12,7 @@ from supportable.evidence.file_text import text_of
 from supportable.evidence.readers.parsing.clixml_objects import read_clixml
 from supportable.evidence.readers.powershell.clixml import READER
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Listed, Observation, Source
+from supportable.facts.fact import ABSENT, THIS_MACHINE, NameList, Observation, Source
 from supportable.facts.fields import FIELDS
 
 REAL_FILES = EVIDENCE / "css-exchange"
@@ -62,7 +62,7 @@ def observations(data: bytes, name: str = "sample.xml") -> list[Observation]:
     evidence = Evidence(name, text_of(data))
     assert READER.recognises(evidence)
     found = list(READER.read(evidence))
-    assert not any(isinstance(entry, Listed) for entry in found), "one server's export never lists all nodes"
+    assert not any(isinstance(entry, NameList) for entry in found), "one server's export never lists all nodes"
     return [entry for entry in found if isinstance(entry, Observation)]
 
 
@@ -452,7 +452,7 @@ def test_damage_raises_nothing_but_unreadable_evidence(data: st.DataObject):
     assert all(fits(entry) for entry in found)
 
 
-def fits(observation: Observation | Listed) -> bool:
+def fits(observation: Observation | NameList) -> bool:
     if not isinstance(observation, Observation):
         return False
     if observation.field.startswith("nodes.") != (observation.item is not None):

@@ -10,7 +10,7 @@ from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import text_of
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import Collected, Listed, Observation, Source
+from supportable.facts.fact import NameList, NodeReport, Observation, Source
 
 PLAIN = "ClusterName=F1 Compressed=false IsClustered"
 SIZES = "LogicalSectorSize=512 PhysicalSectorSize"
@@ -63,8 +63,8 @@ def test_a_value_follows_only_from_enough_evidence(kind: str, nodes: list[str], 
 def test_an_old_functional_level_or_another_build_may_be_an_upgrade(level: str, build: str, is_shown: bool):
     """Both nodes run Windows Server 2022."""
     source = Source("a", 1)
-    bundle = Collected(**dict.fromkeys(Collected._fields, ""))
-    found = [bundle, Listed("nodes", ("a", "b"), source), Observation("cluster.functional_level", f"windows-server-{level}", source)]
+    bundle = NodeReport(**dict.fromkeys(NodeReport._fields, ""))
+    found = [bundle, NameList("nodes", ("a", "b"), source), Observation("cluster.functional_level", f"windows-server-{level}", source)]
     for node, own in (("a", "1"), ("b", build)):
         found += [
             Observation("nodes.os.release", "windows-server-2022", source, node),

@@ -22,7 +22,7 @@ from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.result_tables import Cell, Result, Row, title_of
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, OptionFile, Reader, ServerOption
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 from supportable.facts.signs import signs_named
 
 COLUMNS = {
@@ -78,7 +78,7 @@ def _cluster_facts(row: Row, cited_cell: Cell, file: str) -> Iterator[Observatio
         yield Observation("cluster.name", name, Source(file, row["wsrepclustername"].line, "wsrep_cluster_name"))
 
 
-def _configured_nodes(row: Row, file: str) -> Iterator[Observation | Listed]:
+def _configured_nodes(row: Row, file: str) -> Iterator[Observation | NameList]:
     """Yield the nodes in `gcomm://`, which may omit the local node.
 
     The list is treated as complete if it includes this node, or if it has at least three entries and this node's address is not set.
@@ -92,7 +92,7 @@ def _configured_nodes(row: Row, file: str) -> Iterator[Observation | Listed]:
     yield from nodes_named(hosts, Source(file, cell.line, "wsrep_cluster_address"), whole=whole)
 
 
-def _live_nodes(row: Row, file: str, *, has_member_table: bool) -> Iterator[Observation | Listed]:
+def _live_nodes(row: Row, file: str, *, has_member_table: bool) -> Iterator[Observation | NameList]:
     """Yield the number of arbitrators, and the nodes in `wsrep_incoming_addresses` unless the table of members names them.
 
     An arbitrator's address is empty (percona/galera, pull request 230), so `db1:3306,,db2:3306` is two nodes and an arbitrator.
@@ -110,7 +110,7 @@ def _live_nodes(row: Row, file: str, *, has_member_table: bool) -> Iterator[Obse
         yield from nodes_named(hosts, source, whole=whole and len(set(hosts)) == len(hosts))
 
 
-def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation | Listed]:
+def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation | NameList]:
     """Yield the facts from the results of `SHOW STATUS`, `SHOW VARIABLES` and `mysql.wsrep_cluster_members`.
 
     The nodes come from the first of these that the text has: the table of members, the live addresses, the configured addresses.
@@ -132,7 +132,7 @@ def galera_facts(results: Sequence[Result], file: str) -> Iterator[Observation |
             yield from _configured_nodes(row, file)
 
 
-def _member_table_facts(table: Result, file: str) -> Iterator[Observation | Listed]:
+def _member_table_facts(table: Result, file: str) -> Iterator[Observation | NameList]:
     source = Source(file, min(cell.line for cell in table.rows[0].values()), "wsrep_cluster_members")
     yield Observation("workload.topology", "galera-cluster", source)
     members = [row for row in table.rows if "nodeincomingaddress" in row]

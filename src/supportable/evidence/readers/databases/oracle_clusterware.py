@@ -20,7 +20,7 @@ from supportable.evidence.readers.naming.machines import machine_name, plain_wor
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 _VERSION = re.compile(
     r"Oracle Clusterware (active version on the cluster|version on node \[\S{1,255}\]) is \[([0-9]{1,2}(?:\.[0-9]{1,6}){4})\]"
@@ -53,7 +53,7 @@ def recognises(evidence: Evidence) -> bool:
     return any(_VERSION.match(line) or node.fullmatch(line) for line in lines)
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Listed]:
+def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the version and the nodes; `olsnodes -l` shows only its own node, and `-c` the cluster's name."""
     lines, options = lines_of(evidence, _AGAIN), _olsnodes_options(evidence)
     node_pattern = _PINNED_NODE if options is None else _ANY_NODE

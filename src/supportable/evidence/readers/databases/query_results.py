@@ -29,7 +29,7 @@ from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.result_tables import Columns, Result, Row, results_in
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 _VALUE_PATTERNS = {
     **galera.COLUMNS,
@@ -94,7 +94,7 @@ def _row_servers(rows: Sequence[Row], file: str, *, postgresql: bool) -> Iterato
             yield server_of(database_versions.oracle_version(cell.text, Source(file, cell.line, "version_full")))
 
 
-def _read_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Observation | Listed], list[Result]]:
+def _read_results(lines: Sequence[str], file: str) -> tuple[list[Server], list[Observation | NameList], list[Result]]:
     """Return the servers, the other facts, and the parsed results."""
     results = results_in(lines[:_LINES_MAX], _COLUMNS)
     for result in results:
@@ -125,7 +125,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     sql_server_results.refuse_managed_service(results, evidence.name)
     servers += sql_server_version.servers_in(lines, evidence.name, sql_server_results.machines_by_line(results))
     servers += database_versions.servers_in(lines, evidence.name)
-    yield from server_facts(servers, nodes_listed=any(isinstance(fact, Listed) or fact.field == "nodes" for fact in facts))
+    yield from server_facts(servers, nodes_listed=any(isinstance(fact, NameList) or fact.field == "nodes" for fact in facts))
     yield from facts
     yield from sql_server_groups.replica_signs(results, evidence.name)
     yield from sql_server_version.system_signs(lines, evidence.name)

@@ -21,7 +21,7 @@ from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.result_tables import Result, Row, title_of
 from supportable.evidence.readers.reader import Hint
-from supportable.facts.fact import ABSENT, Listed, Observation, Source
+from supportable.facts.fact import ABSENT, NameList, Observation, Source
 
 _REPLICA_SETTINGS = ("availability_mode_desc", "failover_mode_desc", "secondary_role_allow_connections_desc")
 _MODES = {"0": "ASYNCHRONOUS_COMMIT", "1": "SYNCHRONOUS_COMMIT", "4": "CONFIGURATION_ONLY"}
@@ -29,7 +29,7 @@ _GROUP_KIND_COLUMNS = {*GROUP_FLAGS, "clustertypedesc"}
 _HEALTH_COLUMNS = {"synchronizationhealthdesc", "primaryrecoveryhealthdesc"}
 
 
-def cluster_facts(results: Sequence[Result], file: str) -> Iterator[Observation | Listed]:
+def cluster_facts(results: Sequence[Result], file: str) -> Iterator[Observation | NameList]:
     """Yield the facts about the cluster and its groups. Replicas name the nodes only if no result lists the cluster's members."""
     has_member_list = False
     for result in results:
@@ -53,7 +53,7 @@ def replica_signs(results: Sequence[Result], file: str) -> Iterator[Observation 
                 yield from shown_by_settings("availability_replicas", settings, file)
 
 
-def _member_facts(result: Result, file: str) -> Iterator[Observation | Listed]:
+def _member_facts(result: Result, file: str) -> Iterator[Observation | NameList]:
     """Yield the nodes and the witness from `sys.dm_hadr_cluster_members`, which has a row for each."""
     members = [row for row in result.rows if "membertypedesc" in row]
     source = Source(file, first_line(members[0]), "dm_hadr_cluster_members")
@@ -99,7 +99,7 @@ def _cluster_types(rows: Sequence[Row], file: str) -> Iterator[Observation]:
             yield from observed_by_name("evidence/query-results", f"cluster_type_desc {cluster_type}", source, None)
 
 
-def _group_states(result: Result, file: str, *, with_nodes: bool) -> Iterator[Observation | Listed]:
+def _group_states(result: Result, file: str, *, with_nodes: bool) -> Iterator[Observation | NameList]:
     """Yield the topology from `sys.dm_hadr_availability_group_states`, and the primary replica as a node.
 
     All groups must have the same primary, because the primary of a distributed group is another group, not a machine.
@@ -116,7 +116,7 @@ def _group_states(result: Result, file: str, *, with_nodes: bool) -> Iterator[Ob
         yield from nodes_named(map(machine_of, primaries), source, whole=False)
 
 
-def _replica_facts(result: Result, file: str, *, with_nodes: bool) -> Iterator[Observation | Listed]:
+def _replica_facts(result: Result, file: str, *, with_nodes: bool) -> Iterator[Observation | NameList]:
     """Yield the number of replicas in the largest group. Their machines are some of the nodes: a cluster may have others."""
     # The replicas of a distributed group are groups.
     rows = [row for row in result.rows if not is_flag_set(row, "isdistributed")]

@@ -18,7 +18,7 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.reader import Hint, InGroup
 from supportable.evidence.readers.windows.windows_settings import settings_of
-from supportable.facts.fact import ABSENT, Listed, Observation, Source, SourceKind
+from supportable.facts.fact import ABSENT, NameList, Observation, Source, SourceKind
 
 # The texts of Microsoft.Exchange.Data.ServerEditionType that have a value in `workload.edition`.
 EDITIONS = {
@@ -82,7 +82,7 @@ def mailbox_server(server: PowerShellObject, command: str) -> Iterator[Observati
         yield observed("workload.topology", "database-availability-group", group, place)
 
 
-def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | Listed | InGroup]:
+def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observation | NameList | InGroup]:
     """Yield the facts of `Get-DatabaseAvailabilityGroup`.
 
     With several groups, each fact is wrapped in an `ExchangeGroupRecord`, and a later step picks the user's group by other evidence.
@@ -92,12 +92,12 @@ def availability_groups(groups: Sequence[PowerShellObject]) -> Iterator[Observat
         return
     for group in groups:
         members, _ = _member_names(group)
-        facts: tuple[Observation | Listed | Hint, ...] = (*_group_facts(group), *settings_of({"availability-group": [group]}))
+        facts: tuple[Observation | NameList | Hint, ...] = (*_group_facts(group), *settings_of({"availability-group": [group]}))
         for entry in facts:
             yield InGroup(machine_name(group.word("Name")), tuple(members), entry, entry.source)
 
 
-def _group_facts(group: PowerShellObject) -> Iterator[Observation | Listed]:
+def _group_facts(group: PowerShellObject) -> Iterator[Observation | NameList]:
     command = "Get-DatabaseAvailabilityGroup"
     yield observed("workload.topology", "database-availability-group", group, command)
     mode = group.get("DatacenterActivationMode")

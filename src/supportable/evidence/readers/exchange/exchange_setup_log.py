@@ -24,7 +24,7 @@ from supportable.evidence.readers.naming.machines import machine_name, plain_wor
 from supportable.evidence.readers.naming.windows_releases import DOMAIN_CONTROLLER, DOMAIN_ROLES, SERVER, dotnet_of, server_builds
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
-from supportable.facts.fact import THIS_MACHINE, Listed, Observation, Source, Value
+from supportable.facts.fact import THIS_MACHINE, NameList, Observation, Source, Value
 
 _ENTRY = re.compile(r"\[[0-9/. :-]{16,40}\] \[[0-9]{1,3}\] (.*)")
 # Recognises text whose beginning has a line by which Exchange Setup opens its log.
@@ -76,7 +76,7 @@ class _CitedValue:
     place: str
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Listed]:
+def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the last state of each machine the log names; raise `UnreadableEvidence` when it is damaged."""
     runs = _parse_runs(lines_of(evidence, "collect the file again; it may be damaged"))
     if not any(run.version for run in runs):

@@ -14,7 +14,7 @@ from supportable.evidence.layouts.manifest import SCHEMA, add_losses, lacking, p
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import Collected, Source
+from supportable.facts.fact import NodeReport, Source
 from supportable.files.parse_errors import describe_parse_error
 
 _HINT = "a bundle cannot be verified without its manifest: collect it again"
@@ -26,7 +26,7 @@ def recognises(evidence: Evidence) -> bool:
     return head.startswith("{") and f'"{SCHEMA}"' in head[:1000]
 
 
-def read(evidence: Evidence) -> Iterator[Collected]:
+def read(evidence: Evidence) -> Iterator[NodeReport]:
     """Yield the facts from the manifest; raise `UnreadableEvidence` for a damaged one."""
     try:
         manifest = parse_manifest(evidence.text)
@@ -36,13 +36,13 @@ def read(evidence: Evidence) -> Iterator[Collected]:
         why = "it contains binary data" if isinstance(error, UnicodeDecodeError) else describe_parse_error(error)
         raise UnreadableEvidence(why, Place(evidence.name, 1), _HINT) from None
     digests = tuple((entry.name, entry.sha256) for entry in manifest.collected_items)
-    record = Collected(
+    record = NodeReport(
         machine=machine_name(manifest.node, manifest.host),
         source=Source(evidence.name, 1, "node"),
         file_hashes=digests,
-        lacking=lacking(evidence.name, manifest),
+        missing_items=lacking(evidence.name, manifest),
         host=manifest.host,
-        unasked=tuple(entry.name for entry in manifest.ended("not-asked")),
+        login_items=tuple(entry.name for entry in manifest.ended("not-asked")),
         remedies=remedies(manifest),
     )
     yield add_time(add_losses(record, manifest), [manifest.when])

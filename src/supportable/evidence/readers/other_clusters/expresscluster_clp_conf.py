@@ -18,7 +18,7 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.parsing.xml import read_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 _SECTION = re.compile(r"<all>\s{0,200}<(?:charset|serveros|encode)>")
 
@@ -28,7 +28,7 @@ def recognises(evidence: Evidence) -> bool:
     return root_tag(evidence.head) == "root" and _SECTION.search(evidence.head) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Listed]:
+def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the cluster and its servers; raise `UnreadableEvidence` when it is damaged."""
     before, replacement, _ = evidence.text.partition("\ufffd")
     if replacement:
@@ -47,7 +47,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
             yield Observation("cluster.name", name, Source(evidence.name, name_element.line, "cluster/name"))
     names = [machine_name(server.get("name")) for server in servers]
     if names and all(names):
-        yield Listed("nodes", tuple(dict.fromkeys(names)), Source(evidence.name, servers[0].line, "server"))
+        yield NameList("nodes", tuple(dict.fromkeys(names)), Source(evidence.name, servers[0].line, "server"))
 
 
 READER = Reader(name="expresscluster-clp-conf", reads="the configuration of EXPRESSCLUSTER (`clp.conf`)", recognises=recognises, read=read)

@@ -19,7 +19,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 # With `_DETAILED`, recognises text with the headers of the columns, or with a sentence of the detailed form.
 _SHORT = re.compile(r"(?:\A|\n)(?:LOCAL|BACKUP)[ \t]{1,80}TAG[ \t]{1,80}ID[ \t]{1,80}STATE[ \t]{1,80}PRIO[ \t]{1,80}PRIMARY")
@@ -32,7 +32,7 @@ _PATH = re.compile(r"([\w.-]{1,255})\s{1,80}(?:TCP|TTY|DISK)\s{1,80}\S{1,200}\s{
 _MACHINE = re.compile(r'machine=(\S{1,255}) state="?([A-Z]{2,20})"?')
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Listed]:
+def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the facts from the output; raise `UnreadableEvidence` for binary data."""
     lines = lines_of(evidence, _AGAIN)
     heading_line = find_line(lines, lambda line: _SHORT.match(line) or _DETAILED.match(line))
@@ -49,7 +49,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
         yield from _read_known_machines(lines, evidence.name)
 
 
-def _read_known_machines(lines: list[str], file: str) -> Iterator[Observation | Listed]:
+def _read_known_machines(lines: list[str], file: str) -> Iterator[Observation | NameList]:
     """Yield the list of the detailed format. Raise `UnreadableEvidence` if a line that is no heading ends it."""
     heading_line = lines.index(_MACHINES_HEADING) + 1
     checker = LineChecker(file, _AGAIN)

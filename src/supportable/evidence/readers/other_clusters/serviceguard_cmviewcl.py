@@ -21,7 +21,7 @@ from supportable.evidence.readers.naming.machines import machine_name, plain_wor
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 _LINE_FORMAT = re.compile(r"(?:\A|\n)node:[\w.-]{1,255}\|(?:name|status|state|id)=")
 _OTHER_TITLES = re.compile(r"(?:\A|\n)[ \t]*CLUSTER[ \t]{1,80}STATUS[ \t]*\r?\n|\n[ \t]*PACKAGE +STATUS +STATE +AUTO_RUN")
@@ -53,7 +53,7 @@ def recognises(evidence: Evidence) -> bool:
     return _NODE_TITLES.search(head) is not None and _OTHER_TITLES.search(head) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Listed]:
+def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the facts. Raise `UnreadableEvidence` for binary data, or if an unrecognised line makes the list of nodes doubtful."""
     lines = lines_of(evidence, _AGAIN)
     is_line_format = _LINE_FORMAT.search(evidence.head) is not None

@@ -19,7 +19,7 @@ from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 # Recognises text with the headers of the states of systems.
 _TYPICAL_LINE = re.compile(r"(?:\A|\n)-- ?System[ \t]{1,80}State[ \t]{1,80}Frozen")
@@ -28,7 +28,7 @@ _TITLES = re.compile(r"-- ?System[ \t]+State[ \t]+Frozen")
 _AGAIN = "run `hastatus -sum` again and save its output"
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Listed]:
+def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the service and the systems; raise `UnreadableEvidence` when it is truncated among them."""
     lines = lines_of(evidence, _AGAIN)
     heading_line = find_line(lines, lambda line: line.replace(" ", "") == "--SYSTEMSTATE" or _TITLES.match(line))

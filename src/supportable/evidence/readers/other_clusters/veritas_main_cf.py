@@ -22,7 +22,7 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name, plain_words
 from supportable.evidence.readers.parsing.completeness import LineChecker, nodes_named
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 _INCLUDES = re.compile(r'(?:^|\n)[ \t]*include[ \t]+"[^"\n]{1,250}\.cf"')
 _CLUSTER = re.compile(r"(?:^|\n)[ \t]*cluster[ \t]+[^\s(]{1,250}\s{0,80}\(")
@@ -58,7 +58,7 @@ def recognises(evidence: Evidence) -> bool:
     return _INCLUDES.search(head) is not None and _DEFINITION.search(head) is not None
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Listed]:
+def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the cluster and its systems; raise `UnreadableEvidence` at a quote or bracket that is never closed."""
     if not _CLUSTER.search(evidence.text) and not _INCLUDES.search(evidence.text):
         yield from _facts_from_groups(evidence)
@@ -74,7 +74,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Listed]:
     yield from _read_definitions(clauses, evidence)
 
 
-def _read_definitions(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation | Listed]:
+def _read_definitions(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the facts from the top-level clauses of a file."""
     yield from _read_cluster(clauses, evidence)
     yield from _read_includes(clauses, evidence)
@@ -115,7 +115,7 @@ def _file_name(include: _Clause) -> str:
     return plain_words(re.split(r"[/\\]", include.name)[-1]) or ""
 
 
-def _read_nodes(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation | Listed]:
+def _read_nodes(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the systems as nodes. Their list is complete if no other can be in an included file, cut off, or on a damaged line."""
     systems = _select_clauses(clauses, "system")
     if not systems:

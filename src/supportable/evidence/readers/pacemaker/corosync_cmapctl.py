@@ -21,7 +21,7 @@ from supportable.evidence.readers.pacemaker.corosync_conf import read_name_and_t
 from supportable.evidence.readers.parsing.completeness import LineChecker, numbered
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, NodeEntry, Reader, head_has
-from supportable.facts.fact import ABSENT, Listed, Observation, Source
+from supportable.facts.fact import ABSENT, NameList, Observation, Source
 from supportable.facts.fields import FIELDS
 
 _KEY = re.compile(r"([a-z][\w.:/-]{2,255}) \((str|[iu](?:8|16|32|64)|flt|dbl|bin)\) = (.{0,400})")
@@ -127,7 +127,7 @@ def _read_nodes(keys: _Keys, file: str, *, is_complete: bool) -> Iterator[Found]
         yield NodeEntry(name=local_name, node_id=None, addresses=(), source=Source(file, local_line), is_local=True)
     if is_complete and names and all(names.values()):
         _, first_line = keys[node_keys[0]]
-        yield Listed("nodes", tuple(dict.fromkeys(names.values())), Source(file, first_line, "nodelist"))
+        yield NameList("nodes", tuple(dict.fromkeys(names.values())), Source(file, first_line, "nodelist"))
 
 
 READER = Reader(name="corosync-cmapctl", reads="the output of `corosync-cmapctl`", recognises=head_has(_TYPICAL_LINE), read=read)

@@ -32,7 +32,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import (
 from supportable.evidence.readers.pacemaker.pacemaker_values import boolean, observe_value
 from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 _CRM_MON_REQUEST = re.compile(r"""<pacemaker-result\b[^>]{0,400}\brequest=["'][^"'>]{0,400}crm_mon""")
 _OPTIONS = {
@@ -113,7 +113,7 @@ def _node_attributes(root: Element, file: str) -> Iterator[Attribute]:
             yield Attribute(name, text, Source(file, pair.line), node.get("name") or "")
 
 
-def _read_members(nodes: Element, configured_count: str | None, file: str) -> Iterator[Listed]:
+def _read_members(nodes: Element, configured_count: str | None, file: str) -> Iterator[NameList]:
     """Yield the members if all nodes are shown; remote and guest nodes are counted and shown, but are not members."""
     shown_nodes = [node for node in nodes.children if node.tag == "node"]
     if configured_count != str(len(shown_nodes)):
@@ -122,7 +122,7 @@ def _read_members(nodes: Element, configured_count: str | None, file: str) -> It
     names = [machine_name(node.get("name")) for node in members]
     are_types_known = all(node.get("type") in ("member", "remote", "ping") for node in shown_nodes)
     if names and all(names) and are_types_known:
-        yield Listed("nodes", tuple(dict.fromkeys(names)), Source(file, nodes.line, "nodes"))
+        yield NameList("nodes", tuple(dict.fromkeys(names)), Source(file, nodes.line, "nodes"))
 
 
 def _list_resources(section: Element, file: str) -> Iterator[Resource]:

@@ -38,7 +38,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_values import boolean
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named
 from supportable.evidence.readers.parsing.xml import Element, read_beginning, root_tag
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.facts.fact import Listed, Observation, Source
+from supportable.facts.fact import NameList, Observation, Source
 
 _CONTAINERS = ("docker", "podman", "rkt")
 _MEMBERS = ("member", "normal")
@@ -205,7 +205,7 @@ def _read_pairs(resource: Element, tag: str) -> dict[str, str]:
     return pairs
 
 
-def _read_members(nodes: Element, file: str, *, whole: bool) -> Iterator[Observation | Listed]:
+def _read_members(nodes: Element, file: str, *, whole: bool) -> Iterator[Observation | NameList]:
     """Yield the member list, if it is not empty and every entry has a known type and a name."""
     names: list[str] = []
     for node in nodes.children:

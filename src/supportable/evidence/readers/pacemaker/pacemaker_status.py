@@ -23,7 +23,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource,
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.parsing.completeness import Line, nodes_named
 from supportable.evidence.readers.reader import Found
-from supportable.facts.fact import Listed, Observation, Source, SourceKind
+from supportable.facts.fact import NameList, Observation, Source, SourceKind
 
 _CONTROLLER = re.compile(
     r"Current DC: (?P<node>\S{1,255})(?: \([0-9]{1,12}\))?(?: \(version (?P<version>[^()]{1,200})\))?"
@@ -112,7 +112,7 @@ def _list_members(names: list[str], source: Source, node_count: _NodeCount | Non
     if node_count is None or len(members) < node_count.total:
         yield from nodes_named(members, source, whole=False)
     elif len(members) == node_count.total and members and all(members):
-        yield Listed("nodes", members, node_count.source)
+        yield NameList("nodes", members, node_count.source)
 
 
 def _node_attributes(lines: list[str], file: str) -> Iterator[Attribute]:

@@ -27,7 +27,7 @@ from supportable.evidence.readers.pacemaker.status_fencing import read_listed_de
 from supportable.evidence.readers.parsing.completeness import Line, LineChecker, nodes_named, numbered
 from supportable.evidence.readers.parsing.texts import find_line, lines_of
 from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader, head_has
-from supportable.facts.fact import Listed, Observation, Source, SourceKind
+from supportable.facts.fact import NameList, Observation, Source, SourceKind
 
 _AGAIN = "run `pcs status` again and save its output"
 # These two recognise text with the sections that `pcs` adds, or that starts with the cluster's name and the summary of `crm_mon`.
@@ -69,7 +69,7 @@ def _is_about(fact: Found, field: str) -> bool:
 
 
 def _has_complete_list(facts: list[Found]) -> bool:
-    return any(isinstance(fact, Listed) for fact in facts)
+    return any(isinstance(fact, NameList) for fact in facts)
 
 
 def _read_fencing(lines: list[str], file: str, checker: LineChecker) -> Iterator[Found]:

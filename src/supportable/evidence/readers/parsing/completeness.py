@@ -17,7 +17,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.reader import FencingShown, Found, Hint, InGroup, Interface, LinkAddresses, NodeEntry, Part
-from supportable.facts.fact import ABSENT, Listed, Observation, Source
+from supportable.facts.fact import ABSENT, NameList, Observation, Source
 
 Line = tuple[int, str]
 """A 1-based line number and the line's text."""
@@ -69,11 +69,11 @@ class LineChecker:
             raise UnreadableEvidence(message, Place(self._file, self._first_unrecognised), self._hint)
 
 
-def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | Listed]:
+def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterator[Observation | NameList]:
     """Yield a complete node list if it is `whole` and every node has a name. Otherwise yield the named nodes individually."""
     unique = tuple(dict.fromkeys(names))
     if whole and unique and all(unique):
-        yield Listed("nodes", unique, source)
+        yield NameList("nodes", unique, source)
     else:
         yield from (Observation(field="nodes", value=name, source=source, item=name) for name in unique if name)
 
@@ -81,7 +81,7 @@ def nodes_named(names: Iterable[str], source: Source, *, whole: bool) -> Iterato
 def valid_for_partial_text(records: Iterable[Found]) -> Iterator[Found]:
     """Yield the records that remain valid for partial text: no complete lists, counts or absences."""
     for entry in records:
-        if isinstance(entry, Listed):
+        if isinstance(entry, NameList):
             yield from nodes_named(entry.names, entry.source, whole=False)
         elif isinstance(entry, InGroup):
             valid = valid_for_partial_text([entry.entry])

@@ -20,7 +20,7 @@ from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.names.written import Facts, WrittenValue, read_value
 from supportable.evidence.readers.written.deployment_facts import Entry, Line, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import is_null
-from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, Interpretation, Listed, Observation, Unsettled
+from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, Interpretation, NameList, Observation, Unsettled
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, TOPICS, UNCLEAR, UNKNOWN_KEY
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -77,7 +77,7 @@ def _record_unknown(parts: dict[str, Node], facts: WrittenFacts) -> bool:
 def _record_unclear_text(typed: Scalar, parts: dict[str, Node], facts: WrittenFacts) -> None:
     line = Line(typed.place, UNCLEAR)
     if not parts:
-        facts.add(Listed(UNCLEAR, (redact_typed(typed.text),), line.source))
+        facts.add(NameList(UNCLEAR, (redact_typed(typed.text),), line.source))
     if "leaves_open" in parts:
         _record_open_fields(parts["leaves_open"], typed.text, line, facts)
     for name, table in parts.items():
@@ -104,7 +104,7 @@ def _record_open_fields(node: Node, typed: str, line: Line, facts: WrittenFacts)
         facts.problems.append(ErrorDetail("`leaves_open` must be a list of fields", node.place, hint))
 
 
-def read_accepted(node: Node, entries: Sequence[Entry], problems: list[ErrorDetail]) -> Iterator[Listed]:
+def read_accepted(node: Node, entries: Sequence[Entry], problems: list[ErrorDetail]) -> Iterator[NameList]:
     """Yield the names under `accept_unchecked`: a list, or one text with commas."""
     names = []
     for item in node.items if isinstance(node, Items) else [node]:
@@ -121,7 +121,7 @@ def read_accepted(node: Node, entries: Sequence[Entry], problems: list[ErrorDeta
             if feature and not is_among(feature, names):
                 names.append(feature)
     if names:
-        yield Listed(ACCEPT_UNCHECKED, tuple(names), Line(node.place, ACCEPT_UNCHECKED).source)
+        yield NameList(ACCEPT_UNCHECKED, tuple(names), Line(node.place, ACCEPT_UNCHECKED).source)
 
 
 def _read_fields(name: str, node: Node, facts: WrittenFacts) -> Iterator[tuple[Scalar, Facts]]:

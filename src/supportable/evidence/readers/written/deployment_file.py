@@ -30,7 +30,7 @@ from supportable.evidence.readers.written.deployment_mentions import list_mentio
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_walk import Walk
 from supportable.facts.asides import KeyNotes
-from supportable.facts.fact import Interpretation, Listed, Observation, SourceKind, Unsettled
+from supportable.facts.fact import Interpretation, NameList, Observation, SourceKind, Unsettled
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.vocabulary import per_catalogue
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -214,7 +214,7 @@ def _count_third_replica(entries: Sequence[Entry]) -> Sequence[Entry]:
         return entries
     if replicas.value != 2 or third.value is not True:
         return entries
-    node_lists = (entry for entry in entries if isinstance(entry, Listed) and entry.listing == NODES)
+    node_lists = (entry for entry in entries if isinstance(entry, NameList) and entry.listing == NODES)
     if not any(len(nodes.names) > 2 for nodes in node_lists):
         return entries
     three_replicas = replicas._replace(value=3, written="2 and a configuration-only replica")

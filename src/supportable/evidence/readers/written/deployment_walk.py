@@ -27,7 +27,7 @@ from supportable.evidence.readers.written.deployment_keys import (
 )
 from supportable.evidence.readers.written.deployment_programs import record_programs
 from supportable.evidence.readers.written.deployment_shorthand import Shorthand
-from supportable.facts.fact import ABSENT, Interpretation, Listed, Observation, Source, Value
+from supportable.facts.fact import ABSENT, Interpretation, NameList, Observation, Source, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import (
     ACCEPT_UNCHECKED,
@@ -328,14 +328,14 @@ class Walk:
         """Read the items of a listing. Only a complete one is recorded as a `NameList`, which says that there are no others."""
         source = _source(items.place, listing)
         if isinstance(items, Scalar) and items.text in ("none", "[]"):
-            self.facts.add(Listed(listing, (), source))
+            self.facts.add(NameList(listing, (), source))
             return
         if listing == THIRD_PARTY:
             from supportable.evidence.readers.written.deployment_components import record_components
 
             components = record_components(items.items if isinstance(items, Items) else [items], self.facts)
             if is_complete:
-                self.facts.add(Listed(listing, components, source))
+                self.facts.add(NameList(listing, components, source))
             return
         if listing == "nodes" and isinstance(items, Scalar):
             if _COUNT.fullmatch(items.text):
@@ -352,7 +352,7 @@ class Walk:
             self._read_item(listing, number, entry, names)
         if is_complete:
             every_name = tuple(_name_item(listing, number, entry) for number, entry in enumerate(items.items, 1))
-            self.facts.add(Listed(listing, every_name, source))
+            self.facts.add(NameList(listing, every_name, source))
 
     def _report_no_list(self, listing: str, items: Node, place: Place) -> None:
         short_form = "`nodes: 2`" if listing == "nodes" else f"`{listing}: none`"
