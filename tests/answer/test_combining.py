@@ -14,7 +14,7 @@ from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.answer.points import Worst
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.facts.fact import ArchiveLoss, Unsettled
+from supportable.facts.fact import ArchiveLoss, UnclearInput
 
 pytestmark = pytest.mark.quick
 
@@ -104,7 +104,7 @@ def test_what_qualifies_one_system_qualifies_the_whole(combine):
         "gaps": ("Two sites?",),
         "unchecked": (ROW,),
         "lost": (ArchiveLoss("a.tar", "is cut off", ""),),
-        "doubts": (Unsettled((FENCING,), "is cut off", SOURCE),),
+        "doubts": (UnclearInput((FENCING,), "is cut off", SOURCE),),
         "caveats": Caveats(bought=("more",)),
         "words": TypedWords(not_understood=("Zork",), warnings=("It is a backup.",)),
     }

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from supportable import Advisor, read_files
-from supportable.facts.fact import THIS_MACHINE, Source, Unsettled
+from supportable.facts.fact import THIS_MACHINE, Source, UnclearInput
 from supportable.facts.snapshot import deployment_from, plain_of
 
 DAY = "2026-12-30"
@@ -14,15 +14,15 @@ SYSTEM = "nodes.os.release"
 PACEMAKER = "cluster: Pacemaker\nos: RHEL 9\nnodes: 3\n"
 DAG = "workload: Exchange SE\ntopology: DAG\nos: Windows Server 2022\nnodes: 3\n"
 PLACE = Source("other.txt", 7)
-UNREAD = Unsettled((FENCING,), "the properties are cut off", PLACE)
+UNREAD = UnclearInput((FENCING,), "the properties are cut off", PLACE)
 
 
 def half_read(field, value, **more):
-    return Unsettled((field,), "was not fully understood", PLACE, ((field, value),), "some words", **more)
+    return UnclearInput((field,), "was not fully understood", PLACE, ((field, value),), "some words", **more)
 
 
 def read(text, record):
-    return read_files({"a.yaml": text}).deployment._replace(unsettled=(record,))
+    return read_files({"a.yaml": text}).deployment._replace(unclear_inputs=(record,))
 
 
 def answer(deployment):
@@ -60,7 +60,7 @@ def test_what_can_fail_no_rule_costs_nothing(text, record):
 
 def test_a_record_is_stored_with_its_deployment():
     deployment = read(PACEMAKER, half_read(FENCING, False))
-    assert deployment_from(json.loads(json.dumps(plain_of(deployment)))).unsettled == deployment.unsettled
+    assert deployment_from(json.loads(json.dumps(plain_of(deployment)))).unclear_inputs == deployment.unsettled
 
 
 def test_no_default_stands_in_for_a_value_that_was_not_recognised():

@@ -20,7 +20,7 @@ from supportable.answer.steps.decide import status_by_known_facts
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.evidence.names.newer import NewerRelease
 from supportable.facts.dates import add_days
-from supportable.facts.fact import ArchiveLoss, Obstacle, Unsettled
+from supportable.facts.fact import ArchiveLoss, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.health import Fault, FaultKind
 from supportable.policy.engine.clauses import Level
@@ -34,7 +34,7 @@ LIMITS = Failure(ClauseOutcome(rule(FENCING, True), judgements.pack(), CODE_FALS
 ON_SALE = ENDS._replace(sold_by=LIFE_CYCLE)
 BOUGHT = ON_SALE._replace(bought=True)
 LOST = [ArchiveLoss("a.tar", "is cut off", "Copy it again.")]
-UNREAD = Unsettled((FENCING,), "is cut off", SOURCE)
+UNREAD = UnclearInput((FENCING,), "is cut off", SOURCE)
 NEWER = [NewerRelease(OS_RELEASE, "A 4", "A 3")]
 STRANGE_SYSTEM = Product(Layer.OPERATING_SYSTEM, "Zork", (OS_RELEASE,), {}, ())
 
@@ -54,8 +54,8 @@ BY_KNOWN_FACTS = {
     "a purchase lifts no other end": (evaluated(BOUGHT, ON_SALE), OPEN),
     "a certain limit outranks a possible end": (evaluated(ON_SALE, LIMITS), LIMITED),
     "a lost archive rules out a yes": (evaluated(lost=LOST), OPEN),
-    "so does a lost configuration": (evaluated(unsettled=[UNREAD, UNREAD._replace(obstacle=Obstacle.LOST)]), OPEN),
-    "other unread input need not": (evaluated(unsettled=[UNREAD, UNREAD._replace(obstacle=Obstacle.UNOPENED)]), None),
+    "so does a lost configuration": (evaluated(unsettled=[UNREAD, UNREAD._replace(obstacle=UnclearReason.LOST)]), OPEN),
+    "other unread input need not": (evaluated(unsettled=[UNREAD, UNREAD._replace(obstacle=UnclearReason.UNOPENED)]), None),
     "no uncertainty lifts an end": (evaluated(ENDS, lost=LOST, newer=NEWER, unknown=[STRANGE_SYSTEM]), NOT_SUPPORTED),
     "no uncertainty lifts a limit": (evaluated(LIMITS, lost=LOST, newer=NEWER, unknown=[STRANGE_SYSTEM]), LIMITED),
     "lost evidence outranks a gap": (evaluated(lost=LOST, newer=NEWER, unknown=[STRANGE_SYSTEM]), OPEN),

@@ -9,7 +9,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.read import gather
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, GroupName
-from supportable.facts.fact import NameList, Unsettled
+from supportable.facts.fact import NameList, UnclearInput
 
 
 def said(module: str, data: str | bytes, name: str = "file") -> dict[str, object]:
@@ -24,7 +24,7 @@ def table(found) -> dict[str, object]:
     """Return observations as a dict, and fail the test if two of them disagree on a field."""
     made: dict[str, object] = {}
     for entry in resolve_hints(Findings(found)):
-        if isinstance(entry, Unsettled | GroupName):
+        if isinstance(entry, UnclearInput | GroupName):
             continue
         key = f"all {entry.listing}" if isinstance(entry, NameList) else f"{entry.field} of {entry.item}" if entry.item else entry.field
         value = entry.names if isinstance(entry, NameList) else entry.value

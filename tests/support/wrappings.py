@@ -15,7 +15,7 @@ from supportable.evidence.file_text import as_evidence
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, Interface, LinkAddresses, NodeEntry
-from supportable.facts.fact import NameList, Observation, Unsettled
+from supportable.facts.fact import NameList, Observation, UnclearInput
 
 # What people write is reported with its mistakes; a manifest names files, not facts.
 WRITTEN = ("deployment_file", "waiver_file", "collected_manifest")
@@ -93,7 +93,9 @@ def facts(name: str, data: bytes, without_line: int = 0) -> set[tuple[object, ..
     reported |= {("an address", entry.address) for entry in found if isinstance(entry, Interface)}
     reported |= {("devices", entry.target, entry.devices) for entry in found if isinstance(entry, DevicesFound)}
     found = [
-        entry for entry in found if not isinstance(entry, DevicesFound | Interface | LinkAddresses | NodeEntry | FencingShown | Unsettled)
+        entry
+        for entry in found
+        if not isinstance(entry, DevicesFound | Interface | LinkAddresses | NodeEntry | FencingShown | UnclearInput)
     ]
     nodes = {
         name

@@ -28,7 +28,7 @@ from supportable.evidence.names.applications import find_product
 from supportable.facts.asides import NO_MEMBER, OTHER_GROUP, Asides, KeyNotes
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Item, derive
-from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, Unsettled, Value
+from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, UnclearInput, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.single_server import implies_cluster, is_machine
 from supportable.pages.words import joined
@@ -55,9 +55,9 @@ def add_asides(decision: Decision, asides: Asides, deployment: Deployment, conte
     return decision._replace(caveats=caveats, evidence=decision.evidence._replace(non_members=non_members))
 
 
-def drop_quoted_keys(keys: KeyNotes, doubts: Sequence[Unsettled]) -> KeyNotes:
+def drop_quoted_keys(keys: KeyNotes, doubts: Sequence[UnclearInput]) -> KeyNotes:
     """Return the notes without the unread keys that a doubt quotes already."""
-    quoted = {record.words.partition(":")[0] for record in doubts}
+    quoted = {record.typed.partition(":")[0] for record in doubts}
     return keys._replace(unread=tuple(key for key in keys.unread if key not in quoted))
 
 

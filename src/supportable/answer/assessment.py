@@ -71,7 +71,7 @@ class Assessment:
         for doubt in self.doubts:
             # A doubt concerns the fields that the input speaks of, and those that it might set.
             doubted_fields.update(doubt.record.fields)
-            doubted_fields.update(field for field, _value in doubt.record.might)
+            doubted_fields.update(field for field, _value in doubt.record.possible_values)
         assumptions = list(collect_assumptions(self.context, self.evaluated, self.assumed.review, doubted_fields))
         if self.assumed.review is None or self.evaluated.ends_all_support:
             return tuple(assumptions)

@@ -26,7 +26,7 @@ from supportable.answer.problem import Problem, depends_on_purchase, needs_actio
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import ONE_SYSTEM, OPEN, SUPPORTED, Status, Subject
 from supportable.evidence.names.newer import NewerRelease
-from supportable.facts.fact import ArchiveLoss, Unsettled
+from supportable.facts.fact import ArchiveLoss, UnclearInput
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.policy.tables.choices import Choice
 
@@ -106,7 +106,7 @@ class Decision(NamedTuple):
     newer: tuple[NewerRelease, ...] = ()
     lost: tuple[ArchiveLoss, ...] = ()
     """The evidence that could not be read. Without it, the system is not called supported."""
-    doubts: tuple[Unsettled, ...] = ()
+    doubts: tuple[UnclearInput, ...] = ()
     """The unclear input that could make the status worse."""
     machine: Machine | None = None
     """Set for a machine in support that is not known to be in a cluster."""

@@ -31,7 +31,7 @@ from supportable.facts.named_components import Found
 from supportable.facts.node_releases import with_own_version
 from supportable.facts.restating import restate
 from supportable.facts.single_server import UNNAMED_NODES
-from supportable.facts.updating import derive_again, doubts_left, with_newer
+from supportable.facts.updating import derive_again, remaining_doubts, with_newer
 from supportable.upgrades.outdated import outdated_by_upgrade
 from supportable.upgrades.releases import UPDATES_OF
 
@@ -122,7 +122,7 @@ def _without_mentions(deployment: Deployment, fields: Collection[str]) -> Deploy
     """Remove what typed words, and files that name no machine, said about some fields."""
     phrases = [phrase for phrase in deployment.words if phrase.field not in fields and dict(phrase.fields).keys().isdisjoint(fields)]
     unattributed = [observation for observation in deployment.unattributed if observation.field not in fields]
-    return deployment._replace(words=tuple(phrases), unattributed=tuple(unattributed), unsettled=doubts_left(deployment, fields))
+    return deployment._replace(words=tuple(phrases), unattributed=tuple(unattributed), unclear_inputs=remaining_doubts(deployment, fields))
 
 
 def _with_values(deployment: Deployment, values: Facts, source: Source) -> Deployment:

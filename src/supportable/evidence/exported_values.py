@@ -11,11 +11,11 @@ from collections.abc import Iterator, Mapping
 from supportable.evidence.names.written import absent_text
 from supportable.evidence.node_reports.losses import find_losses
 from supportable.facts.deployment import Deployment, Values
-from supportable.facts.fact import Absence, Interpretation, Obstacle, Unknown, Unsettled, Value
+from supportable.facts.fact import Absence, Interpretation, UnclearInput, UnclearReason, Unknown, Value
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, PROGRAMS, UNCLEAR, in_order
 from supportable.facts.namesakes import unmark
 from supportable.facts.programs import Program
-from supportable.facts.unsettled import list_unsettled, spell_doubt
+from supportable.facts.unsettled import list_unclear_inputs, spell_doubt
 from supportable.facts.updating import derive_again
 
 
@@ -55,7 +55,7 @@ def _write_unclear(deployment: Deployment) -> Iterator[Mapping[str, object]]:
     for phrase in deployment.words:
         if phrase.is_unread and not phrase.disputed:
             yield _write_unread(phrase)
-    for doubt in list_unsettled(deployment):
+    for doubt in list_unclear_inputs(deployment):
         yield _write_doubt(doubt, deployment)
     for loss in find_losses(deployment):
         yield {"unknown": f"{loss.what}: {loss.reason}"}
@@ -65,9 +65,9 @@ def _write_unclear(deployment: Deployment) -> Iterator[Mapping[str, object]]:
 def _drop_doubted(deployment: Deployment) -> Deployment:
     """Remove the values that rest on words in doubt, and those that follow from them."""
     fields: list[str] = []
-    for doubt in list_unsettled(deployment):
+    for doubt in list_unclear_inputs(deployment):
         is_about_whole_system = doubt.item is None
-        if doubt.might and is_about_whole_system:
+        if doubt.possible_values and is_about_whole_system:
             fields += doubt.fields
     return derive_again(deployment.without(fields), newer=fields, before=deployment) if fields else deployment
 
@@ -77,14 +77,14 @@ def _write_unread(phrase: Interpretation) -> Mapping[str, object]:
     return {"unknown": phrase.words, "field": phrase.field} if phrase.field in FIELDS else {"unknown": phrase.words}
 
 
-def _write_doubt(doubt: Unsettled, deployment: Deployment) -> Mapping[str, object]:
+def _write_doubt(doubt: UnclearInput, deployment: Deployment) -> Mapping[str, object]:
     """Return the item of `unclear` for words with possible meanings (`might`), or for evidence that was missed."""
-    if doubt.might:
+    if doubt.possible_values:
         parts = {key: spell_values(values) for key, values in spell_doubt(doubt, deployment).items() if values}
-        return {"words": doubt.words or doubt.reason, **parts}
-    if doubt.obstacle is Obstacle.LOST:
+        return {"words": doubt.typed or doubt.reason, **parts}
+    if doubt.obstacle is UnclearReason.LOST:
         return {"unknown": doubt.reason}
-    return {"words": doubt.words or doubt.source.file, "leaves_open": list(doubt.fields)}
+    return {"words": doubt.typed or doubt.source.file, "leaves_open": list(doubt.fields)}
 
 
 def _write_disputes(deployment: Deployment) -> Iterator[Mapping[str, object]]:

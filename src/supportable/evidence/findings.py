@@ -17,14 +17,14 @@ from typing import Any, TypeVar, overload
 
 from supportable.evidence.readers.reader import Found, Hint
 from supportable.facts.attribution import attributed
-from supportable.facts.fact import THIS_MACHINE, Absence, Interpretation, NameList, NodeReport, Observation, Unsettled, Value
+from supportable.facts.fact import THIS_MACHINE, Absence, Interpretation, NameList, NodeReport, Observation, UnclearInput, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
 
 _Kind = TypeVar("_Kind", bound=Found)
 _Other = TypeVar("_Other", bound=Found)
-_AboutField = TypeVar("_AboutField", Observation, Hint, Unsettled, Interpretation)
+_AboutField = TypeVar("_AboutField", Observation, Hint, UnclearInput, Interpretation)
 
 
 class Findings:
@@ -107,7 +107,7 @@ class Findings:
         assigned, _ = attributed(list(observations), self.member_lists(), self.of(NodeReport))
         return assigned
 
-    def machine_of(self, entry: Observation | Hint | Unsettled) -> str:
+    def machine_of(self, entry: Observation | Hint | UnclearInput) -> str:
         """Return the machine that a record is about, in lower case and without its domain.
 
         If neither the record nor another file names the machine, return the folder of the record's file.
@@ -170,5 +170,5 @@ class Findings:
             match entry:
                 case Observation():
                     yield entry
-                case Hint() | Unsettled() if entry.item == THIS_MACHINE:
+                case Hint() | UnclearInput() if entry.item == THIS_MACHINE:
                     yield Observation(entry.field, "", entry.source, THIS_MACHINE)

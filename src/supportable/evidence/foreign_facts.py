@@ -28,8 +28,8 @@ def without_foreign_facts(reading: Reading) -> Reading:
     for listing in filtered.listings:
         filtered = filtered.map_items(listing, partial(Item.keeping, is_kept=_advisor_knows_fact))
     filtered = filtered.with_words(dict.fromkeys(_list_phrases(stated)))
-    unsettled = [doubt for doubt in filtered.unsettled if _advisor_knows_all(doubt.might)]
-    filtered = filtered._replace(unattributed=_drop_foreign(filtered.unattributed), unsettled=tuple(unsettled))
+    unsettled = [doubt for doubt in filtered.unclear_inputs if _advisor_knows_all(doubt.possible_values)]
+    filtered = filtered._replace(unattributed=_drop_foreign(filtered.unattributed), unclear_inputs=tuple(unsettled))
     asides = reading.asides._replace(outsiders=_drop_foreign(reading.asides.outsiders))
     return reading._replace(deployment=derive(filtered), asides=asides)
 

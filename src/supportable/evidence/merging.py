@@ -46,9 +46,9 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
         whole = _with_unknown_facts_of(part, whole)
     derived_again = with_newer(whole, deployment_of("", {})).with_programs(programs)
     unattributed = tuple(observation for part in parts for observation in part.unattributed)
-    unsettled = tuple(record for part in parts for record in part.unsettled)
+    unsettled = tuple(record for part in parts for record in part.unclear_inputs)
     collected = tuple(record for part in parts for record in part.collected)
-    return derived_again._replace(unattributed=unattributed, unsettled=unsettled, words=tuple(phrases), collected=collected)
+    return derived_again._replace(unattributed=unattributed, unclear_inputs=unsettled, words=tuple(phrases), collected=collected)
 
 
 def _list_records(deployment: Deployment) -> Iterator[Observation | NameList]:

@@ -26,7 +26,7 @@ from supportable.facts.fact import (
     Observation,
     Source,
     SourceKind,
-    Unsettled,
+    UnclearInput,
     Value,
     spell_value,
 )
@@ -38,7 +38,7 @@ from supportable.facts.programs import Program
 from supportable.facts.restating import make_room
 from supportable.facts.single_server import UNNAMED_NODES, drop_second_node, says_no_cluster
 from supportable.facts.topic_spellings import without_outdated
-from supportable.facts.updating import doubts_left, words_left
+from supportable.facts.updating import remaining_doubts, words_left
 from supportable.files.arguments import as_optional_text, wrong_type
 from supportable.files.yaml_nodes import DEPTH_MAX, TOO_MANY_LEVELS, Items, Node, Scalar, Table
 from supportable.redaction.text import redact
@@ -46,7 +46,7 @@ from supportable.redaction.text import redact
 Answers = Mapping[str, Value | None]
 """Answers by full field name. `None` means "I don't know"."""
 
-Entry = Observation | NameList | Interpretation | Program | Unsettled
+Entry = Observation | NameList | Interpretation | Program | UnclearInput
 
 _NODES_MAX = 2_000
 
@@ -136,10 +136,11 @@ def with_answers(deployment: Deployment, answers: Answers, *, about: Deployment 
     merged = merged.with_programs((*merged.programs, *(entry for entry in entries if isinstance(entry, Program))))
     new_phrases = tuple(entry for entry in entries if isinstance(entry, Interpretation))
     # The nodes' names are read along with the answers, but a doubt that such a name raises is not new.
-    doubts = [entry for entry in entries if isinstance(entry, Unsettled)]
-    new_doubts = tuple(doubt for doubt in doubts if doubt.words != doubt.item)
+    doubts = [entry for entry in entries if isinstance(entry, UnclearInput)]
+    new_doubts = tuple(doubt for doubt in doubts if doubt.typed != doubt.item)
     return derive(merged)._replace(
-        unsettled=doubts_left(deployment, answered_fields) + new_doubts, words=words_left(deployment, answered_fields) + new_phrases
+        unclear_inputs=remaining_doubts(deployment, answered_fields) + new_doubts,
+        words=words_left(deployment, answered_fields) + new_phrases,
     )
 
 

@@ -33,7 +33,7 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.asides import NO_ASIDES, Asides
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import INFERRED, Observation, UnreadFile, Unsettled
+from supportable.facts.fact import INFERRED, Observation, UnclearInput, UnreadFile
 from supportable.facts.instances import Instance, switch_instance
 from supportable.files.arguments import Paths, as_files, as_integer, as_optional_text, as_paths, wrong_type
 
@@ -52,7 +52,7 @@ class Reading(NamedTuple):
     unread: tuple[UnreadFile, ...]
     waivers: tuple[Waiver, ...] = ()
     silent: tuple[str, ...] = ()
-    unrecognised: tuple[Unsettled, ...] = ()
+    unrecognised: tuple[UnclearInput, ...] = ()
     """Values that match no known value of their field, including those not assigned to a node."""
     asides: Asides = NO_ASIDES
     inventories: tuple[str, ...] = ()

@@ -25,8 +25,8 @@ from supportable.facts.fact import (
     NameList,
     NodeReport,
     Observation,
+    UnclearInput,
     Unknown,
-    Unsettled,
     Value,
     fact_for,
     is_unknown_value,
@@ -41,7 +41,7 @@ from supportable.facts.shared_names import displaced_names, field_for
 from supportable.facts.versions import version_key
 from supportable.redaction.text import redact_with_accounts
 
-_Entry = Observation | NameList | NodeReport | Interpretation | Program | Unsettled
+_Entry = Observation | NameList | NodeReport | Interpretation | Program | UnclearInput
 
 
 class _DraftListing:
@@ -85,7 +85,7 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     drafts = _draft_listings(assigned, name_lists)
     if any(map(is_unknown_value, entries)):
         # An unrecognised value is assigned to its node in the same way as a fact.
-        values: list[Observation | Unsettled] = [entry for entry in entries if isinstance(entry, Observation) or is_unknown_value(entry)]
+        values: list[Observation | UnclearInput] = [entry for entry in entries if isinstance(entry, Observation) or is_unknown_value(entry)]
         on_nodes, on_no_node = attributed(values, name_lists, node_reports)
         _record_unrecognised(drafts[NODES].facts, on_nodes, on_no_node)
     _add_derived_facts(facts, drafts)
@@ -97,7 +97,7 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
         words=(*_list_interpretations(entries), *_list_unknown_releases(entries, deployment)),
         programs=_list_programs(entries),
         collected=tuple(node_reports),
-        unsettled=_gather_unsettled(entries, node_reports),
+        unclear_inputs=_gather_unsettled(entries, node_reports),
     )
 
 
@@ -115,7 +115,7 @@ def _rename_hosts_to_nodes(entries: list[_Entry], node_reports: Sequence[NodeRep
     """Replace a bundle's host name with its node's name in the cluster, where the two differ."""
     for bundle in node_reports:
         if bundle.machine and item_key(NODES, bundle.host) != item_key(NODES, bundle.machine):
-            entries = [with_node_name(entry, bundle) if isinstance(entry, (Observation, Unsettled)) else entry for entry in entries]
+            entries = [with_node_name(entry, bundle) if isinstance(entry, (Observation, UnclearInput)) else entry for entry in entries]
     return entries
 
 
@@ -180,12 +180,12 @@ def _list_programs(entries: Sequence[_Entry]) -> tuple[Program, ...]:
     return tuple(by_content.values())
 
 
-def _gather_unsettled(entries: Sequence[_Entry], node_reports: Sequence[NodeReport]) -> tuple[Unsettled, ...]:
+def _gather_unsettled(entries: Sequence[_Entry], node_reports: Sequence[NodeReport]) -> tuple[UnclearInput, ...]:
     """Return each unsettled record once, without secrets. Unrecognised values are left out, because they became unknown facts."""
-    records = [record for report in node_reports for record in report.unsettled]
-    unsettled = [entry for entry in entries if type(entry) is Unsettled]
+    records = [record for report in node_reports for record in report.unclear_inputs]
+    unsettled = [entry for entry in entries if type(entry) is UnclearInput]
     records += [entry for entry in unsettled if not is_unknown_value(entry)]
-    redacted = (record._replace(reason=redact_with_accounts(record.reason), words=redact_with_accounts(record.words)) for record in records)
+    redacted = (record._replace(reason=redact_with_accounts(record.reason), typed=redact_with_accounts(record.typed)) for record in records)
     return tuple(dict.fromkeys(redacted))
 
 
@@ -206,14 +206,14 @@ def _list_unknown_releases(entries: Iterable[object], deployment: Deployment) ->
     """Return the releases in evidence that no pack knows, as if they had been typed, unless a known value overrides them."""
     by_name = {}
     for entry in filter(is_unknown_value, entries):
-        names_release = entry.is_newer or (entry.field == OS_RELEASE and entry.words)
+        names_release = entry.is_newer or (entry.field == OS_RELEASE and entry.typed)
         if names_release and not _is_overridden(entry, deployment):
-            words = redact_with_accounts(entry.words)
+            words = redact_with_accounts(entry.typed)
             by_name[words] = Interpretation(words, entry.choices, (), entry.source, field=entry.field)
     return by_name.values()
 
 
-def _is_overridden(unrecognised: Unsettled, deployment: Deployment) -> bool:
+def _is_overridden(unrecognised: UnclearInput, deployment: Deployment) -> bool:
     """Return whether the field has a value on the node that the entry is about, or else on every node."""
     key = item_key(NODES, unrecognised.item or "")
     of_own_node = [node.values for node in deployment.nodes if item_key(NODES, node.name) == key]
@@ -221,18 +221,18 @@ def _is_overridden(unrecognised: Unsettled, deployment: Deployment) -> bool:
 
 
 def _record_unrecognised(
-    nodes: Mapping[str, dict[str, Fact]], assigned: Iterable[Observation | Unsettled], unattributed: Iterable[Observation | Unsettled]
+    nodes: Mapping[str, dict[str, Fact]], assigned: Iterable[Observation | UnclearInput], unattributed: Iterable[Observation | UnclearInput]
 ) -> None:
     """Record unrecognised values as unknown facts of existing nodes. A known value wins, so that users can override them."""
     for entry in assigned:
-        if not isinstance(entry, Unsettled):
+        if not isinstance(entry, UnclearInput):
             continue
         key = item_key(NODES, entry.item or "")
         if key in nodes:
             nodes[key].setdefault(entry.field, Unknown(redact_with_accounts(entry.reason), (entry.source,)))
     for entry in unattributed:
         # A file that names no machine may be about any node.
-        if isinstance(entry, Unsettled):
+        if isinstance(entry, UnclearInput):
             for facts in nodes.values():
                 facts.setdefault(entry.field, Unknown(redact_with_accounts(entry.reason), (entry.source,)))
 

@@ -10,11 +10,11 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TypeVar, cast
 
-from supportable.facts.fact import THIS_MACHINE, NameList, NodeReport, Observation, Unsettled
+from supportable.facts.fact import THIS_MACHINE, NameList, NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import FROM_ANY_MEMBER
 from supportable.facts.item_names import UNNAMED_MACHINE, item_key
 
-_Entry = TypeVar("_Entry", bound=Observation | Unsettled)
+_Entry = TypeVar("_Entry", bound=Observation | UnclearInput)
 _Machines = dict[str, str]
 """The names of machines, by `item_key`."""
 

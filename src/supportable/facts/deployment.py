@@ -22,8 +22,8 @@ from supportable.facts.fact import (
     NodeReport,
     Observation,
     Source,
+    UnclearInput,
     Unknown,
-    Unsettled,
     Value,
 )
 from supportable.facts.field_names import NODE_FIELD_OF, NODE_WORKLOAD_RELEASE, NODES
@@ -105,7 +105,7 @@ class Deployment(NamedTuple):
     """Whether it was built from a typed question, so that the names of its nodes are invented."""
     other_names: tuple[tuple[str, str], ...] = ()
     """The kind and name of whatever else the evidence names, such as a witness server. No rule reads them; a packet hides them."""
-    unsettled: tuple[Unsettled, ...] = ()
+    unclear_inputs: tuple[UnclearInput, ...] = ()
     """The input that mentions a fact without giving its value. Other input may have given the value since."""
     accepted: tuple[str, ...] = ()
     """The names under `accept_unchecked`. The answer decides which of them count."""

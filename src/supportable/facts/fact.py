@@ -123,7 +123,7 @@ class Observation(NamedTuple):
     """The machine that showed a version of the application, if the evidence names it."""
 
 
-class Obstacle(Enum):
+class UnclearReason(Enum):
     """Why input did not give the value of a fact. The value is stored."""
 
     PARTLY_READ = "partly-read"
@@ -142,7 +142,7 @@ NOT_UNDERSTOOD = "was not fully understood"
 """The `reason` for words that were read in part."""
 
 
-class Unsettled(NamedTuple):
+class UnclearInput(NamedTuple):
     """Input that mentions a fact without giving its value. A value for any of its `fields`, from another source, resolves it.
 
     Without `possible_values`, the fields get no default. With them, they keep theirs, and those values are tried.
@@ -152,15 +152,15 @@ class Unsettled(NamedTuple):
     reason: str
     """A clause for the headline, which puts `words` before it."""
     source: Source
-    might: tuple[tuple[str, Value | Absence], ...] = ()
+    possible_values: tuple[tuple[str, Value | Absence], ...] = ()
     """What the input may mean, with the facts that this implies."""
-    words: str = ""
+    typed: str = ""
     """What the user wrote or named."""
     remedy: str = ""
     """A sentence on what to do, where that is better than stating the first field."""
     item: str | None = None
     """The one node that it is about, as in an `Observation`."""
-    obstacle: Obstacle = Obstacle.PARTLY_READ
+    obstacle: UnclearReason = UnclearReason.PARTLY_READ
     service: str = ""
     """The cluster software that it is about. It does not count where another is in use."""
     choices: str = ""
@@ -173,12 +173,12 @@ class Unsettled(NamedTuple):
 
     @property
     def is_newer(self) -> bool:
-        return self.obstacle is Obstacle.NEWER_RELEASE
+        return self.obstacle is UnclearReason.NEWER_RELEASE
 
 
-def is_unknown_value(entry: object) -> TypeGuard[Unsettled]:
+def is_unknown_value(entry: object) -> TypeGuard[UnclearInput]:
     """Return whether a reader's entry is a value that its field does not list. The fact becomes unknown, with the `reason`."""
-    return type(entry) is Unsettled and entry.obstacle in (Obstacle.UNKNOWN_VALUE, Obstacle.NEWER_RELEASE)
+    return type(entry) is UnclearInput and entry.obstacle in (UnclearReason.UNKNOWN_VALUE, UnclearReason.NEWER_RELEASE)
 
 
 class Interpretation(NamedTuple):
@@ -315,7 +315,7 @@ class NodeReport(NamedTuple):
     """The name, id and addresses of each node in its configuration."""
     belonging: MembershipSign = MembershipSign.LIKELY
     use: ReportUse = ReportUse.WHOLE
-    unsettled: tuple[Unsettled, ...] = ()
+    unclear_inputs: tuple[UnclearInput, ...] = ()
     """The facts that are unknown because the collector failed to get an item."""
 
     def holds(self, file: str) -> bool:

@@ -17,14 +17,14 @@ from supportable.facts.fact import (
     Interpretation,
     Known,
     Observation,
-    Obstacle,
     Source,
+    UnclearInput,
+    UnclearReason,
     Unknown,
-    Unsettled,
 )
 from supportable.facts.namesakes import mark_namesakes, unmark
 from supportable.facts.programs import Presence, Program
-from supportable.facts.unsettled import list_unsettled
+from supportable.facts.unsettled import list_unclear_inputs
 from supportable.redaction.text import redact_with_accounts
 
 FORM = "supportable/deployment/1"
@@ -39,7 +39,7 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
         for phrase in deployment.words
         if phrase.field
     ]
-    unsettled = [_plain_unclear_input(record) for record in list_unsettled(deployment)]
+    unsettled = [_plain_unclear_input(record) for record in list_unclear_inputs(deployment)]
     values = {
         "form": FORM,
         "name": deployment.name,
@@ -85,7 +85,7 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
     other_names = tuple((kind, name) for kind, name in plain.get("other_names", ()))
     unsettled = tuple(map(_unclear_input_from, plain.get("unsettled", ())))
     deployment = deployment.with_words(unread).with_programs(programs)
-    return deployment._replace(unsettled=unsettled, from_question=deployment.name == QUESTION, other_names=other_names)
+    return deployment._replace(unclear_inputs=unsettled, from_question=deployment.name == QUESTION, other_names=other_names)
 
 
 def plain_program(program: Program) -> dict[str, Any]:
@@ -106,14 +106,14 @@ def program_from(plain: Mapping[str, Any]) -> Program:
     return Program(plain["name"], source, presence, version=plain["version"], node=plain["node"], column=plain["column"])
 
 
-def _plain_unclear_input(record: Unsettled) -> dict[str, Any]:
+def _plain_unclear_input(record: UnclearInput) -> dict[str, Any]:
     # The choices of an unknown value are stored with the deployment's words.
     return {
         "fields": list(record.fields),
         "reason": record.reason,
         "source": list(record.source),
-        "might": [[field, _plain_value(value)] for field, value in record.might],
-        "words": record.words,
+        "might": [[field, _plain_value(value)] for field, value in record.possible_values],
+        "words": record.typed,
         "remedy": record.remedy,
         "item": record.item,
         "obstacle": record.obstacle.value,
@@ -121,16 +121,16 @@ def _plain_unclear_input(record: Unsettled) -> dict[str, Any]:
     }
 
 
-def _unclear_input_from(plain: Mapping[str, Any]) -> Unsettled:
-    return Unsettled(
+def _unclear_input_from(plain: Mapping[str, Any]) -> UnclearInput:
+    return UnclearInput(
         fields=tuple(plain["fields"]),
         reason=plain["reason"],
         source=Source(*plain["source"]),
-        might=tuple((field, _value_from(value)) for field, value in plain["might"]),
-        words=plain["words"],
+        possible_values=tuple((field, _value_from(value)) for field, value in plain["might"]),
+        typed=plain["words"],
         remedy=plain["remedy"],
         item=plain["item"],
-        obstacle=Obstacle(plain["obstacle"]),
+        obstacle=UnclearReason(plain["obstacle"]),
         service=plain["service"],
     )
 

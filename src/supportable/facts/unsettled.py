@@ -10,59 +10,61 @@ from collections.abc import Collection
 
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.derived import is_derived
-from supportable.facts.fact import INFERRED, Absent, Fact, Known, Obstacle, Source, Unknown, Unsettled
+from supportable.facts.fact import INFERRED, Absent, Fact, Known, Source, UnclearInput, UnclearReason, Unknown
 from supportable.facts.field_names import HYPERVISOR, NODES, OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 
 _PRODUCTS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE, OS_RELEASE, HYPERVISOR, "nodes.cloud")
 
 
-def list_unsettled(deployment: Deployment) -> list[Unsettled]:
+def list_unclear_inputs(deployment: Deployment) -> list[UnclearInput]:
     """Return the unclear input that no other input has resolved."""
-    half_read = {record.source for record in deployment.unsettled if record.might}
-    return [record for record in deployment.unsettled if not _is_settled(record, deployment, half_read)]
+    half_read = {record.source for record in deployment.unclear_inputs if record.possible_values}
+    return [record for record in deployment.unclear_inputs if not _is_settled(record, deployment, half_read)]
 
 
-def find_doubted(deployment: Deployment) -> dict[str, Unsettled]:
+def find_doubted(deployment: Deployment) -> dict[str, UnclearInput]:
     """Return the fields that half-read words leave in doubt, each with its record."""
-    doubts = [record for record in list_unsettled(deployment) if record.might]
+    doubts = [record for record in list_unclear_inputs(deployment) if record.possible_values]
     return {field: record for record in doubts for field in record.fields}
 
 
-def spell_doubt(record: Unsettled, deployment: Deployment) -> dict[str, Values]:
+def spell_doubt(record: UnclearInput, deployment: Deployment) -> dict[str, Values]:
     """Return how half-read words were read and what they might mean, as an item of a deployment file's `unclear`."""
     if record.item is not None:
-        return {"one_node_might": dict(record.might)}
+        return {"one_node_might": dict(record.possible_values)}
     values = deployment.node_views()[0]
     # The fields in doubt come before those that they imply, because the first field is the one that is asked for.
-    doubted = {field: value for field, value in record.might if field in record.fields}
-    implied = {field: value for field, value in record.might if field not in values}
+    doubted = {field: value for field, value in record.possible_values if field in record.fields}
+    implied = {field: value for field, value in record.possible_values if field not in values}
     read = {field: values[field] for field in record.fields if field in values}
     return {"read": read, "might": doubted | implied}
 
 
-def list_withheld(deployment: Deployment) -> set[str]:
+def fields_without_default(deployment: Deployment) -> set[str]:
     """Return the fields for which no default may stand in."""
     # An unknown product has a row of its own, which says that it was not checked.
     values = [record for record in list_unread_values(deployment) if record.field not in _PRODUCTS]
-    records = [record for record in (*list_unsettled(deployment), *values) if not record.might]
+    records = [record for record in (*list_unclear_inputs(deployment), *values) if not record.possible_values]
     return {field for record in records for field in record.fields}
 
 
-def list_unread_values(deployment: Deployment) -> list[Unsettled]:
+def list_unread_values(deployment: Deployment) -> list[UnclearInput]:
     """Return a record for each value that was written for a field and gave no fact. Only restating the field removes the words."""
     records = []
     for phrase in deployment.words:
         if phrase.field and phrase.is_unread:
-            record = Unsettled((phrase.field,), "was not recognised", phrase.source, words=phrase.words, obstacle=Obstacle.UNKNOWN_VALUE)
+            record = UnclearInput(
+                (phrase.field,), "was not recognised", phrase.source, typed=phrase.words, obstacle=UnclearReason.UNKNOWN_VALUE
+            )
             records.append(record)
     return records
 
 
-def _is_settled(record: Unsettled, deployment: Deployment, half_read: Collection[Source]) -> bool:
+def _is_settled(record: UnclearInput, deployment: Deployment, half_read: Collection[Source]) -> bool:
     if record.service and _is_unused(record.service, deployment):
         return True
-    if not record.might:
+    if not record.possible_values:
         return any(_is_shown(field, deployment) for field in record.fields)
     if record.item is not None:
         # The words are about one node. What is said of the nodes in general does not rule out that this one differs.

@@ -15,8 +15,8 @@ from supportable.facts.fact import (
     INFERRED,
     Fact,
     Interpretation,
+    UnclearInput,
     Unknown,
-    Unsettled,
 )
 from supportable.facts.field_names import NODE_VERSION_FIELDS, NODE_WORKLOAD_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
@@ -68,7 +68,7 @@ def _merge(old: Deployment, new: Deployment, restated: Collection[str]) -> Deplo
         # Only a phrase that gave no fact has a `field`.
         words=tuple(phrase for phrase in (*words_left(old, restated), *new.words) if phrase.field),
         other_names=tuple(dict.fromkeys((*old.other_names, *new.other_names))),
-        unsettled=tuple(dict.fromkeys((*doubts_left(old, restated), *new.unsettled))),
+        unclear_inputs=tuple(dict.fromkeys((*remaining_doubts(old, restated), *new.unclear_inputs))),
     )
     merged = merged.with_programs((*old.programs, *new.programs))
     return merged.with_accepted(new.accepted).with_unchecked((*old.unchecked, *new.unchecked))
@@ -115,11 +115,11 @@ def words_left(deployment: Deployment, restated: Collection[str]) -> tuple[Inter
     return tuple(kept)
 
 
-def doubts_left(deployment: Deployment, restated: Collection[str]) -> tuple[Unsettled, ...]:
+def remaining_doubts(deployment: Deployment, restated: Collection[str]) -> tuple[UnclearInput, ...]:
     """Return the records of unsettled input, without those of words whose field has been stated again."""
     kept = []
-    for record in deployment.unsettled:
-        is_of_half_read_words = bool(record.might)
+    for record in deployment.unclear_inputs:
+        is_of_half_read_words = bool(record.possible_values)
         if not is_of_half_read_words or set(record.fields).isdisjoint(restated):
             kept.append(record)
     return tuple(kept)

@@ -168,7 +168,7 @@ def _find_contradicted_text(field: str, deployment: Deployment) -> str:
     """Return what a second line for a field would contradict: words that were not recognised, or a key that says `none`."""
     for record in list_unread_values(deployment):
         if record.field == field:
-            return record.words
+            return record.typed
     is_denied = any(values.get(field) is ABSENT for values in deployment.node_views())
     return field.rpartition(".")[2] if is_denied else ""
 

@@ -10,7 +10,7 @@ from supportable.answer.assuming.traps import find_traps
 from supportable.answer.parts import Assumption
 from supportable.answer.steps.decide import decide_status
 from supportable.answer.steps.open_points import list_assumptions, list_questions
-from supportable.facts.fact import INFERRED, THIS_MACHINE, Interpretation, Known, Observation, Obstacle, Source, Unsettled
+from supportable.facts.fact import INFERRED, THIS_MACHINE, Interpretation, Known, Observation, Source, UnclearInput, UnclearReason
 from supportable.facts.field_names import (
     CAN_BE_FENCED,
     FENCING_OBSTACLE,
@@ -22,7 +22,7 @@ from supportable.facts.field_names import (
     SERVICE,
     WORKLOAD_PRODUCT,
 )
-from supportable.facts.unsettled import list_unsettled, list_withheld
+from supportable.facts.unsettled import fields_without_default, list_unclear_inputs
 
 pytestmark = pytest.mark.quick
 
@@ -219,7 +219,7 @@ def test_a_trap_is_named_until_it_is_settled(stated, assumed, is_named):
 
 
 def unread(*fields, **more):
-    return Unsettled(fields, "is cut off", OTHER_FILE, **more)
+    return UnclearInput(fields, "is cut off", OTHER_FILE, **more)
 
 
 def half_read(field, value, **more):
@@ -246,21 +246,21 @@ SETTLED = {
 
 @table("record, stated, is_settled", SETTLED)
 def test_what_settles_unread_input(record, stated, is_settled):
-    assert list_unsettled(stated._replace(unsettled=(record,))) == ([] if is_settled else [record])
+    assert list_unclear_inputs(stated._replace(unsettled=(record,))) == ([] if is_settled else [record])
 
 
 def test_unread_input_gets_no_default_but_half_read_words_keep_theirs():
     stated = with_unread_value(pair(), OS_MINOR_RELEASE)._replace(unsettled=(unread(FENCING, LINKS), half_read(SITES, True)))
 
-    assert list_withheld(stated) == {OS_MINOR_RELEASE, FENCING, LINKS}
+    assert fields_without_default(stated) == {OS_MINOR_RELEASE, FENCING, LINKS}
 
 
 DOUBTS = {
     "a rule needs one of its fields": (unread("cluster.name", SITES), pair(), True),
     "a warning needs it": (unread(FENCING), pair(), True),
     "nothing needs it": (unread("cluster.name"), pair(), False),
-    "a lost configuration always counts": (unread("cluster.name", obstacle=Obstacle.LOST), pair(), True),
-    "even beside a failure": (unread(FENCING, obstacle=Obstacle.LOST), pair({SITES: True}), True),
+    "a lost configuration always counts": (unread("cluster.name", obstacle=UnclearReason.LOST), pair(), True),
+    "even beside a failure": (unread(FENCING, obstacle=UnclearReason.LOST), pair({SITES: True}), True),
     "nothing else can make lost support worse": (unread(FENCING), pair({SITES: True}), False),
     "a limit can get worse": (half_read(SITES, True), pair(a={OS_RELEASE: "rhel-8"}), True),
     "a rule that fails already is no doubt": (half_read(SITES, False), pair(a={OS_RELEASE: "rhel-8"}), False),
@@ -271,7 +271,7 @@ DOUBTS = {
     "words about one node": (half_read(OS_RELEASE, "rhel-8", item="a"), pair(), True),
     "what words imply counts": (unread(LINKS, might=((LINKS, 2), (SITES, True))), pair(), True),
     "but gives way to a fact": (unread(LINKS, might=((LINKS, 2), (SITES, True))), pair({SITES: False}), False),
-    "an unopened file may show the system": (unread(FENCING, obstacle=Obstacle.UNOPENED), cluster(PACEMAKER, {}), True),
+    "an unopened file may show the system": (unread(FENCING, obstacle=UnclearReason.UNOPENED), cluster(PACEMAKER, {}), True),
     "other doubts wait for it": (unread(FENCING), cluster(PACEMAKER, {}), False),
 }
 

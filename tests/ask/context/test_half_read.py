@@ -100,7 +100,7 @@ def test_a_safeguard_is_in_doubt_unless_its_words_affirm_it():
         "we have ELS until the summer",
     ]
 
-    assert [words for words in (*doubted, *affirmed) if parse(f"RHEL 7.9 cluster, {words}").deployment.unsettled] == doubted
+    assert [words for words in (*doubted, *affirmed) if parse(f"RHEL 7.9 cluster, {words}").deployment.unclear_inputs] == doubted
 
 
 @pytest.mark.sampled(one_in=3)

@@ -114,7 +114,7 @@ def test_a_maker_of_several_products_is_asked_about_and_each_reply_settles_it(fo
         assert (advice.answer.status, advice.answer.findings, saved.answer.status) == ("open", (), "open")
         for product in made:
             assert product.name in " ".join(advice.render().split())
-            assert not parse(f"{words}, {product.name}").deployment.unsettled
+            assert not parse(f"{words}, {product.name}").deployment.unclear_inputs
             assert read(f"{words}, {product.name}", "cluster.service") == read(form.replace("MAKER", product.name), "cluster.service")
 
 

@@ -18,7 +18,7 @@ from supportable.evidence.fencing.records import (
 )
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import FencingShown
-from supportable.facts.fact import ABSENT, Observation, Source, Unsettled
+from supportable.facts.fact import ABSENT, Observation, Source, UnclearInput
 from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE
 
 pytestmark = pytest.mark.quick
@@ -237,7 +237,7 @@ def test_the_facts_and_doubts_that_follow(found, fenced, obstacle, doubted):
 
     assert [entry.value for entry in of_member if entry.field == CAN_BE_FENCED] == fenced
     assert [entry.value for entry in of_member if entry.field == FENCING_OBSTACLE] == obstacle
-    assert [entry.field for entry in results if isinstance(entry, Unsettled)] == doubted
+    assert [entry.field for entry in results if isinstance(entry, UnclearInput)] == doubted
 
 
 def test_a_watchdog_that_misses_one_member_does_not_fence_the_cluster():

@@ -15,7 +15,7 @@ from supportable.answer.evaluation.judged import ClauseOutcome
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.facts.unsettled import list_withheld
+from supportable.facts.unsettled import fields_without_default
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN
 from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.tables.products import minor_release_rules
@@ -56,7 +56,7 @@ def apply_defaults(context: Context, *, fixing: bool = False, strict_outcomes: S
     """
     strict_outcomes = strict_outcomes or context.run(context.known)
     already_failing = {outcome.clause.id for outcome in strict_outcomes if outcome.code == CODE_FALSE}
-    unsolved = {*doubted(context.known), *list_withheld(context.known)}
+    unsolved = {*doubted(context.known), *fields_without_default(context.known)}
     would_break: dict[str, ClauseOutcome] = {}
     # Each round withdraws the defaults that break a clause, until a round finds no new one.
     for _ in range(ROUNDS_MAX):

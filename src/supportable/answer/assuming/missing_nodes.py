@@ -133,7 +133,7 @@ def _copy_facts(deployment: Deployment, model: Item, nodes: Sequence[Item]) -> D
     """Give some nodes the facts of the model that they lack, except those that their own evidence leaves in doubt."""
 
     def fill(node: Item) -> Item:
-        doubts = [record for record in deployment.unsettled if record.item == node.name and not record.might]
+        doubts = [record for record in deployment.unclear_inputs if record.item == node.name and not record.possible_values]
         copied = model.without({field for record in doubts for field in record.fields})
         return item_of(node.name, {**copied.facts, **node.facts})
 

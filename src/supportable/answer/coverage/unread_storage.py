@@ -2,7 +2,7 @@
 
 from supportable.evidence.names.written import read_value
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Unsettled
+from supportable.facts.fact import UnclearInput
 from supportable.facts.unsettled import list_unread_values
 from supportable.pages.words import joined
 
@@ -22,8 +22,8 @@ def doubt_storage(deployment: Deployment) -> Deployment:
     values = map(deployment.node_views()[0].get, _FIELDS_SHOWING_KIND)
     if any(value is True or isinstance(value, str) for value in values):
         return deployment
-    records = dict.fromkeys(deployment.unsettled)
+    records = dict.fromkeys(deployment.unclear_inputs)
     for kind in _KINDS:
         possible_values = tuple(read_value(kind, _STORAGE).stated.items())
-        records[Unsettled((unread[0].field,), _REASON, unread[0].source, possible_values, unread[0].words, _REMEDY)] = None
-    return deployment._replace(unsettled=tuple(records))
+        records[UnclearInput((unread[0].field,), _REASON, unread[0].source, possible_values, unread[0].typed, _REMEDY)] = None
+    return deployment._replace(unclear_inputs=tuple(records))

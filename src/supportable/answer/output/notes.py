@@ -18,7 +18,7 @@ from supportable.answer.stack_row import Layer, StackRow
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, SUPPORTED
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
-from supportable.facts.fact import ArchiveLoss, Obstacle, Unsettled
+from supportable.facts.fact import ArchiveLoss, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.pages.words import capitalised, day_in_words, end_in_words, joined, printable, shortened
 
@@ -121,7 +121,7 @@ def describe_remedies(decision: Decision) -> tuple[str, ...]:
     """Return what to do or to find out about the releases."""
     caveats = decision.caveats
     sentences = [advise_on_fixes(minor_release) for minor_release in caveats.ended_fixes]
-    sentences += [printable(record.remedy) for record in decision.doubts if record.obstacle is Obstacle.MENTIONED]
+    sentences += [printable(record.remedy) for record in decision.doubts if record.obstacle is UnclearReason.MENTIONED]
     if update := caveats.superseded_update:
         source = f"{update.document.title}, {update.document.address}"
         sentences.append(f"Install {update.newest}: only the latest two cumulative updates get security updates ({source}).")
@@ -328,14 +328,14 @@ def describe_doubts(decision: Decision) -> tuple[str, ...]:
     """Return what input left a point open. Each remedy is given once."""
     remedy_by_text: dict[str, str] = {}
     for record in decision.doubts:
-        if record.obstacle is Obstacle.MENTIONED:
+        if record.obstacle is UnclearReason.MENTIONED:
             # The headline is the cause in a fleet's row, so it stays short, and `describe_remedies` gives this remedy.
             remedy_by_text[_describe_doubt(record)] = ""
             continue
         is_remedy_given = record.remedy in remedy_by_text.values()
         if not is_remedy_given:
             remedy_by_text.setdefault(_describe_doubt(record), record.remedy)
-        elif record.obstacle is not Obstacle.LOST:
+        elif record.obstacle is not UnclearReason.LOST:
             remedy_by_text.setdefault(_describe_doubt(record), "")
     sentences = [printable(f"{text}. {remedy}".rstrip()) for text, remedy in remedy_by_text.items()]
     if len(sentences) > _LOSSES_MAX + 1:
@@ -343,9 +343,9 @@ def describe_doubts(decision: Decision) -> tuple[str, ...]:
     return tuple(sentences)
 
 
-def _describe_doubt(record: Unsettled) -> str:
+def _describe_doubt(record: UnclearInput) -> str:
     file, line, _ = record.source
     place = f" ({file}:{line})" if line else ""
-    if record.words:
-        return f"`{record.words}`{place} {record.reason}"
+    if record.typed:
+        return f"`{record.typed}`{place} {record.reason}"
     return capitalised(record.reason) + place

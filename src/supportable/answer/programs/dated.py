@@ -25,7 +25,7 @@ from supportable.errors import Place
 from supportable.evidence.names import issuer_called
 from supportable.facts.conditions import All
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Obstacle, Unsettled
+from supportable.facts.fact import UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence
 from supportable.pages.words import day_in_words
@@ -238,7 +238,9 @@ def list_doubtful_programs(datings: Iterable[Dating], stated: Deployment) -> Ite
         programs = [record.program for record in records]
         program, support = choose_surest(programs), records[0].support
         reason, remedy = _describe_doubt(support)
-        doubt = Unsettled((WORKLOAD_PRODUCT,), reason, program.source, words=support.release, remedy=remedy, obstacle=Obstacle.MENTIONED)
+        doubt = UnclearInput(
+            (WORKLOAD_PRODUCT,), reason, program.source, typed=support.release, remedy=remedy, obstacle=UnclearReason.MENTIONED
+        )
         row = StackRow(Layer.APPLICATION, support.release, vendor=None, nodes=list_nodes(programs, stated), status=RowStatus.OPEN)
         row = row._replace(where=(location_of(program.source),), program=program)
         yield DoubtfulProgram(doubt, row)

@@ -12,7 +12,7 @@ from supportable.answer.locations import nodes_named
 from supportable.answer.problem import Problem
 from supportable.answer.problems.findings import Failure
 from supportable.answer.stack_row import RowStatus, StackRow
-from supportable.facts.fact import Unsettled
+from supportable.facts.fact import UnclearInput
 from supportable.facts.programs import Presence, Program
 
 if TYPE_CHECKING:
@@ -49,7 +49,7 @@ NO_PROGRAMS = SortedPrograms(ruled=[], dated=[], doubtful=[], undated=[])
 class DoubtfulProgram(NamedTuple):
     """A release that may have ended, or that may not run here: the doubt that the answer words, and its row."""
 
-    doubt: Unsettled
+    doubt: UnclearInput
     row: StackRow
 
 

@@ -21,7 +21,7 @@ from supportable.evidence.names.release_names import read_release_name
 from supportable.evidence.names.running_releases import Found, list_running
 from supportable.evidence.names.secondary import is_desktop
 from supportable.evidence.names.written import Facts
-from supportable.facts.fact import USER_INPUT, Obstacle, Source, Unsettled
+from supportable.facts.fact import USER_INPUT, Source, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.files.yaml_text import key_text
@@ -91,7 +91,7 @@ def _complete_row(row: StackRow, release: Facts, assessment: Assessment) -> Stac
     return row._replace(layer=layer)
 
 
-def _make_doubt(mention: Program, state: str) -> Unsettled:
+def _make_doubt(mention: Program, state: str) -> UnclearInput:
     """Return the doubt about a mention whose `state` is such as "has ended", with the remedy that fits its kind of input."""
     name, source = mention.full_name, mention.source
     if mention.column:
@@ -103,4 +103,4 @@ def _make_doubt(mention: Program, state: str) -> Unsettled:
     else:
         key = "software" if any(WORKLOAD_RELEASE in release for release in read_release_name(name)) else "nodes"
         remedy = f"If `{name}` runs here, list it under `{key}` in the deployment file. If it is gone, write `(removed)` after it."
-    return Unsettled((WORKLOAD_PRODUCT,), state, source, words=name, remedy=remedy, obstacle=Obstacle.MENTIONED)
+    return UnclearInput((WORKLOAD_PRODUCT,), state, source, typed=name, remedy=remedy, obstacle=UnclearReason.MENTIONED)

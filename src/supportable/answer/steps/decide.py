@@ -111,7 +111,7 @@ def _is_supported_apart_from(software: Collection[str], assessment: Assessment, 
         return False
     names = [row.product for row in list_unchecked_products(assessment)]
     names += [phrase.words for phrase in assessment.stated.words if not phrase.fields]
-    names += [doubt.record.words for doubt in assessment.doubts]
+    names += [doubt.record.typed for doubt in assessment.doubts]
     names += list_vague_programs(assessment)
     if any(name not in software for name in names):
         return False

@@ -17,7 +17,7 @@ from supportable.answer.steps.assume import Review
 from supportable.answer.steps.evaluate import Evaluated, evaluate
 from supportable.answer.steps.normalise import Normalised, normalise
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Obstacle, Unsettled, fact_for
+from supportable.facts.fact import ABSENT, UnclearInput, UnclearReason, fact_for
 from supportable.facts.field_names import SERVICE
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.updating import DEPENDENT_FIELDS, derive_again
@@ -26,25 +26,25 @@ from supportable.facts.updating import DEPENDENT_FIELDS, derive_again
 class Doubt(NamedTuple):
     """Unclear input that rules out the status "supported", with the rules that fail if it has its possible meaning."""
 
-    record: Unsettled
+    record: UnclearInput
     rules: Sequence[ClauseOutcome] = ()
 
 
 def find_doubts(normalised: Normalised, evaluated: Evaluated, review: Review | None) -> tuple[Doubt, ...]:
     """Return the doubts: lost configuration, other evidence, then words."""
     known, records = normalised.context.known, evaluated.unsettled
-    lost_records = [record for record in records if record.obstacle is Obstacle.LOST]
+    lost_records = [record for record in records if record.obstacle is UnclearReason.LOST]
     if evaluated.ends_all_support:
         return tuple(map(Doubt, lost_records))
 
     lost_fields = {record.field for record in lost_records}
-    without_meaning = [record for record in records if not record.might]
+    without_meaning = [record for record in records if not record.possible_values]
     unread_records = [record for record in without_meaning if record.field not in lost_fields]
     if review is None:
         # No rule says yet what is needed, and a file may show what the system is.
-        files: list[Unsettled] = []
+        files: list[UnclearInput] = []
         if evaluated.first_questions and not no_cluster_found(known):
-            files = [record for record in unread_records if record.obstacle is Obstacle.UNOPENED]
+            files = [record for record in unread_records if record.obstacle is UnclearReason.UNOPENED]
         return tuple(map(Doubt, (*lost_records, *files)))
     # The fields that a rule, a required question or a warning waits for.
     awaited_fields = {read.field for _, missing in review.waiting for read in missing}
@@ -55,10 +55,10 @@ def find_doubts(normalised: Normalised, evaluated: Evaluated, review: Review | N
 
 def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doubt]:
     """Yield the words that would break another rule, bring another warning, or replace the cluster software."""
-    by_meaning: dict[object, Unsettled] = {}
+    by_meaning: dict[object, UnclearInput] = {}
     for record in evaluated.unsettled:
-        if record.might:
-            by_meaning.setdefault((record.might, record.item is None), record)
+        if record.possible_values:
+            by_meaning.setdefault((record.possible_values, record.item is None), record)
     if not by_meaning:
         return
     already_failing = _find_failing_rules(normalised, evaluated)
@@ -69,7 +69,7 @@ def _try_meanings(normalised: Normalised, evaluated: Evaluated) -> Iterator[Doub
         new_warnings = find_dangerous_settings(supposed.context.known).keys() - dangerous_settings
         # With other cluster software, the rules that gave the yes would not apply.
         service = normalised.context.known.values.get(SERVICE, ABSENT)
-        replaces_service = record.field == SERVICE and service not in (ABSENT, dict(record.might).get(SERVICE))
+        replaces_service = record.field == SERVICE and service not in (ABSENT, dict(record.possible_values).get(SERVICE))
         if rules or new_warnings or replaces_service:
             yield Doubt(record, rules)
 
@@ -82,11 +82,11 @@ def _find_failing_rules(normalised: Normalised, evaluated: Evaluated) -> dict[st
     return {rule.clause.id: rule for rule in rules if rule.clause.id not in lifted_clauses}
 
 
-def _suppose(record: Unsettled, stated: Deployment) -> Deployment:
+def _suppose(record: UnclearInput, stated: Deployment) -> Deployment:
     """Return the deployment with the values that the unclear input might mean."""
     known = stated.node_views()[0] if record.item is None else {}
     values = {}
-    for field, value in record.might:
+    for field, value in record.possible_values:
         # A value that the words only imply does not replace a known one.
         if field in record.fields or field not in known:
             values[field] = value

@@ -16,9 +16,9 @@ from supportable.answer.stack_row import Layer
 from supportable.answer.steps.normalise import Normalised
 from supportable.evidence.names.newer import NewerRelease
 from supportable.evidence.node_reports.losses import find_losses
-from supportable.facts.fact import ArchiveLoss, Obstacle, Unsettled
+from supportable.facts.fact import ArchiveLoss, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
-from supportable.facts.unsettled import list_unsettled
+from supportable.facts.unsettled import list_unclear_inputs
 from supportable.policy.engine.clauses import Level
 
 
@@ -47,7 +47,7 @@ class Evaluated(NamedTuple):
     """The stated releases that are newer than the packs."""
     lost: tuple[ArchiveLoss, ...] = ()
     """The archives whose lost part could show any failure."""
-    unsettled: Sequence[Unsettled] = ()
+    unsettled: Sequence[UnclearInput] = ()
     """The input that mentions a point without giving a fact."""
     of_kinds: "Sequence[Evaluated]" = ()
     """If the nodes differ: the same for each kind of node, as if all nodes were of that kind."""
@@ -55,7 +55,7 @@ class Evaluated(NamedTuple):
     @property
     def lacks_evidence(self) -> bool:
         """Whether part of an archive, or the cluster's configuration, was lost."""
-        return bool(self.lost) or any(record.obstacle is Obstacle.LOST for record in self.unsettled)
+        return bool(self.lost) or any(record.obstacle is UnclearReason.LOST for record in self.unsettled)
 
     @property
     def counting(self) -> list[Failure]:
@@ -112,7 +112,7 @@ def evaluate(normalised: Normalised) -> Evaluated:
         unknown_products=unknown_products(context.known, stated),
         newer=newer_releases(context.known),
         lost=find_losses(stated) if stated.collected else (),
-        unsettled=list_unsettled(stated),
+        unsettled=list_unclear_inputs(stated),
         of_kinds=evaluated_by_kind,
     )
     if evaluated.certain or evaluated.runs_unknown_system:

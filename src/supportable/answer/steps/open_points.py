@@ -20,7 +20,7 @@ from supportable.answer.stack_row import StackRow
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, Status
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Known, SourceKind, Unsettled
+from supportable.facts.fact import ABSENT, Known, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, OS_EDITION, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.single_server import implies_cluster
@@ -108,14 +108,14 @@ def _put_doubts_first(questions: Sequence[OpenQuestion], assessment: Assessment)
     asked_fields: set[str] = set()
     for record, _ in assessment.doubts:
         # No statement about all nodes settles words about one of them.
-        is_about_one_node = bool(record.might) and record.item is not None
+        is_about_one_node = bool(record.possible_values) and record.item is not None
         if record.field not in asked_fields and not is_about_one_node:
             doubt_questions.append(_ask_about(record, assessment))
             asked_fields.update(record.fields)
     return [*doubt_questions, *(question for question in questions if asked_fields.isdisjoint(question.fields))]
 
 
-def _ask_about(record: Unsettled, assessment: Assessment) -> OpenQuestion:
+def _ask_about(record: UnclearInput, assessment: Assessment) -> OpenQuestion:
     """Return the question for a doubt. The suggested reply is "yes", or else the value that was read."""
     field, context = record.field, assessment.context
     question = open_question(question_of(field), (field,), context.known, read_by=context.read_by)

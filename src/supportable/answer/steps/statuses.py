@@ -118,7 +118,7 @@ def _list_doubted_rules(doubts: "Sequence[Doubt]", normalised: Normalised) -> li
     values_of_keys.update(normalised.accepted)  # Step 1 has moved these out of `words`.
     rules: list[ClauseOutcome] = []
     for doubt in doubts:
-        if doubt.record.words not in values_of_keys:
+        if doubt.record.typed not in values_of_keys:
             rules += doubt.rules
     return rules
 

@@ -30,7 +30,7 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, NameList, Observation, Source, Unsettled
+from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, NameList, Observation, Source, UnclearInput
 from supportable.facts.field_names import HYPERVISOR_VERSION, ORDINARY_PARTS, OS_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.programs import Program
@@ -38,7 +38,7 @@ from supportable.facts.single_server import says_no_cluster
 from supportable.language.phrases import COUNTS, MOST_NODES
 from supportable.redaction.text import redact
 
-_ReadItem = Observation | NameList | Interpretation | Unsettled
+_ReadItem = Observation | NameList | Interpretation | UnclearInput
 
 
 class System(NamedTuple):
@@ -272,7 +272,7 @@ def _are_of_one_family(reading: Statements, named_facts: Sequence[Fields]) -> bo
 
 def _list_doubts(
     reading: Statements, system: Resolved, sourced_facts: Sequence[_SourcedFacts], confirmed: Sequence[_SourcedFacts]
-) -> Iterator[Unsettled]:
+) -> Iterator[UnclearInput]:
     """Yield a doubt for words that were only half read, with the facts that they might state, unless one of these is confirmed."""
     confirmed_fields = {field for entry in confirmed for field in entry.facts}
     for span, possible_facts, reason in find_half_read(reading, system.found):
@@ -280,7 +280,7 @@ def _list_doubts(
             quoted = redact(reading.written(*span))
             # The doubt gets the same source as the fact that these words did give: a fact from any other source would settle it.
             place = next((words for words, facts in sourced_facts if not facts.keys().isdisjoint(possible_facts)), quoted)
-            yield Unsettled(tuple(possible_facts), reason, Source(USER_INPUT, None, place), tuple(possible_facts.items()), quoted)
+            yield UnclearInput(tuple(possible_facts), reason, Source(USER_INPUT, None, place), tuple(possible_facts.items()), quoted)
 
 
 def _join_label(parts: Sequence[str]) -> str:

@@ -19,7 +19,7 @@ from supportable.facts.deployment import Deployment, Values, values_of
 from supportable.facts.fact import Fact, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS
-from supportable.facts.unsettled import list_unsettled
+from supportable.facts.unsettled import list_unclear_inputs
 from supportable.facts.updating import stated_facts
 from supportable.facts.vocabulary import table
 
@@ -89,7 +89,7 @@ def read_output(output: str, field: str, how: str) -> Shown:
             continue
         has_other_items = any(listing.items for name, listing in shown.listings.items() if name != NODES)
         nodes_differ = any(answers != by_node[0] for answers in by_node)
-        return Shown(by_node[0], has_more=has_other_items or nodes_differ or bool(list_unsettled(shown)))
+        return Shown(by_node[0], has_more=has_other_items or nodes_differ or bool(list_unclear_inputs(shown)))
     # No reader found the field. Output of an unknown format still answers a question about a version, if it has exactly one.
     versions = set(_VERSION.findall(output))
     if _is_version(field) and len(versions) == 1 and not is_known_format:

@@ -99,7 +99,7 @@ def _advise(unknown: Sequence[str], parsed: Parsed) -> str:
     """Say how to ask again. Leaving out a word that negates would turn the question around."""
     if not unknown:
         return ""
-    has_negation = not parsed.cues.isdisjoint((UNDOES_NEXT, UNDOES_PREVIOUS)) or parsed.deployment.unsettled
+    has_negation = not parsed.cues.isdisjoint((UNDOES_NEXT, UNDOES_PREVIOUS)) or parsed.deployment.unclear_inputs
     if has_negation or any(map(must_stay, unknown)):
         return "Ask again, and say what the system has today as `with ...`, and what it lacks as `without ...`."
     them, say = ("it", "it says") if len(unknown) == 1 else ("them", "they say")

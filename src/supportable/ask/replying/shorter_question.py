@@ -39,7 +39,7 @@ def leave_out_unread(parsed: Parsed, today: str) -> str:
     'Is RHEL 9 supported?'
     """
     withholding = [quotation for quotation in parsed.quotations if quotation.withholds]
-    if not withholding or parsed.deployment.unsettled:
+    if not withholding or parsed.deployment.unclear_inputs:
         return ""
     if any(must_stay(quotation.words) for quotation in withholding):
         return ""

@@ -40,12 +40,12 @@ from supportable.ask.starter_file.field_lines import (
 from supportable.evidence.exported_values import write_program
 from supportable.facts.deployment import Deployment, Item, values_of
 from supportable.facts.derived import conclude, rules
-from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Interpretation, SourceKind, Unsettled, Value
+from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Interpretation, SourceKind, UnclearInput, Value
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, TOPIC_PREFIX, UNCLEAR, topics_in
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import Found, listed, named
 from supportable.facts.programs import Presence, Program
-from supportable.facts.unsettled import list_unsettled, spell_doubt
+from supportable.facts.unsettled import list_unclear_inputs, spell_doubt
 from supportable.pages.words import printable
 from supportable.policy.tables.choices import Choice
 from supportable.policy.tables.defaults import fewest_nodes
@@ -76,7 +76,7 @@ def start_file(
     filled = _assign_facts_to_nodes(deployment)
     with_derived = filled.deployment
     assumed = _find_assumed_facts(with_derived, conditions)
-    doubts = [record for record in list_unsettled(with_derived) if record.might]
+    doubts = [record for record in list_unclear_inputs(with_derived) if record.possible_values]
     doubts_about_system = [record for record in doubts if record.item is None]
     half_read = [field for record in doubts_about_system for field in record.fields]
     # Assumed and half-read facts have sections of their own.
@@ -228,7 +228,7 @@ def _is_known(program: Program) -> bool:
     return bool(read_program(program) or shipped_table().match(program.name, program.version))
 
 
-def _write_unclear(doubts: Sequence[Unsettled], deployment: Deployment) -> Iterator[str]:
+def _write_unclear(doubts: Sequence[UnclearInput], deployment: Deployment) -> Iterator[str]:
     """Yield the section `unclear`: the words that were half read, then those that were not read."""
     items = [line for record in doubts for line in _write_doubt(record, deployment)]
     unknown = [phrase.words for phrase in deployment.words if is_saved_as_unknown(phrase)]
@@ -293,9 +293,9 @@ def _write_unread(unknown: Sequence[str], deployment: Deployment) -> Iterator[st
         yield f"  - words: {write_text(clause)}"
 
 
-def _write_doubt(record: Unsettled, deployment: Deployment) -> Iterator[str]:
+def _write_doubt(record: UnclearInput, deployment: Deployment) -> Iterator[str]:
     """Yield an item of `unclear`."""
-    yield f"  - words: {write_text(record.words)}"
+    yield f"  - words: {write_text(record.typed)}"
     for key, values in spell_doubt(record, deployment).items():
         if pairs := [f"{field}: {write_value(field, value)}" for field, value in values.items()]:
             yield f"    {key}: {{{', '.join(pairs)}}}"

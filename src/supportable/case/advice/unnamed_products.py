@@ -16,7 +16,7 @@ from supportable.facts.component_tables import name_key
 from supportable.facts.field_names import SERVICE
 from supportable.facts.named_components import of_product
 from supportable.facts.third_party import components_of, is_called, without_component
-from supportable.facts.unsettled import list_unsettled
+from supportable.facts.unsettled import list_unclear_inputs
 
 
 def settle_maker(reading: Reading, typed_product: Component | str, doubts: Doubts) -> tuple[Reading, Component | str, Doubts]:
@@ -29,7 +29,7 @@ def settle_maker(reading: Reading, typed_product: Component | str, doubts: Doubt
     for placeholder in components_of(deployment):
         makers_products = list_products_meant(placeholder)
         possible_facts = [product.fact for product in makers_products if product.fact]
-        open_records = [record for record in list_unsettled(deployment) if dict(record.might) in possible_facts]
+        open_records = [record for record in list_unclear_inputs(deployment) if dict(record.possible_values) in possible_facts]
         if not open_records:
             continue  # This is no placeholder, or no fact of the system depends on which product it stands for.
         if not typed_product or name_key(typed_name) == name_key(placeholder.maker):
@@ -39,8 +39,8 @@ def settle_maker(reading: Reading, typed_product: Component | str, doubts: Doubt
         for product in makers_products:
             if is_called(of_product(product).component, typed_name):
                 # `--component LifeKeeper`: the placeholder and its records go. `find_subject` adds the product if it is still missing.
-                other_records = tuple(record for record in deployment.unsettled if record not in open_records)
-                settled_deployment = without_component(deployment, placeholder)._replace(unsettled=other_records)
+                other_records = tuple(record for record in deployment.unclear_inputs if record not in open_records)
+                settled_deployment = without_component(deployment, placeholder)._replace(unclear_inputs=other_records)
                 if SERVICE in product.fact:
                     settled_deployment = with_answers(settled_deployment, {SERVICE: product.name})  # The product is the cluster software.
                 return reading._replace(deployment=settled_deployment), typed_product, doubts

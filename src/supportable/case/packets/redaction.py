@@ -21,9 +21,9 @@ from supportable.case.packets.mixed_words import hide_mixed_words
 from supportable.evidence.names.acceptance import is_among, name_feature
 from supportable.facts.conditions import Is, Matrix, walk
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
-from supportable.facts.fact import Absence, Fact, Known, Source, Unknown, Unsettled, Value
+from supportable.facts.fact import Absence, Fact, Known, Source, UnclearInput, Unknown, Value
 from supportable.facts.fields import FIELDS, LISTINGS, in_order
-from supportable.facts.unsettled import list_unsettled
+from supportable.facts.unsettled import list_unclear_inputs
 from supportable.language.words import word_list
 from supportable.policy.engine.clauses import Clause, fields_read
 from supportable.redaction.settings import UNITS
@@ -296,25 +296,25 @@ def redact_deployment(
             items.append(item_of(redaction.item(name, item.name), item_facts))
         listings[name] = _redact_listing(listing, tuple(items), redaction)
     facts = {name: redaction.fact(name, fact) for name, fact in deployment.facts.items() if name in included}
-    doubts = [_redact_doubt(record, redaction, included) for record in list_unsettled(deployment) if record.field in included]
-    redacted = deployment_of(redaction.text(deployment.name), facts, listings)._replace(unsettled=tuple(doubts))
+    doubts = [_redact_doubt(record, redaction, included) for record in list_unclear_inputs(deployment) if record.field in included]
+    redacted = deployment_of(redaction.text(deployment.name), facts, listings)._replace(unclear_inputs=tuple(doubts))
     # Unread words are left out, and so are their names under `accept_unchecked`.
     features = [name_feature(field, value) for values in redacted.node_views() for field, value in values.items()]
     redacted = redacted.with_accepted(name for name in deployment.accepted if is_among(name, features))
     return Redacted(redacted, dict(sorted(left_out.items())))
 
 
-def _redact_doubt(record: Unsettled, redaction: Redaction, included: frozenset[str]) -> Unsettled:
+def _redact_doubt(record: UnclearInput, redaction: Redaction, included: frozenset[str]) -> UnclearInput:
     """Redact the record of an unclear input, including the values that it could mean."""
     possible_values = []
-    for field, value in record.might:
+    for field, value in record.possible_values:
         if field in included:
             possible_values.append((field, value if isinstance(value, Absence) else redaction.value(field, value)))
     return record._replace(
         reason=redaction.text(record.reason),
         source=redaction.source(record.source),
-        might=tuple(possible_values),
-        words=redaction.text(record.words),
+        possible_values=tuple(possible_values),
+        typed=redaction.text(record.typed),
         remedy=redaction.text(record.remedy),
         item=record.item and redaction.item("nodes", record.item),
     )

@@ -37,8 +37,8 @@ from supportable.facts.fact import (
     NodeReport,
     Observation,
     Source,
+    UnclearInput,
     UnreadFile,
-    Unsettled,
     is_unknown_value,
 )
 
@@ -220,7 +220,7 @@ def _with_host_name(records: list[Found], host: str) -> list[Found]:
     """Return records with one name for the machine. Its files can disagree on that, such as after it was renamed."""
     renamed: list[Found] = []
     for entry in records:
-        if not isinstance(entry, Observation | Hint | Unsettled) or not entry.field.startswith("nodes"):
+        if not isinstance(entry, Observation | Hint | UnclearInput) or not entry.field.startswith("nodes"):
             renamed.append(entry)
         elif entry.field == "nodes":
             renamed.append(Observation("nodes", host, entry.source, host))

@@ -31,8 +31,8 @@ from supportable.facts.fact import (
     NodeReport,
     Observation,
     SourceKind,
+    UnclearInput,
     UnreadFile,
-    Unsettled,
     is_unknown_value,
 )
 from supportable.facts.item_names import is_placeholder_name
@@ -51,7 +51,7 @@ class Gathered(NamedTuple):
     unread: tuple[UnreadFile, ...]
     waivers: tuple[Waiver, ...] = ()
     silent: tuple[str, ...] = ()
-    unrecognised: tuple[Unsettled, ...] = ()
+    unrecognised: tuple[UnclearInput, ...] = ()
     asides: Asides = NO_ASIDES
     is_named: bool = False
     """Whether the user chose `name`. Otherwise it is that of the first path."""
@@ -59,7 +59,7 @@ class Gathered(NamedTuple):
     """The damaged archives of which too little is left to tell what they are."""
     names: tuple[Named, ...] = ()
     """The names of machines, shares and the like, whether or not a fact has them."""
-    unsettled: tuple[Unsettled, ...] = ()
+    unsettled: tuple[UnclearInput, ...] = ()
 
 
 def combine_findings(files: FileFindings, default_name: str) -> Gathered:
@@ -84,7 +84,7 @@ def combine_findings(files: FileFindings, default_name: str) -> Gathered:
 
     waivers = tuple(records.of(Waiver))
     unrecognised = _list_unknown_values(records)
-    partly_read = [doubt for doubt in records.of(Unsettled) if not is_unknown_value(doubt)]
+    partly_read = [doubt for doubt in records.of(UnclearInput) if not is_unknown_value(doubt)]
     observations = tuple(records.to_assemble())
     # A file that was set aside had facts too.
     files_with_facts = files_set_aside | Findings((*observations, *waivers, *asides.outsiders)).files()
@@ -150,8 +150,8 @@ def _count_explained_as_read(files: FileFindings, *, before: Findings, after: Fi
     return [*files.read, *now_read], still_unread
 
 
-def _list_unknown_values(records: Findings) -> tuple[Unsettled, ...]:
-    return tuple(filter(is_unknown_value, records.of(Unsettled)))
+def _list_unknown_values(records: Findings) -> tuple[UnclearInput, ...]:
+    return tuple(filter(is_unknown_value, records.of(UnclearInput)))
 
 
 def list_written(read: Iterable[tuple[str, str]]) -> set[str]:

@@ -14,7 +14,7 @@ from supportable.evidence.fencing.records import Detail, Fenceable, Obstacle, Sb
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import DevicesFound, FencingShown, Found
-from supportable.facts.fact import ABSENT, Observation, Source, Unsettled
+from supportable.facts.fact import ABSENT, Observation, Source, UnclearInput
 from supportable.facts.field_names import CAN_BE_FENCED, FENCING_OBSTACLE, NODES
 
 _DEVICE_COUNT = "cluster.fencing_devices"
@@ -37,7 +37,7 @@ def with_fenced_members(records: Findings) -> Findings:
     return records.without(records.of(FencingShown, DevicesFound)).plus([*facts, *from_replies, *_report_hidden_devices(outputs, sbd)])
 
 
-def _observe_queries(records: Findings, facts: Findings, sbd: Sbd) -> Iterator[Observation | Unsettled]:
+def _observe_queries(records: Findings, facts: Findings, sbd: Sbd) -> Iterator[Observation | UnclearInput]:
     """Yield what the replies of `stonith_admin --list NODE` add to the `facts` from the other outputs.
 
     Each reply has the fence devices that the machine `item` could use on the member `target`. One usable device is a "yes". But a node
@@ -69,7 +69,7 @@ def _observe_queries(records: Findings, facts: Findings, sbd: Sbd) -> Iterator[O
                 yield Observation(NODES, member, peer_replies[0].source, member)
             remedy = "Run that command on every other node, and add the outputs with their prompts."
             reason = f"`stonith_admin --list` found no usable fence device for {member}"
-            yield Unsettled((CAN_BE_FENCED,), reason, peer_replies[0].source, remedy=remedy, item=member)
+            yield UnclearInput((CAN_BE_FENCED,), reason, peer_replies[0].source, remedy=remedy, item=member)
 
 
 def _mark_excerpts(records: Findings) -> Findings:
@@ -146,7 +146,7 @@ def _cite(output: FencingShown, result: Fenceable) -> Source:
     return output.source
 
 
-def _report_hidden_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterator[Unsettled]:
+def _report_hidden_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterator[UnclearInput]:
     """Yield that fencing may not be assumed, if no usable device is visible and the outputs may hide one or the watchdog."""
     if not outputs or sbd.fences_by_watchdog:
         return
@@ -156,7 +156,7 @@ def _report_hidden_devices(outputs: Sequence[FencingShown], sbd: Sbd) -> Iterato
     remedy = "" if setup.detail is Detail.CONFIGURATION else "Add the whole output of `cibadmin --query`."
     if setup.detail is Detail.EXCERPT or not all(device.agent for device in setup.devices):
         reason = "no usable fence device is listed, but this output may hide one"
-        yield Unsettled((_DEVICE_COUNT, CAN_BE_FENCED), reason, outputs[0].source, remedy=remedy)
+        yield UnclearInput((_DEVICE_COUNT, CAN_BE_FENCED), reason, outputs[0].source, remedy=remedy)
     elif sbd.fences_by_watchdog is None:
         reason = "no usable fence device is listed, and this output does not show whether a watchdog fences the nodes"
-        yield Unsettled((_BY_WATCHDOG, CAN_BE_FENCED), reason, outputs[0].source, remedy=remedy)
+        yield UnclearInput((_BY_WATCHDOG, CAN_BE_FENCED), reason, outputs[0].source, remedy=remedy)

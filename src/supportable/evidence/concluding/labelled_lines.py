@@ -12,7 +12,7 @@ from collections.abc import Mapping, Sequence
 from supportable.evidence.names.parsing import read_text
 from supportable.facts.asides import Remark
 from supportable.facts.deployment import Deployment, Values
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, SourceKind, Unsettled
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, OS_PREFIX, OS_RELEASE, SERVICE, WORKLOAD_RELEASE
 
 _DETAIL_PREFIX_BY_FIELD = {OS_RELEASE: OS_PREFIX, WORKLOAD_RELEASE: "workload.", SERVICE: "cluster."}
@@ -33,7 +33,7 @@ _OTHER_SYSTEM_WORDS = re.compile(
 _AFTERTHOUGHT = re.compile(r"(?i)(?P<version>[0-9.]{1,20}) \((?:\w+ (?P=version)-|(?:upgraded|migrated) from )[^()]*\)$")
 
 
-def read_labelled_lines(remarks: Sequence[Remark], deployment: Deployment, unrecognised: Sequence[Unsettled]) -> list[Observation]:
+def read_labelled_lines(remarks: Sequence[Remark], deployment: Deployment, unrecognised: Sequence[UnclearInput]) -> list[Observation]:
     """Return what the lines add to the facts of the deployment. A line that anything contradicts adds nothing."""
     lines = {remark.source: _read_line(remark) for remark in remarks if remark.is_labelled}
     fields_shown = {*deployment.facts, *(field for node in deployment.nodes for field in node.facts)}

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import INSTALLED, Found, Hint
-from supportable.facts.fact import Observation, SourceKind, Unsettled
+from supportable.facts.fact import Observation, SourceKind, UnclearInput
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE
 from supportable.facts.fields import THIRD_PARTY
 from supportable.facts.named_components import LOADED
@@ -28,7 +28,7 @@ def _find_below_hypervisors(records: Findings) -> list[Found]:
     hypervisor_by_host = {records.machine_of(entry): entry.value for entry in platforms if entry.source in sources_of_hosts}
     if not hypervisor_by_host:
         return []
-    os_records: list[Observation | Unsettled] = [*_list_os_records(records, "debian-"), *records.about(OS_RELEASE, Unsettled)]
+    os_records: list[Observation | UnclearInput] = [*_list_os_records(records, "debian-"), *records.about(OS_RELEASE, UnclearInput)]
     base_os_records = [entry for entry in os_records if records.machine_of(entry) in hypervisor_by_host]
     platforms_of_hosts = [entry for entry in platforms if records.machine_of(entry) in hypervisor_by_host]
     outer_platforms = [entry for entry in platforms_of_hosts if entry.value != hypervisor_by_host[records.machine_of(entry)]]

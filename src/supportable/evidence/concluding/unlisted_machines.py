@@ -15,7 +15,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.evidence.readers.reader import INSTALLED, Hint
 from supportable.facts.asides import NO_MEMBER
-from supportable.facts.fact import NodeReport, Observation, Unsettled
+from supportable.facts.fact import NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.item_names import is_placeholder_name
@@ -71,7 +71,7 @@ def _set_aside(unlisted: dict[str, Observation | Hint], records: Findings, machi
     """Return the records without those about the unlisted machines, and these by the machine's name."""
     machine_records = filter(_is_of_a_machine, records.of(Observation, Hint))
     unlisted_records = [entry for entry in machine_records if machines.key_of(entry) in unlisted]
-    doubts = [doubt for doubt in records.of(Unsettled) if node_key(doubt.item or "") in unlisted]
+    doubts = [doubt for doubt in records.of(UnclearInput) if node_key(doubt.item or "") in unlisted]
     outside = [Observation(NO_MEMBER, True, entry.source, machines.name(entry)) for entry in unlisted.values()]
     outside += [Observation(entry.field, entry.value, entry.source, machines.name(entry)) for entry in unlisted_records]
     return records.without([*unlisted_records, *doubts]), outside

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from supportable.facts.fact import ArchiveLoss, NodeReport, Obstacle, Source, Unsettled
+from supportable.facts.fact import ArchiveLoss, NodeReport, Source, UnclearInput, UnclearReason
 from supportable.facts.field_names import NODES
 
 COLLECT_AGAIN = "Collect it again."
@@ -50,18 +50,18 @@ def lose_item(report: NodeReport, file: str, reason: str, remedy: str = COLLECT_
         return report
     field, service = EXPECTED[name]
     subject = "the cluster's configuration" if service else f"`{name}`"
-    record = Unsettled(
+    record = UnclearInput(
         fields=(field,),
         reason=f"{subject} could not be read ({_shorten(reason)})",
         source=Source(report.source.file),
         remedy=remedy,
-        obstacle=Obstacle.LOST if service else Obstacle.UNOPENED,
+        obstacle=UnclearReason.LOST if service else UnclearReason.UNOPENED,
         service=service,
     )
-    return report._replace(unsettled=(*report.unsettled, record))
+    return report._replace(unclear_inputs=(*report.unclear_inputs, record))
 
 
-def describe_damaged(file: str, reason: str) -> list[Unsettled]:
+def describe_damaged(file: str, reason: str) -> list[UnclearInput]:
     """Return what a loose file that was not read to its end should have shown, if its name tells."""
     expected = EXPECTED.get(file.rpartition("/")[2])
     if expected is None:
@@ -69,10 +69,10 @@ def describe_damaged(file: str, reason: str) -> list[Unsettled]:
     return [miss_file(file, expected, f"was not fully read ({_shorten(reason)})", COLLECT_AGAIN)]
 
 
-def miss_file(file: str, expected: Expected, reason: str, remedy: str) -> Unsettled:
+def miss_file(file: str, expected: Expected, reason: str, remedy: str) -> UnclearInput:
     """Return the record that a file did not show a field."""
     field, service = expected
-    return Unsettled((field,), reason, Source(file), words=file, remedy=remedy, obstacle=Obstacle.UNOPENED, service=service)
+    return UnclearInput((field,), reason, Source(file), typed=file, remedy=remedy, obstacle=UnclearReason.UNOPENED, service=service)
 
 
 def _shorten(reason: str) -> str:

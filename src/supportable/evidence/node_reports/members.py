@@ -16,7 +16,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from supportable.evidence.findings import Findings
 from supportable.evidence.readers.reader import Found, Hint, Interface, LinkAddresses, NodeEntry
 from supportable.facts.addresses import is_address
-from supportable.facts.fact import CollectedBy, NameList, NodeReport, Observation, Unsettled
+from supportable.facts.fact import CollectedBy, NameList, NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 
@@ -137,7 +137,7 @@ def rename_nodes(entry: Found, names: Mapping[str, str]) -> Found:
             return entry._replace(names=tuple(map(translate, entry.names)))
         case Observation(field="nodes") | Hint(field="nodes"):
             return entry._replace(value=translate(str(entry.value)), item=entry.item and translate(entry.item))
-        case Observation() | Hint() | Unsettled() if entry.item and entry.field.startswith(NODES):
+        case Observation() | Hint() | UnclearInput() if entry.item and entry.field.startswith(NODES):
             return entry._replace(item=translate(entry.item))
         case Observation() | Hint() if entry.seen_on:
             return entry._replace(seen_on=translate(entry.seen_on))

@@ -67,7 +67,7 @@ def may_belong(record: NodeReport, unreported: set[str]) -> bool:
 
 def mark_outside(record: NodeReport) -> NodeReport:
     """Return the record of a non-member. Its missing or damaged files no longer matter to the answer."""
-    return record._replace(use=ReportUse.OUTSIDE, remedies=(), losses=(), unsettled=())
+    return record._replace(use=ReportUse.OUTSIDE, remedies=(), losses=(), unclear_inputs=())
 
 
 def find_belonging(report: Report) -> MembershipSign:

@@ -19,7 +19,7 @@ from supportable.evidence.node_reports.members import is_same_machine, node_key
 from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.report import Report
 from supportable.evidence.readers.reader import INSTALLED, FencingShown, Found, Hint, OptionFile, Part, ValidationRun
-from supportable.facts.fact import THIS_MACHINE, NameList, Observation, Obstacle, ReportUse, Unsettled, is_unknown_value
+from supportable.facts.fact import THIS_MACHINE, NameList, Observation, ReportUse, UnclearInput, UnclearReason, is_unknown_value
 from supportable.facts.field_names import CAN_BE_FENCED, NODE_VERSION_FIELDS, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import LISTINGS
 from supportable.facts.updating import DEPENDENT_FIELDS
@@ -47,10 +47,10 @@ def make_claim(entry: Found, machine: str) -> Claim:
             return Claim(Point(entry.field, _name_item(entry, machine)), entry.value)
         case Hint():
             return Claim(Point(entry.field, _name_item(entry, machine), entry.applications), entry.value)
-        case Unsettled(obstacle=Obstacle.PARTLY_READ):
+        case UnclearInput(obstacle=UnclearReason.PARTLY_READ):
             # It gives way to a value, and replaces none.
             return Claim(Point(entry.field, entry.item, (entry.obstacle.value,)), entry.reason)
-        case Unsettled():
+        case UnclearInput():
             return Claim(Point(entry.field, _name_item(entry, machine)), entry.reason)
         case NameList():
             return Claim(Point(entry.listing), frozenset(map(node_key, entry.names)))
@@ -61,7 +61,7 @@ def make_claim(entry: Found, machine: str) -> Claim:
     return Claim(Point(type(entry).__name__), None)
 
 
-def _name_item(entry: Observation | Hint | Unsettled, machine: str) -> str | None:
+def _name_item(entry: Observation | Hint | UnclearInput, machine: str) -> str | None:
     """Return the item that a finding is about, with a node as its key."""
     if entry.item is None or not entry.field.startswith(NODES):
         return entry.item

@@ -23,7 +23,7 @@ from supportable.evidence.reader_calls import NEVER_QUOTED, FileResult
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import Evidence, Found, Unopened
 from supportable.facts.asides import KeyNotes, Remark
-from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, ArchiveLoss, NodeReport, Source, UnreadFile, Unsettled
+from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, ArchiveLoss, NodeReport, Source, UnclearInput, UnreadFile
 from supportable.facts.namesakes import tell_apart
 
 if TYPE_CHECKING:
@@ -49,7 +49,7 @@ class FileFindings:
         self.items: list[ReportItem] = []  # A description of each output that a reader recognised.
         self.remarks: list[Remark] = []  # The lines that a person wrote beside pasted output.
         self.unplaced: list[NodeReport] = []  # The damaged archives in which no machine's report was found.
-        self.unopened: list[Unsettled] = []  # The fields that skipped or damaged files might have shown.
+        self.unopened: list[UnclearInput] = []  # The fields that skipped or damaged files might have shown.
         self.written: dict[str, WrittenFile] = {}  # The deployment files.
         self.keys = KeyNotes()  # The notes on the keys of all deployment files.
         self.names: dict[str, list[Named]] = {}  # By file, the names in it, such as those of hosts.

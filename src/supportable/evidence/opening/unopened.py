@@ -12,7 +12,7 @@ import re
 from supportable.evidence.archives.members import kind_of
 from supportable.evidence.layouts.expected_items import EXPECTED, Expected, miss_file
 from supportable.evidence.readers.reader import Unopened
-from supportable.facts.fact import Unsettled
+from supportable.facts.fact import UnclearInput
 from supportable.facts.field_names import NODES
 
 RECORDS_MAX = 50
@@ -27,7 +27,7 @@ _PRIVATE = ("authkey", "lost+found")
 """Only root may read these, and they show nothing."""
 
 
-def describe_unopened(file: Unopened, beginning: str) -> list[Unsettled]:
+def describe_unopened(file: Unopened, beginning: str) -> list[UnclearInput]:
     """Return a record for each field that a file should have shown. `beginning` is the text with which it starts, if known."""
     name = _COMPRESSED.sub("", file.name.rpartition("/")[2])
     if name in EXPECTED:

@@ -23,7 +23,7 @@ from supportable.evidence.readers.formats import FORMATS
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.parsing.completeness import valid_for_partial_text
 from supportable.evidence.readers.reader import DevicesFound, Evidence, Found, Hint, Interface
-from supportable.facts.fact import THIS_MACHINE, Observation, Unsettled
+from supportable.facts.fact import THIS_MACHINE, Observation, UnclearInput
 from supportable.facts.field_names import NODE_VERSION_FIELDS
 
 _PROMPT = (
@@ -90,7 +90,7 @@ _SHOWS_A_PART = re.compile(
     r"|-replica\b",
     re.IGNORECASE,
 )
-_MACHINE_RECORDS = (Observation, Unsettled, Hint, Interface, DevicesFound)
+_MACHINE_RECORDS = (Observation, UnclearInput, Hint, Interface, DevicesFound)
 _COMMAND_CHARS_MAX = 150
 """A longer command may have its output on the same line."""
 _WMI_CLASS = re.compile(r"\bWin32_\w{1,60}", re.IGNORECASE)

@@ -20,7 +20,7 @@ from supportable.facts.fact import (
     NodeReport,
     Observation,
     Source,
-    Unsettled,
+    UnclearInput,
     Value,
 )
 from supportable.facts.programs import Program
@@ -191,7 +191,7 @@ Found = (
     | NodeReport
     | Interpretation
     | Program
-    | Unsettled
+    | UnclearInput
     | Hint
     | ValidationRun
     | Part

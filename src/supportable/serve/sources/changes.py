@@ -19,7 +19,7 @@ from supportable.facts.fact import Fact, ReportUse
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_FIELD_OF
 from supportable.facts.fields import in_order
 from supportable.facts.programs import Presence, Program
-from supportable.facts.unsettled import find_doubted, list_unsettled
+from supportable.facts.unsettled import find_doubted, list_unclear_inputs
 from supportable.facts.updating import with_newer
 from supportable.pages.words import day_in_words
 from supportable.report.fact_words import NOT_KNOWN, fact_label, is_derived, value_in_words
@@ -235,7 +235,7 @@ def _split_into_parts(evidence: Knowledge) -> _StateParts:
         "programs": deployment.programs,
         "accepted": deployment.accepted,
         "unchecked": deployment.unchecked,
-        "unsettled": list_unsettled(deployment),
+        "unsettled": list_unclear_inputs(deployment),
         "unattributed": deployment.unattributed,
         "nobody_knows": evidence.marked_unknown,
         "overruled": evidence.overruled,
@@ -266,7 +266,9 @@ def _join_parts(state: _StateParts, template: Knowledge) -> Knowledge:
     reading = template.reading._replace(
         deployment=derived_again(rebuilt)
         .with_programs(members("programs"))
-        ._replace(words=members("words"), unsettled=members("unsettled"), accepted=members("accepted"), unchecked=members("unchecked")),
+        ._replace(
+            words=members("words"), unclear_inputs=members("unsettled"), accepted=members("accepted"), unchecked=members("unchecked")
+        ),
         read=members("read"),
         unread=members("unread"),
         waivers=tuple({waiver.clause: waiver for waiver in reversed(members("waivers"))}.values()),

@@ -203,10 +203,10 @@ def _drop_records(old: Deployment, is_gone: Callable[[Source], bool]) -> Deploym
     """Remove the typed words, programs, facts without a node, doubts and reports whose source is gone."""
     words = tuple(phrase for phrase in old.words if not is_gone(phrase.source))
     unattributed = tuple(observation for observation in old.unattributed if not is_gone(observation.source))
-    unsettled = tuple(record for record in old.unsettled if not is_gone(record.source))
+    unsettled = tuple(record for record in old.unclear_inputs if not is_gone(record.source))
     collected = tuple(record for record in old.collected if not is_gone(record.source))
     programs = tuple(program for program in old.programs if not is_gone(program.source))
-    return old._replace(words=words, programs=programs, unattributed=unattributed, unsettled=unsettled, collected=collected)
+    return old._replace(words=words, programs=programs, unattributed=unattributed, unclear_inputs=unsettled, collected=collected)
 
 
 def _drop_files(reading: Reading, is_gone: Callable[[Source], bool]) -> Reading:

@@ -15,7 +15,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of
 from supportable.facts.fact import Source
 from supportable.facts.field_names import NODES
-from supportable.facts.unsettled import list_unsettled
+from supportable.facts.unsettled import list_unclear_inputs
 from supportable.fleet.rows import doubted_deployment
 from supportable.serve.identifying.citations import Origin, is_live, origin_of, row_source
 from supportable.serve.identifying.identity import identity_of_row, node_names
@@ -92,7 +92,7 @@ def _is_worth_a_reading(old: Knowledge, new: Knowledge) -> bool:
 
 
 def _list_doubts(deployment: Deployment) -> set[tuple[object, ...]]:
-    return {(record.fields, record.reason, origin_of(record.source)) for record in list_unsettled(deployment)}
+    return {(record.fields, record.reason, origin_of(record.source)) for record in list_unclear_inputs(deployment)}
 
 
 def _list_origins(evidence: Knowledge) -> set[tuple[object, Origin]]:

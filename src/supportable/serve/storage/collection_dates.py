@@ -21,7 +21,7 @@ from supportable.evidence.layouts.expected_items import lose_item
 from supportable.evidence.layouts.times import add_time
 from supportable.evidence.node_reports.losses import list_unreplaced
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ArchiveLoss, CollectedBy, MembershipSign, NodeReport, ReportUse, Source, Unsettled
+from supportable.facts.fact import ArchiveLoss, CollectedBy, MembershipSign, NodeReport, ReportUse, Source, UnclearInput
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.serve.identifying.citations import is_live, report_folder
@@ -81,13 +81,13 @@ def stored_losses(stored: Iterable[Sequence[Any]]) -> tuple[NodeReport, ...]:
     return tuple(records)
 
 
-def stored_configuration_losses(stored: Iterable[Sequence[Any]]) -> list[Unsettled]:
+def stored_configuration_losses(stored: Iterable[Sequence[Any]]) -> list[UnclearInput]:
     """Return the failed items that earlier versions stored among the losses, with their cluster software and field."""
-    records: list[Unsettled] = []
+    records: list[UnclearInput] = []
     for machine, file, _, losses in stored:
         for item, reason, remedy, *shown in losses:
             if any(shown):
-                records += lose_item(NodeReport(machine, Source(file)), item, reason, remedy).unsettled
+                records += lose_item(NodeReport(machine, Source(file)), item, reason, remedy).unclear_inputs
     return records
 
 

@@ -32,11 +32,11 @@ from supportable.facts.fact import (
     Interpretation,
     NodeReport,
     Observation,
-    Obstacle,
     Source,
     SourceKind,
+    UnclearInput,
+    UnclearReason,
     UnreadFile,
-    Unsettled,
 )
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.namesakes import mark_namesakes
@@ -139,7 +139,7 @@ def knowledge_to_json(evidence: Knowledge) -> str:
         "unread": reading.unread[:FILES_LISTED],
         "more_unread": evidence.more_unread + len(reading.unread[FILES_LISTED:]),
         "silent": reading.silent,
-        "unrecognised": [(entry.field, entry.reason, entry.source, entry.item, entry.words, entry.is_newer) for entry in unrecognised],
+        "unrecognised": [(entry.field, entry.reason, entry.source, entry.item, entry.typed, entry.is_newer) for entry in unrecognised],
         "waivers": list(map(_store_waiver, reading.waivers)),
         "nobody_knows": evidence.marked_unknown,
     }
@@ -209,14 +209,14 @@ def knowledge_from_json(text: str) -> Knowledge:
     collected = (*stored_dates(plain.get("collected", ())), *stored_losses(plain.get("lost", ())))
     collected = with_set_aside(collected, plain.get("set_aside", ()))
     collected = with_machines(collected, plain.get("machines", {}))
-    unsettled = (*deployment.unsettled, *stored_configuration_losses(plain.get("lost", ())))
+    unsettled = (*deployment.unclear_inputs, *stored_configuration_losses(plain.get("lost", ())))
     outsiders, installed = _separate_installed(_load_observations(plain.get("outsiders", ())))
     deployment = deployment.with_programs((*deployment.programs, *installed, *_list_noted_releases(plain)))
     asides = Asides(mentioned=_load_observations(plain.get("mentioned", ())), outsiders=outsiders)
     read = tuple((file, reader) for file, reader in plain["read"])
     unread = tuple(UnreadFile(*entry) for entry in plain["unread"])
     unrecognised = tuple(_load_unknown_value(*entry) for entry in plain.get("unrecognised", ()))
-    deployment = mark_namesakes(deployment._replace(unsettled=unsettled, words=words, collected=collected))
+    deployment = mark_namesakes(deployment._replace(unclear_inputs=unsettled, words=words, collected=collected))
     reading = Reading(
         # Up to 0.8.0, a sentence could give a system the release of another product.
         deployment=without_foreign_release(deployment),
@@ -320,6 +320,6 @@ def _load_observations(listed: Iterable[list[Any]]) -> tuple[Observation, ...]:
     return tuple(Observation(field, value, Source(*source), item) for field, value, source, item in listed)
 
 
-def _load_unknown_value(field: str, reason: str, source: list[Any], item: str, words: str = "", is_newer: bool = False) -> Unsettled:
-    obstacle = Obstacle.NEWER_RELEASE if is_newer else Obstacle.UNKNOWN_VALUE
-    return Unsettled((field,), reason, Source(*source), words=words, item=item, obstacle=obstacle)
+def _load_unknown_value(field: str, reason: str, source: list[Any], item: str, words: str = "", is_newer: bool = False) -> UnclearInput:
+    obstacle = UnclearReason.NEWER_RELEASE if is_newer else UnclearReason.UNKNOWN_VALUE
+    return UnclearInput((field,), reason, Source(*source), typed=words, item=item, obstacle=obstacle)

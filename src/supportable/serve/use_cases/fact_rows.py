@@ -17,7 +17,7 @@ from supportable.ask.follow_up.choices import has_options
 from supportable.ask.follow_up.next_question import NextQuestion
 from supportable.evidence.names.keys import label
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.fact import USER_INPUT, Absent, Fact, Known, Source, Unknown, Unsettled, Value
+from supportable.facts.fact import USER_INPUT, Absent, Fact, Known, Source, UnclearInput, Unknown, Value
 from supportable.facts.fields import FIELDS, LISTINGS, in_order
 from supportable.facts.unsettled import find_doubted
 from supportable.report.fact_words import fact_label, is_derived, value_in_words
@@ -168,11 +168,11 @@ def _find_initial_value(question: NextQuestion, fact: Fact) -> str:
     return next((choice.text for choice in question.choices if choice.facts.get(question.field) == value), str(value))
 
 
-def _write_note(fact: Fact, doubt: Unsettled | None, *, derived: bool) -> str:
+def _write_note(fact: Fact, doubt: UnclearInput | None, *, derived: bool) -> str:
     if isinstance(fact, Unknown):
         return fact.reason
     if doubt:
-        return f"`{doubt.words}` {doubt.reason}." if doubt.words else doubt.reason
+        return f"`{doubt.typed}` {doubt.reason}." if doubt.typed else doubt.reason
     if derived:
         return fact.sources[0].place or ""
     return ""

@@ -105,7 +105,7 @@ def _merge_facts(
         # The evidence shows more than one machine's own facts, so "no cluster" is assumed no longer.
         earlier = without_assumed(earlier)
     sent_again = {file for file, _ in (*reading.read, *reading.unread)}
-    earlier = earlier._replace(unsettled=tuple(record for record in earlier.unsettled if record.source.file not in sent_again))
+    earlier = earlier._replace(unclear_inputs=tuple(record for record in earlier.unclear_inputs if record.source.file not in sent_again))
     if WORKLOAD_RELEASE in dict(list_entered(new)) and WORKLOAD_RELEASE not in dict(list_entered(earlier)):
         # The new release is from output outside any report, and the old one is not. Both are put on their nodes,
         # so that the output can contradict only the report of its own node.
@@ -217,11 +217,11 @@ def apply_edit(old: Knowledge, edited: Knowledge, *, text: str) -> Knowledge:
     not_deleted = [words for words in unrecognised if _UNRECOGNISED_PREFIX + words.words in text]
 
     # The file shows the doubts about typed words (those with `might`), but not those about evidence that was missed. These are kept.
-    missed = [record for record in before.unsettled if not record.might]
+    missed = [record for record in before.unclear_inputs if not record.possible_values]
 
     deployment = before.with_own_facts(_keep_sources(before.facts, after.facts))
     typed = (*not_deleted, *list_requests(before), *after.words)
-    deployment = deployment._replace(listings=listings, words=typed, unsettled=(*missed, *after.unsettled))
+    deployment = deployment._replace(listings=listings, words=typed, unclear_inputs=(*missed, *after.unclear_inputs))
     deployment = deployment._replace(accepted=after.accepted, unchecked=after.unchecked)
     not_shown = [program for program in before.programs if program.presence is not Presence.RUNNING]
     return set_programs(old._replace(reading=old.reading._replace(deployment=deployment)), [*not_shown, *after.programs])

@@ -12,7 +12,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.pacemaker.crm_report import READER
 from supportable.evidence.readers.reader import Evidence
-from supportable.facts.fact import THIS_MACHINE, NameList, Observation, Unsettled
+from supportable.facts.fact import THIS_MACHINE, NameList, Observation, UnclearInput
 
 SYSINFO = """\
 #####Cluster info:
@@ -84,7 +84,7 @@ def test_another_distribution_is_not_guessed(words: str):
     """A system that the field has no name for gives no value, and is reported as one that is not known."""
     found = read("#####Cluster related packages:\n#####System info:\nDistribution: " + words + "\n")
 
-    assert [type(entry) for entry in found] == ([] if words == "None" else [Unsettled])
+    assert [type(entry) for entry in found] == ([] if words == "None" else [UnclearInput])
 
 
 def test_debian_packages_are_read():

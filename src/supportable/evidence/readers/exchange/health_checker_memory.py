@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
-from supportable.facts.fact import Observation, Source, Unsettled
+from supportable.facts.fact import Observation, Source, UnclearInput
 
 _FIELD = "nodes.dynamic_memory"
 _HYPER_V = "hyperv"
@@ -20,7 +20,7 @@ _COUNTERS = {
 _MEGABYTE, _GIGABYTE = 1024**2, 1024**3
 
 
-def observe_dynamic_memory(is_detected: bool, server_type: str, source: Source, machine: str) -> Observation | Unsettled:
+def observe_dynamic_memory(is_detected: bool, server_type: str, source: Source, machine: str) -> Observation | UnclearInput:
     """Return whether a machine has dynamic memory, given the script's result.
 
     Outside Hyper-V, "detected" means only that not all memory is reserved, so the question is left open (`UnclearInput`).
@@ -28,10 +28,10 @@ def observe_dynamic_memory(is_detected: bool, server_type: str, source: Source, 
     if not is_detected or server_type.casefold() == _HYPER_V:
         return Observation(_FIELD, is_detected, source, machine)
     reason = "the Health Checker found memory that is not reserved, so the host may take it back"
-    return Unsettled((_FIELD,), reason, source, might=((_FIELD, True),))
+    return UnclearInput((_FIELD,), reason, source, possible_values=((_FIELD, True),))
 
 
-def compare_counter(result: PowerShellObject, machine: str) -> Iterator[Observation | Unsettled]:
+def compare_counter(result: PowerShellObject, machine: str) -> Iterator[Observation | UnclearInput]:
     """Repeat the test on an exported result, which has the counters."""
     hardware = result.get("HardwareInformation")
     counters = result.at("OSInformation", "PerformanceCounters")

@@ -32,7 +32,7 @@ from supportable.evidence.readers.naming.windows_releases import (
 from supportable.evidence.readers.parsing.json_files import at, opens_object, read_json, scalar, with_source
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_listed
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Unsettled
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, UnclearInput
 from supportable.files.yaml_nodes import Node, Scalar, Table
 
 # `db1 | SUCCESS => ` before the JSON.
@@ -54,7 +54,7 @@ def recognises(evidence: Evidence) -> bool:
     return _FACT.search(head) is not None or len(set(_UNPREFIXED.findall(head))) > 1
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
+def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
     """Yield the observations; raise `UnreadableEvidence` for invalid JSON."""
     document = evidence._replace(text=_PREFIX.sub("", evidence.text))
     try:
@@ -62,7 +62,7 @@ def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
     except UnreadableEvidence:
         # Report what the damaged file still shows, but no absence.
         for entry in _host_facts(_intact_facts(document)):
-            if isinstance(entry, Unsettled) or entry.value is not ABSENT:
+            if isinstance(entry, UnclearInput) or entry.value is not ABSENT:
                 yield entry
         raise
     yield from _host_facts(at(tree, "ansible_facts") or tree)
@@ -80,7 +80,7 @@ def _intact_facts(document: Evidence) -> Table:
     return Table([] if has_second_host or has_repeated_fact else pairs, Place(document.name))
 
 
-def _host_facts(facts: Node) -> Iterator[Observation | Unsettled]:
+def _host_facts(facts: Node) -> Iterator[Observation | UnclearInput]:
     name = _read_fact(facts, "ansible_hostname") or _read_fact(facts, "ansible_fqdn", cited_as="ansible_hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:

@@ -28,7 +28,7 @@ from supportable.evidence.readers.naming.windows_releases import (
 from supportable.evidence.readers.parsing.json_files import at, opens_object, read_document, scalar, text_at, with_source
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_listed
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.facts.fact import THIS_MACHINE, Observation, Unsettled
+from supportable.facts.fact import THIS_MACHINE, Observation, UnclearInput
 from supportable.files.yaml_nodes import Node
 
 _FACT = re.compile(r'"(?:facterversion|aio_agent_version|is_virtual)"\s{0,4}:')
@@ -52,7 +52,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     return read_document(evidence, _host_facts, again="run `facter --json` again and save its output")
 
 
-def _host_facts(tree: Node, _file: str) -> Iterator[Observation | Unsettled]:
+def _host_facts(tree: Node, _file: str) -> Iterator[Observation | UnclearInput]:
     facts = at(tree, "values") or tree
     name = _read_fact(facts, "networking.hostname") or _read_fact(facts, "hostname", cited_as="networking.hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE

@@ -22,7 +22,7 @@ from supportable.evidence.readers.naming.other_systems import or_other_system
 from supportable.evidence.readers.parsing.completeness import unbroken
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_listed
 from supportable.evidence.readers.reader import Evidence, Reader, head_has
-from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled
+from supportable.facts.fact import THIS_MACHINE, Observation, Source, UnclearInput
 
 # Recognises text with one of the lines that only this command prints.
 _TYPICAL_LINE = re.compile(r"(?:\A|\n)[ \t]{0,20}(?:Static hostname: |Icon name: computer|CPE OS Name: cpe:|Boot ID: [0-9a-f]{32})")
@@ -31,7 +31,7 @@ _PAIR = re.compile(r"[ \t]{0,30}([A-Z][A-Za-z ]{2,30}): (.{1,300})")
 _LINE_START = re.compile(r"[ \t]{0,30}[A-Z][A-Za-z .]{1,40}:")
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
+def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
     """Yield the facts about the machine."""
     values: dict[str, SourcedText] = {}
     for number, line in unbroken(lines_of(evidence, "run `hostnamectl` again and save its output"), _LINE_START):

@@ -69,7 +69,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         # The answer names the system as its maker does.
         makers_name = plain_words(f"{name} {version}".strip()) if "NAME" in values else None
         if makers_name and not (unknown_os.is_newer or unknown_os.choices):
-            unknown_os = unknown_os._replace(words=makers_name)
+            unknown_os = unknown_os._replace(typed=makers_name)
         yield unknown_os
     hint = "if it is equivalent to a release in `supportable facts --fields`, set that release in a deployment file"
     raise UnreadableEvidence(reason, Place(evidence.name, identity_line or 1), hint)

@@ -12,11 +12,11 @@ from supportable.evidence.names.descriptions import describe_choices
 from supportable.evidence.names.newer import newer_releases_in
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.naming.machines import plain_words
-from supportable.facts.fact import Observation, Obstacle, Source, Unsettled
+from supportable.facts.fact import Observation, Source, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE
 
 
-def read_system_name(words: str, source: Source, *, machine: str) -> list[Observation | Unsettled]:
+def read_system_name(words: str, source: Source, *, machine: str) -> list[Observation | UnclearInput]:
     """Return the facts in a name that gives one release, and otherwise the record that the release is unknown."""
     value = read_value(plain_words(words) or "", OS_RELEASE)
     is_inexact = value.unread or value.has_typo or value.assumption
@@ -26,21 +26,21 @@ def read_system_name(words: str, source: Source, *, machine: str) -> list[Observ
     return [Observation(field, fact, source, item=machine, written=words) for field, fact in facts.items()]
 
 
-def other_system(words: str, source: Source, *, machine: str) -> Unsettled:
+def other_system(words: str, source: Source, *, machine: str) -> UnclearInput:
     """Return the `UnclearInput` entry for a name that gives no single known release."""
     os_name = plain_words(words) or ""
     if newer_release := next(newer_releases_in(os_name), None):
-        return Unsettled(
+        return UnclearInput(
             (OS_RELEASE,),
             newer_release.sentence.removesuffix("."),
             source,
             item=machine,
-            words=newer_release.name,
-            obstacle=Obstacle.NEWER_RELEASE,
+            typed=newer_release.name,
+            obstacle=UnclearReason.NEWER_RELEASE,
         )
     subject = f"`{os_name}`" if os_name else "its operating system"
     reason = f"{subject} is not a release that any known policy mentions"
-    unknown = Unsettled((OS_RELEASE,), reason, source, item=machine, words=os_name, obstacle=Obstacle.UNKNOWN_VALUE)
+    unknown = UnclearInput((OS_RELEASE,), reason, source, item=machine, typed=os_name, obstacle=UnclearReason.UNKNOWN_VALUE)
     unread = read_value(os_name, OS_RELEASE).unread
     if len(unread) == 1 and unread[0].meanings:
         # The name may stand for several known releases.
@@ -48,7 +48,9 @@ def other_system(words: str, source: Source, *, machine: str) -> Unsettled:
     return unknown
 
 
-def or_other_system(release_facts: Iterable[Observation], words: str, *, source: Source, machine: str) -> Iterator[Observation | Unsettled]:
+def or_other_system(
+    release_facts: Iterable[Observation], words: str, *, source: Source, machine: str
+) -> Iterator[Observation | UnclearInput]:
     """Yield the observations, followed by what the name says if they include no release."""
     observations = list(release_facts)
     yield from observations

@@ -27,7 +27,7 @@ from supportable.evidence.readers.pacemaker.status_fencing import read_listed_de
 from supportable.evidence.readers.parsing.completeness import LineChecker
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader, head_has
-from supportable.facts.fact import THIS_MACHINE, Observation, Source, Unsettled
+from supportable.facts.fact import THIS_MACHINE, Observation, Source, UnclearInput
 from supportable.facts.versions import version_key
 
 # With `_MONITOR`, recognises text that starts with the headings of `sysinfo.txt`, or with the summary that `crm_mon` prints.
@@ -64,7 +64,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
         yield from read_listed_devices(lines, evidence.name, LineChecker(evidence.name, "run `crm status` again"))
 
 
-def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | Unsettled]:
+def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | UnclearInput]:
     """Yield the facts of `sysinfo.txt`."""
     for number, line in enumerate(lines, 1):
         stripped_line = line.strip()
@@ -85,7 +85,7 @@ def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | Unsettl
         raise UnreadableEvidence("it ends before the list of packages", Place(file, len(lines)), "create the report again")
 
 
-def _read_distribution(lines: list[str], source: Source) -> Iterator[Observation | Unsettled]:
+def _read_distribution(lines: list[str], source: Source) -> Iterator[Observation | UnclearInput]:
     """Read the system's name. Without `lsb_release`, it is the path of the first release file, followed by the lines of that file."""
     text = lines[0].strip().removeprefix("Distribution: ").removeprefix("Description:").strip()
     names_this_system = True

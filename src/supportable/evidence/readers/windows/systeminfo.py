@@ -22,7 +22,7 @@ from supportable.evidence.readers.naming.windows_releases import DOMAIN_ROLE_WOR
 from supportable.evidence.readers.parsing.completeness import unbroken
 from supportable.evidence.readers.parsing.texts import SourcedText, lines_of, observe_listed
 from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Obstacle, Source, Unsettled
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, UnclearInput, UnclearReason
 
 _ENGLISH_OS_NAME = re.compile(r"(?:\A|\n)OS Name:[ \t]{2,60}Microsoft")
 _ENGLISH_PAIR = re.compile(r"([A-Z][A-Za-z ()]{3,30}):[ \t]{1,60}(\S.{0,250})")
@@ -56,7 +56,7 @@ def recognises(evidence: Evidence) -> bool:
     )
 
 
-def read(evidence: Evidence) -> Iterator[Observation | Unsettled]:
+def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
     """Yield the facts about the machine."""
     lines = _unwrap_lines(lines_of(evidence, "run `systeminfo` again and save its output"))
     values = _english_values(lines, evidence.name) if _ENGLISH_OS_NAME.search(evidence.head) else _translated_values(lines, evidence.name)
@@ -121,7 +121,7 @@ def _translated_values(lines: list[str], file: str) -> dict[str, SourcedText]:
     return values
 
 
-def _os_facts(values: dict[str, SourcedText], machine: str) -> Iterator[Observation | Unsettled]:
+def _os_facts(values: dict[str, SourcedText], machine: str) -> Iterator[Observation | UnclearInput]:
     caption, version, system_type = values.get("OS Name"), values.get("OS Version"), values.get("System Type")
     release = release_in(caption.text) if caption is not None else None
     if caption is not None:
@@ -133,11 +133,11 @@ def _os_facts(values: dict[str, SourcedText], machine: str) -> Iterator[Observat
     yield from observe_listed("nodes.os.architecture", _ARCHITECTURES, system_type, machine)
 
 
-def _release_and_edition(caption: SourcedText, release: str | None, machine: str) -> Iterator[Observation | Unsettled]:
+def _release_and_edition(caption: SourcedText, release: str | None, machine: str) -> Iterator[Observation | UnclearInput]:
     if release == "windows-server-2003":
         # 2003 R2 has the same name as 2003, and only another property distinguishes them.
         reason = "`systeminfo` does not distinguish Windows Server 2003 from 2003 R2"
-        yield Unsettled(("nodes.os.release",), reason, caption.source, item=machine, obstacle=Obstacle.UNKNOWN_VALUE)
+        yield UnclearInput(("nodes.os.release",), reason, caption.source, item=machine, obstacle=UnclearReason.UNKNOWN_VALUE)
     elif release is None:
         yield from read_system_name(caption.text, caption.source, machine=machine)
     else:

@@ -20,7 +20,7 @@ from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.names.written import Facts, WrittenValue, read_value
 from supportable.evidence.readers.written.deployment_facts import Entry, Line, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import is_null
-from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, Interpretation, NameList, Observation, Unsettled
+from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, Interpretation, NameList, Observation, UnclearInput
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, TOPICS, UNCLEAR, UNKNOWN_KEY
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -84,7 +84,7 @@ def _record_unclear_text(typed: Scalar, parts: dict[str, Node], facts: WrittenFa
         if name == "leaves_open":
             continue
         values = {key.text: stated_facts[key.text] for key, stated_facts in _read_fields(name, table, facts)}
-        doubt = Unsettled(tuple(values)[:1], NOT_UNDERSTOOD, line.source, tuple(values.items()), typed.text)
+        doubt = UnclearInput(tuple(values)[:1], NOT_UNDERSTOOD, line.source, tuple(values.items()), typed.text)
         if name == "read" or not values:
             facts.imply(values, None, line)
         elif name == "might":
@@ -98,7 +98,7 @@ def _record_open_fields(node: Node, typed: str, line: Line, facts: WrittenFacts)
     items = node.items if isinstance(node, Items) else [node]
     fields = tuple(item.text if isinstance(item, Scalar) else "" for item in items)
     if fields and all(field in FIELDS or field in TOPICS or field == NODES for field in fields):
-        facts.add(Unsettled(fields, NOT_UNDERSTOOD, line.source, words=typed))
+        facts.add(UnclearInput(fields, NOT_UNDERSTOOD, line.source, typed=typed))
     else:
         hint = "write full names from `supportable facts --fields`"
         facts.problems.append(ErrorDetail("`leaves_open` must be a list of fields", node.place, hint))
@@ -151,4 +151,4 @@ def doubt_name(name: str, line: Line, facts: WrittenFacts) -> None:
         if field in possible_values:
             remedy = f"Write each node as `{{name: NAME, {key}: RELEASE}}`."
             reason = "was read only as the name of a node"
-            facts.add(Unsettled((field,), reason, line.source, tuple(possible_values.items()), name, remedy, item=name))
+            facts.add(UnclearInput((field,), reason, line.source, tuple(possible_values.items()), name, remedy, item=name))

@@ -30,7 +30,7 @@ from supportable.evidence.readers.written.deployment_mentions import list_mentio
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_walk import Walk
 from supportable.facts.asides import KeyNotes
-from supportable.facts.fact import Interpretation, NameList, Observation, SourceKind, Unsettled
+from supportable.facts.fact import Interpretation, NameList, Observation, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.vocabulary import per_catalogue
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -64,9 +64,9 @@ def infer_unstated(rewritten: Rewritten, entries: Sequence[Entry]) -> list[Obser
 def _rules_out_inference(entry: Entry) -> bool:
     if type(entry) is Observation:
         return entry.field in (SERVICE, "nodes.hypervisor_host") and bool(entry.value)
-    if type(entry) is Unsettled:
+    if type(entry) is UnclearInput:
         # The file has the cluster software under `leaves_open`.
-        return entry.source.kind is SourceKind.UNCLEAR_WORDS and SERVICE in entry.fields and not entry.might
+        return entry.source.kind is SourceKind.UNCLEAR_WORDS and SERVICE in entry.fields and not entry.possible_values
     return False
 
 

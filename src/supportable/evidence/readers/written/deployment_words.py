@@ -32,7 +32,7 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import NOTES, is_null
 from supportable.facts.component_tables import products_in
-from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, Interpretation, SourceKind, Unsettled
+from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, Interpretation, SourceKind, UnclearInput
 from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, SERVICE, TOPOLOGY, VIRTUAL
 from supportable.facts.fields import FIELDS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, topic_called, topics_in
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -272,7 +272,7 @@ def _is_about_the_cluster(meaning: Meaning, key: str, value: str) -> bool:
 def _record_doubts(meanings: Iterable[Meaning], quotation: str, line: Line, facts: WrittenFacts) -> None:
     for meaning in meanings:
         for field, possible_facts in _list_possibilities(meaning):
-            facts.add(Unsettled((field,), NOT_UNDERSTOOD, line.source, tuple(possible_facts.items()), quotation))
+            facts.add(UnclearInput((field,), NOT_UNDERSTOOD, line.source, tuple(possible_facts.items()), quotation))
 
 
 def _list_possibilities(meaning: Meaning) -> Iterator[tuple[str, Fields]]:

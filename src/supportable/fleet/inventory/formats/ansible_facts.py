@@ -101,7 +101,7 @@ def _row_of(path: Path) -> dict[str, str]:
     for node in nodes:
         values |= {field: value for field, value in node.values.items() if not is_derived(field, node.fact(field))}
     release = values.pop(OS_RELEASE, None)
-    unknown_systems = [entry.words for entry in reading.unrecognised if entry.field == OS_RELEASE]
+    unknown_systems = [entry.typed for entry in reading.unrecognised if entry.field == OS_RELEASE]
     system = name_of(OS_RELEASE, release) if release is not None else "".join(unknown_systems[:1])
     cells = {field: _text_of(value) for field, value in values.items()}
     host = path.stem if path.suffix.lower() == ".json" else path.name
