@@ -123,8 +123,8 @@ def test_all_names_of_a_value_give_the_same_status(part):
             for name in (value, *ways_to_write(field, value)) if FIELDS[field].kind == "name" else ():
                 deployment = deployment_from(as_values({**facts, field: name}, nodes))
                 read = repr((sorted(deployment.values.items()), sorted(deployment.listing("nodes").items[0].values.items())))
-                unread = [words for words in deployment.words if not words.fields]
-                if unread and all(words.text for words in unread):
+                unread = [words for words in deployment.parsed_phrases if not words.values]
+                if unread and all(words.meaning for words in unread):
                     # Several releases share this name, so the answer asks which one is meant.
                     continue
                 if read not in statuses:

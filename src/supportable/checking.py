@@ -104,10 +104,10 @@ def _suggest_rule(decision: Decision, deployment: Deployment, query: PolicyQuery
     """Return the rule that is closest to the first value that was not recognised, for the `passages` that programs read."""
     if decision.needs_action or not decision.involved:
         return NO_FRAME
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         # It was written under a key, but gave no fact.
         is_unrecognised = phrase.field and phrase.is_unread
-        is_accepted = NotChecked(phrase.words, accepted=True) in decision.words.not_checked
+        is_accepted = NotChecked(phrase.typed, accepted=True) in decision.words.not_checked
         # No rule is close to a product that no pack knows.
         if not is_unrecognised or is_accepted or phrase.field in PRODUCT_FIELDS:
             continue
@@ -116,7 +116,7 @@ def _suggest_rule(decision: Decision, deployment: Deployment, query: PolicyQuery
         from supportable.search.index import index_for
 
         index = open_index() if open_index else index_for(query, {})
-        rule = find_closest_rule(phrase.words, deployment, index, query, decision.involved)
+        rule = find_closest_rule(phrase.typed, deployment, index, query, decision.involved)
         return Frame(passages=(rule,), asked_about=rule.clause) if rule else NO_FRAME
     return NO_FRAME
 

@@ -132,8 +132,8 @@ def _add_statements(reading: Reading, sentences: _Sentences, today: str, context
     parsed = parse(" ".join(sentences.statements), today, known_facts=context)
     rival = find_rival_product(reading.deployment, parsed)
     deployment = with_stated(reading.deployment, parsed)
-    deployment = deployment.with_words((*deployment.words, *map(unrecognised, sentences.unanswered)))
-    new_phrases = (phrase for phrase in deployment.words if phrase not in reading.deployment.words)
+    deployment = deployment.with_phrases((*deployment.parsed_phrases, *map(unrecognised, sentences.unanswered)))
+    new_phrases = (phrase for phrase in deployment.parsed_phrases if phrase not in reading.deployment.parsed_phrases)
     if any(phrase == rival or suggests_another_system(phrase) for phrase in new_phrases):
         notes = [UnreadFile(TYPED_TEXT, "not used, because it may describe another system")]
     else:
@@ -180,13 +180,13 @@ def _is_general_question(parsed: Parsed) -> bool:
 def _changes_in(parsed: Parsed) -> Iterator[str]:
     """Yield what a sentence names, in the forms that `check_change` takes; nothing unless all of it was recognised."""
     phrases = parsed.deployment.typed_phrases
-    if len(parsed.systems) > 1 or parsed.deployment.programs or not all(phrase.fields for phrase in phrases):
+    if len(parsed.systems) > 1 or parsed.deployment.programs or not all(phrase.values for phrase in phrases):
         return
     for phrase in phrases:
-        if any(field in (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR) for field, _ in phrase.fields) or components_named(phrase.words):
-            yield phrase.words
+        if any(field in (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR) for field, _ in phrase.values) or components_named(phrase.typed):
+            yield phrase.typed
         else:
-            for field, value in phrase.fields:
+            for field, value in phrase.values:
                 written = "none" if value is ABSENT else str(value).lower()
                 yield f"{field}={written}"
 
@@ -204,5 +204,5 @@ def _note_unused_words(parsed: Parsed, statements: list[str], context: Values) -
             unused.append(words)
     if not unused:
         return []
-    quoted = [f"`{unrecognised(words).words}`" for words in unused]
+    quoted = [f"`{unrecognised(words).typed}`" for words in unused]
     return [UnreadFile(TYPED_TEXT, f"not used: {', '.join(shortened(quoted, _UNUSED_NAMED))}")]

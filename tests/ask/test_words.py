@@ -59,7 +59,7 @@ def test_a_sentence_is_parsed_into_the_expected_facts(text):
     found = stated(text)
 
     assert {name: found.get(name) for name in STATED[text]} == STATED[text]
-    assert [part.words for part in deployment_of_words(text).words if not part.fields] == []
+    assert [part.typed for part in deployment_of_words(text).parsed_phrases if not part.values] == []
 
 
 @pytest.mark.parametrize(

@@ -192,7 +192,7 @@ def test_components_in_a_question_are_saved_to_the_start_file():
         reloaded = read(start_file(deployment, [], "d.yaml"))
         assert names(deployment) == names(reloaded) == expected
         assert values(reloaded)[0] == values(deployment)[0]
-        assert [part.words for part in deployment.words if not part.fields] == []
+        assert [part.typed for part in deployment.parsed_phrases if not part.values] == []
     for words in ("good morning", "SQL Server 2019 or SQL Server 2022 on Windows Server 2022"):
         with pytest.raises(UsageError):
             reading_of_words(words, DAY)

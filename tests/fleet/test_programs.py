@@ -99,7 +99,7 @@ def test_instances_that_a_console_stored_among_its_words_become_programs():
 
     deployment = knowledge_from_json(json.dumps(plain)).reading.deployment
 
-    assert ([program.name for program in deployment.programs], deployment.words) == (["SQL Server 2014"], ())
+    assert ([program.name for program in deployment.programs], deployment.parsed_phrases) == (["SQL Server 2014"], ())
 
 
 def test_a_dated_program_belongs_to_its_node_unless_all_have_it(read):

@@ -134,7 +134,7 @@ def test_the_hardware_is_read_in_ordinary_words():
         for words in wordings:
             deployment = deployment_of_words(f"{ROW}, {words}")
             value = deployment.values.get("hardware.catalog_listing")
-            unread = [part.words for part in deployment.words if not part.fields]
+            unread = [part.typed for part in deployment.parsed_phrases if not part.values]
             if unread or value != expected:
                 wrong.append((words, value, unread))
     assert wrong == []

@@ -151,7 +151,7 @@ def test_the_target_of_a_request(words, target, in_place):
 def test_a_request_keeps_the_other_facts_of_its_system():
     system = "Hyper-V cluster with live migration and boot from SAN on Windows Server 2016"
     described, requested = (read_request(words, QUESTION).reading for words in (system, f"upgrade {system} to 2019"))
-    assert requested.deployment.words == described.deployment.words
+    assert requested.deployment.parsed_phrases == described.deployment.parsed_phrases
 
 
 def test_a_target_is_named_whether_or_not_it_can_be_planned(command):
@@ -212,7 +212,7 @@ def test_a_demand_to_stay_in_place_changes_nothing_else(words):
     for demand in (*demands, ", no new hardware", ", we have no budget for new servers", ". We must keep the existing hardware."):
         limited = read_request(words + demand, QUESTION)
         assert (limited.in_place, limited.target, limited.unread_limits) == (True, plain.target, ())
-        assert limited.reading.deployment.words == plain.reading.deployment.words
+        assert limited.reading.deployment.parsed_phrases == plain.reading.deployment.parsed_phrases
     remarks = (". It must not be done in place.", ", backups must be in place", ", it cannot be done in place")
     for remark in (*remarks, ", we cannot reuse the existing hardware", ", no problem with new servers", ", keep the same cluster name"):
         assert not read_request(words + remark, QUESTION).in_place

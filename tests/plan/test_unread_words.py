@@ -41,7 +41,7 @@ def run(command, monkeypatch):
 @pytest.mark.parametrize("stored", STORED, ids=range(len(STORED)))
 def test_unread_words_leave_no_steps_and_the_printed_command_keeps_the_facts(run, stored):
     system = read_request(stored["words"], QUESTION).reading.deployment
-    has_unread_words = bool(system.unchecked) or any(phrase.is_unread for phrase in system.words)
+    has_unread_words = bool(system.unread_clauses) or any(phrase.is_unread for phrase in system.parsed_phrases)
 
     code, first = run("plan", stored["words"], *DATES)
 

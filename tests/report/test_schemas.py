@@ -19,7 +19,7 @@ from schema_checks import validator
 from supportable.authoring.showing.schemas import deployment_schema, pack_schema, schema
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
-from supportable.facts.fact import Interpretation
+from supportable.facts.fact import ParsedPhrase
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.report import json as json_report
 
@@ -171,7 +171,7 @@ def test_the_deployment_schema_refuses_what_the_reader_refuses(text):
     """A file that the deployment reader rejects, or leaves partly unread, also fails schema validation."""
     with suppress(supportable.SupportableError):
         found = READER.read(Evidence("sample.yaml", text))
-        assert any(isinstance(entry, Interpretation) and not entry.fields for entry in found)
+        assert any(isinstance(entry, ParsedPhrase) and not entry.values for entry in found)
 
     assert refused(DEPLOYMENT, as_json(yaml.safe_load(text)))
 

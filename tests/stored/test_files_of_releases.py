@@ -100,7 +100,7 @@ def test_every_released_topic_can_be_stated():
     for topic, kind, *values in sorted(topics):
         name, value = topic.removeprefix("uses."), next(iter(values), "3")
         deployment = deployment_from({"uses": [name] if kind == "boolean" else {name: value}})
-        if any(not words.fields for words in deployment.words):
+        if any(not words.values for words in deployment.parsed_phrases):
             unrecognised.append(topic)
 
     assert len(topics) > 100 and unrecognised == []
@@ -202,7 +202,7 @@ def test_the_released_mapping_gives_the_same_rows(run, tmp_path):
     then, now = (read_table(tmp_path / name).to_pylist() for name in ("proposed.parquet", "now.parquet"))
     for row in (*then, *now):
         # `|doubts` is a set of entries, to which new kinds may be added. An application has another mark now, which must read alike.
-        unread = [words.words for words in doubted_deployment(row).words if words.is_unread]
+        unread = [words.typed for words in doubted_deployment(row).parsed_phrases if words.is_unread]
         marks = [mark for mark in (row["|doubts"] or "").split() if not mark.startswith("workload.product?")]
         row["|doubts"] = dict.fromkeys((*marks, *unread), True)
 

@@ -67,7 +67,7 @@ def read_both_ways(values):
         both = [deployment_from(values), read_files({"a.json": json.dumps(values)}).deployment]
     except SupportableError as error:
         return str(error)
-    return [(list(each.node_views()), [words.words for words in each.words]) for each in both]
+    return [(list(each.node_views()), [words.typed for words in each.parsed_phrases]) for each in both]
 
 
 def test_an_empty_value_is_as_good_as_an_omitted_one(sweep):

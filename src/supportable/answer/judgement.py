@@ -58,7 +58,7 @@ class Judgement(NamedTuple):
         # Imported lazily for fast startup: most input has facts.
         from supportable.program_dates.own_dates import known_table
 
-        names = [phrase.words for phrase in self.deployment.words if phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE)]
+        names = [phrase.typed for phrase in self.deployment.parsed_phrases if phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE)]
         return not self.deployment.programs and not any(map(known_table().match, names))
 
     def __repr__(self) -> str:

@@ -70,7 +70,7 @@ def _read_remark(remark: Remark) -> dict[str, Observation]:
     values: dict[str, Value | Absence] = {}
     if len(systems) == 1:
         for phrase in systems[0].deployment.typed_phrases:
-            values.update((field, value) for field, value in phrase.fields if value is not ABSENT)
+            values.update((field, value) for field, value in phrase.values if value is not ABSENT)
     applications = [release for field, release in list_named_releases(remark.text) if field == WORKLOAD_RELEASE]
     if WORKLOAD_RELEASE not in values and applications:
         values[WORKLOAD_RELEASE] = min(applications, key=_rank_by_age)

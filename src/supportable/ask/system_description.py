@@ -50,12 +50,12 @@ def name_asked_release(parsed: Parsed) -> str:
     'SLES 15 RTM'
     """
     named = parsed.deployment.typed_phrases
-    if END_OF_SUPPORT not in parsed.cues or not named or " " not in named[0].words:
+    if END_OF_SUPPORT not in parsed.cues or not named or " " not in named[0].typed:
         return ""
     # Only a service pack may follow the release.
-    if any(dict(phrase.fields).keys().isdisjoint(SERVICE_PACK_OF.values()) for phrase in named[1:]):
+    if any(dict(phrase.values).keys().isdisjoint(SERVICE_PACK_OF.values()) for phrase in named[1:]):
         return ""
-    release = " ".join(phrase.words for phrase in named)
+    release = " ".join(phrase.typed for phrase in named)
     is_all = parse(release).deployment.node_views() == parsed.deployment.node_views()
     return release if is_all else ""
 

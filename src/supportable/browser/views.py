@@ -156,10 +156,10 @@ def plan_report(request: Step) -> tasks.Report:
 def _refuse_deciding_unknown_words(request: Step, reading: Reading, as_of: str) -> None:
     """A plan ignores words that were not recognised. Raise `UsageError` if the answer's status would differ without them."""
     deployment = reading.deployment
-    unrecognised = [f"`{word.words}`" for word in deployment.words if word.is_unread]
+    unrecognised = [f"`{word.typed}`" for word in deployment.parsed_phrases if word.is_unread]
     if not unrecognised:
         return
-    without_words = deployment.with_words(())
+    without_words = deployment.with_phrases(())
     facts_alone = request.advisor.check(reading._replace(deployment=without_words), as_of=as_of)
     if facts_alone.answer.status != request.advice.answer.status:
         message = f"the answer depends on {', '.join(unrecognised)}, which a plan would ignore"

@@ -146,7 +146,7 @@ def _pack_references(packs: Iterable[Compiled], copies: Mapping[str, bytes]) -> 
 def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
     """Read evidence if necessary. Raise `CaseError` if none of its files could be read."""
     reading = paths if isinstance(paths, Reading) else read_evidence(paths)
-    is_from_words = bool(reading.deployment.words) and not reading.unread
+    is_from_words = bool(reading.deployment.parsed_phrases) and not reading.unread
     # A file that was read in part is listed as unread, and still gives facts.
     has_facts = bool(reading.deployment.values or reading.deployment.nodes)
     if not (reading.read or has_facts or is_from_words):

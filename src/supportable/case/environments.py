@@ -77,7 +77,7 @@ def judge_environment(
     missing = support.missing
     if deciding_level in (None, UNDECIDED_LEVEL):
         # If words of its description were not understood, report those instead: the open questions seldom decide anything then.
-        unread = find_clauses((phrase.shown for phrase in deployment.words if not phrase.fields), deployment.unchecked)
+        unread = find_clauses((phrase.shown for phrase in deployment.parsed_phrases if not phrase.values), deployment.unread_clauses)
         missing = tuple(f"`{words}` was not understood" for words in (*unread, *deployment.list_remarks())) or missing
     if vouched and deciding_level in ("limited", "unsupported"):
         raise CaseError(
@@ -128,8 +128,8 @@ def _list_unmet_lab_needs(case: CaseFile, lab: Deployment) -> Iterator[tuple[str
     clauses = [clause for clause in possible_clauses if NOT_REPRODUCED in clause.when]
     needs = dict.fromkeys(need for clause in clauses for need in case.sources[clause.id].document(clause.citation.document).lab)
     # A description that names no cluster is read as a single server, but it does not say so.
-    inferred_phrases = [phrase for phrase in lab.words if phrase.implied]
-    guessed_fields = {field for phrase in inferred_phrases for field, value in phrase.fields if value is ABSENT}
+    inferred_phrases = [phrase for phrase in lab.parsed_phrases if phrase.implied]
+    guessed_fields = {field for phrase in inferred_phrases for field, value in phrase.values if value is ABSENT}
     stated_facts = {field: value for field, value in lab.node_views()[0].items() if field not in guessed_fields}
     for need, component in product(needs, case.components):
         truth = truth_for(need.shown_by, stated_facts)

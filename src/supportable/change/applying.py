@@ -120,9 +120,13 @@ def _list_outdated(node: Facts, facts: Facts) -> set[str]:
 
 def _without_mentions(deployment: Deployment, fields: Collection[str]) -> Deployment:
     """Remove what typed words, and files that name no machine, said about some fields."""
-    phrases = [phrase for phrase in deployment.words if phrase.field not in fields and dict(phrase.fields).keys().isdisjoint(fields)]
+    phrases = [
+        phrase for phrase in deployment.parsed_phrases if phrase.field not in fields and dict(phrase.values).keys().isdisjoint(fields)
+    ]
     unattributed = [observation for observation in deployment.unattributed if observation.field not in fields]
-    return deployment._replace(words=tuple(phrases), unattributed=tuple(unattributed), unclear_inputs=remaining_doubts(deployment, fields))
+    return deployment._replace(
+        parsed_phrases=tuple(phrases), unattributed=tuple(unattributed), unclear_inputs=remaining_doubts(deployment, fields)
+    )
 
 
 def _with_values(deployment: Deployment, values: Facts, source: Source) -> Deployment:

@@ -77,9 +77,9 @@ def _may_be_refused(release: NamedRelease, all_wanted: Iterable[NamedRelease], t
 def _list_unread_words(words: Iterable[str], system: Deployment) -> set[str]:
     """Return the words that neither gave a fact nor only ask for a plan."""
     read_words: set[str] = set()
-    for phrase in system.words:
-        if phrase.fields:
-            read_words.update(_split_words(phrase.words))
+    for phrase in system.parsed_phrases:
+        if phrase.values:
+            read_words.update(_split_words(phrase.typed))
     unread = set(words).difference(read_words, _TO)
     unread = {word for word in unread if not _is_wish(word) and not re.fullmatch(LEAD_IN, word)}
     return {word for word in unread if word_list("requesting").isdisjoint(forms_of(word))}

@@ -93,16 +93,16 @@ def _list_implied_products(text: str, parsed: Parsed, node: Known) -> Iterator[N
 def _find_ends_of_foreign_names(text: str, parsed: Parsed) -> set[int]:
     """Return where a name may end that belongs to other machines, as in "domain controllers on Windows Server 2022"."""
     ends: set[int] = set()
-    for phrase in parsed.deployment.words:
-        fields = dict(phrase.fields)
+    for phrase in parsed.deployment.parsed_phrases:
+        fields = dict(phrase.values)
         if OS_RELEASE in fields:
             continue  # This is the nodes' own operating system.
         values = [value for field, value in fields.items() if not field.startswith(TOPIC_PREFIX)]
         names_os = any(value in FIELDS[OS_RELEASE].values for value in values)
-        names_os_of_hosts = HYPERVISOR_VERSION in fields and any(OS_RELEASE in name.fields for name in mentions_in(phrase.words).mentions)
-        start = text.rfind(phrase.words)
+        names_os_of_hosts = HYPERVISOR_VERSION in fields and any(OS_RELEASE in name.fields for name in mentions_in(phrase.typed).mentions)
+        start = text.rfind(phrase.typed)
         if (names_os or names_os_of_hosts) and start >= 0:
-            ends.update(range(start + 1, start + len(phrase.words) + 1))
+            ends.update(range(start + 1, start + len(phrase.typed) + 1))
     return ends
 
 

@@ -33,7 +33,9 @@ def left_behind(deployment: Deployment, change: Change) -> list[PlatformValue]:
         entries = [entry for entry in entries if _works_on(entry, old)] or entries
         if not any(_works_on(entry, new) for entry in entries):
             # The name is in the user's own words, if there are any.
-            typed = (phrase.words for phrase in deployment.words if (field, entries[0].value) in phrase.fields and not phrase.implied)
+            typed = (
+                phrase.typed for phrase in deployment.parsed_phrases if (field, entries[0].value) in phrase.values and not phrase.implied
+            )
             unportable.append(entries[0]._replace(name=next(typed, "")))
     return unportable
 

@@ -144,8 +144,8 @@ def _read_as_file(value: str, key: str, text: str) -> Deployment:
         raise _not_understood(
             text, f"did you mean `{suggestion}`?" if suggestion else error.hint, form_hint="" if suggestion else _HINT_IN_A_FORM
         ) from None
-    if any(not phrase.fields for phrase in deployment.words):
-        is_unknown_key = any(phrase.field == UNKNOWN_KEY for phrase in deployment.words)
+    if any(not phrase.values for phrase in deployment.parsed_phrases):
+        is_unknown_key = any(phrase.field == UNKNOWN_KEY for phrase in deployment.parsed_phrases)
         suggestion = nearest(key, FIELDS) if is_unknown_key else None
         raise _not_understood(text, f"did you mean `{suggestion}`?" if suggestion else None)
     return deployment

@@ -182,8 +182,8 @@ class RequestedPlan(NamedTuple):
 
 def _add_unread(system: Deployment, clauses: Sequence[str]) -> Deployment:
     """Add unread clauses, in place of any parts of them that are quoted already."""
-    others = [old for old in system.unchecked if not any(old in clause for clause in clauses)]
-    return system.with_unchecked([*others, *clauses])
+    others = [old for old in system.unread_clauses if not any(old in clause for clause in clauses)]
+    return system.with_unread_clauses([*others, *clauses])
 
 
 def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
@@ -218,9 +218,9 @@ def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
 
     still_in_text = [words for words in understood if words in described]
     # "upgrade MySQL to 8.4" leaves the bare name of a program, which is no main application.
-    still_in_text += [entry.words for entry in reading.deployment.words if _is_product_among(entry.words, target)]
+    still_in_text += [entry.typed for entry in reading.deployment.parsed_phrases if _is_product_among(entry.typed, target)]
     system = _drop_understood_words(reading.deployment, still_in_text, has_target=bool(move.target))
-    system = system.with_unchecked(_find_as_typed(clause, typed) for clause in system.unchecked)
+    system = system.with_unread_clauses(_find_as_typed(clause, typed) for clause in system.unread_clauses)
     system = _add_unread(system, _list_unread_node_counts(described, system))
     has_in_place_limit = any(limit.kind is Kind.IN_PLACE for limit in limits)
     return RequestedPlan(
@@ -247,7 +247,7 @@ def _split_denied_release(text: str, today: str) -> Move | None:
     """
     if not DENIAL.search(text):
         return None
-    unread = parse(text, today).deployment.unchecked
+    unread = parse(text, today).deployment.unread_clauses
     if not unread:
         return None
     denials = [clause for clause in unread if DENIAL.search(clause)]
@@ -282,8 +282,8 @@ def _drop_understood_words(system: Deployment, limits: Sequence[str], *, has_tar
         words = re.findall(r"[^\W_]+", text)
         return has_target and not any(word_list("requesting").isdisjoint(forms_of(word)) for word in words)
 
-    kept = [entry for entry in system.words if entry.fields or not is_understood(entry.words)]
-    return system.with_words(kept).with_unchecked(clause for clause in system.unchecked if not is_understood(clause))
+    kept = [entry for entry in system.parsed_phrases if entry.values or not is_understood(entry.typed)]
+    return system.with_phrases(kept).with_unread_clauses(clause for clause in system.unread_clauses if not is_understood(clause))
 
 
 def _find_as_typed(clause: str, text: str) -> str:
@@ -304,8 +304,8 @@ def _list_unread_node_counts(text: str, system: Deployment) -> list[str]:
     """Return words such as "two of our four hosts", unless they were read as nodes that differ, or as part of a fact."""
     share = find_some_nodes(text)
     first, *others = system.member_views()
-    is_in_fact = any(share in phrase.words for phrase in system.words if phrase.fields)
-    is_quoted = any(share in clause for clause in system.unchecked)
+    is_in_fact = any(share in phrase.typed for phrase in system.parsed_phrases if phrase.values)
+    is_quoted = any(share in clause for clause in system.unread_clauses)
     return [] if not share or is_in_fact or is_quoted or any(other != first for other in others) else [share]
 
 

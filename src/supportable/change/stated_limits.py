@@ -109,13 +109,13 @@ def _remove_clause(text: str, words: str, separator: str) -> str:
 
 
 def _list_fields(words: str, today: str) -> set[str]:
-    entries = parse(words, today).deployment.words if words.strip() else ()
-    return {field for entry in entries if not entry.implied for field, _ in entry.fields}
+    entries = parse(words, today).deployment.parsed_phrases if words.strip() else ()
+    return {field for entry in entries if not entry.implied for field, _ in entry.values}
 
 
 def _read_bound(limit: StatedLimit, system: Deployment, today: str) -> Releases:
     """Return the release with which the words of a limit go on. The system's own names say what a bare number belongs to."""
-    names = ", ".join(entry.words for entry in system.words if entry.fields and not entry.implied)
+    names = ", ".join(entry.typed for entry in system.parsed_phrases if entry.values and not entry.implied)
     beginning = f"{names}, {limit.words.removesuffix(limit.following)} version "
     for release in find_releases(beginning + limit.following, today):
         if release.start == len(beginning):

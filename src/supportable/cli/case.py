@@ -164,7 +164,7 @@ def _read_system_with_notes(arguments: list[str], question: PolicyQuery) -> Read
     reading = system_given(arguments, question)
     note_unknown_cluster(reading)
     if is_description(arguments):
-        unrecognised = [phrase.words for phrase in reading.deployment.words if not phrase.fields]
+        unrecognised = [phrase.typed for phrase in reading.deployment.parsed_phrases if not phrase.values]
         if unrecognised:
             print_note(f"not recognised: {', '.join(unrecognised)}")
     return reading

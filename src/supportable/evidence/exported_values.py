@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from supportable.evidence.names.written import absent_text
 from supportable.evidence.node_reports.losses import find_losses
 from supportable.facts.deployment import Deployment, Values
-from supportable.facts.fact import Absence, Interpretation, UnclearInput, UnclearReason, Unknown, Value
+from supportable.facts.fact import Absence, ParsedPhrase, UnclearInput, UnclearReason, Unknown, Value
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, PROGRAMS, UNCLEAR, in_order
 from supportable.facts.namesakes import unmark
 from supportable.facts.programs import Program
@@ -50,9 +50,9 @@ def write_program(program: Program) -> dict[str, str]:
 
 
 def _write_unclear(deployment: Deployment) -> Iterator[Mapping[str, object]]:
-    for clause in deployment.unchecked:
+    for clause in deployment.unread_clauses:
         yield {"words": clause}
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         if phrase.is_unread and not phrase.disputed:
             yield _write_unread(phrase)
     for doubt in list_unclear_inputs(deployment):
@@ -72,9 +72,9 @@ def _drop_doubted(deployment: Deployment) -> Deployment:
     return derive_again(deployment.without(fields), newer=fields, before=deployment) if fields else deployment
 
 
-def _write_unread(phrase: Interpretation) -> Mapping[str, object]:
+def _write_unread(phrase: ParsedPhrase) -> Mapping[str, object]:
     """Return the item of `unclear` for unread words. In their own field they would break its schema."""
-    return {"unknown": phrase.words, "field": phrase.field} if phrase.field in FIELDS else {"unknown": phrase.words}
+    return {"unknown": phrase.typed, "field": phrase.field} if phrase.field in FIELDS else {"unknown": phrase.typed}
 
 
 def _write_doubt(doubt: UnclearInput, deployment: Deployment) -> Mapping[str, object]:

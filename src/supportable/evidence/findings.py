@@ -17,14 +17,14 @@ from typing import Any, TypeVar, overload
 
 from supportable.evidence.readers.reader import Found, Hint
 from supportable.facts.attribution import attributed
-from supportable.facts.fact import THIS_MACHINE, Absence, Interpretation, NameList, NodeReport, Observation, UnclearInput, Value
+from supportable.facts.fact import THIS_MACHINE, Absence, NameList, NodeReport, Observation, ParsedPhrase, UnclearInput, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
 
 _Kind = TypeVar("_Kind", bound=Found)
 _Other = TypeVar("_Other", bound=Found)
-_AboutField = TypeVar("_AboutField", Observation, Hint, UnclearInput, Interpretation)
+_AboutField = TypeVar("_AboutField", Observation, Hint, UnclearInput, ParsedPhrase)
 
 
 class Findings:
@@ -79,9 +79,9 @@ class Findings:
         """Return the files that gave a record."""
         return {entry.source.file for entry in self._entries}
 
-    def to_assemble(self) -> list[Observation | NameList | NodeReport | Interpretation | Program]:
+    def to_assemble(self) -> list[Observation | NameList | NodeReport | ParsedPhrase | Program]:
         """Return the records from which a deployment is assembled."""
-        kinds = (Observation, NameList, NodeReport, Interpretation, Program)
+        kinds = (Observation, NameList, NodeReport, ParsedPhrase, Program)
         return [entry for entry in self._entries if isinstance(entry, kinds)]
 
     # Which machines it is about.

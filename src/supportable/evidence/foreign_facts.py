@@ -14,7 +14,7 @@ from supportable.evidence.read import Reading
 from supportable.facts.catalogue import PROCESS, active_scope
 from supportable.facts.deployment import Deployment, Item, derive
 from supportable.facts.derived import is_derived
-from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Fact, Interpretation, Known, Observation, Source, Value
+from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Fact, Known, Observation, ParsedPhrase, Source, Value
 from supportable.facts.fields import FIELDS
 
 
@@ -27,7 +27,7 @@ def without_foreign_facts(reading: Reading) -> Reading:
     filtered = stated.keeping(_advisor_knows_fact)
     for listing in filtered.listings:
         filtered = filtered.map_items(listing, partial(Item.keeping, is_kept=_advisor_knows_fact))
-    filtered = filtered.with_words(dict.fromkeys(_list_phrases(stated)))
+    filtered = filtered.with_phrases(dict.fromkeys(_list_phrases(stated)))
     unsettled = [doubt for doubt in filtered.unclear_inputs if _advisor_knows_all(doubt.possible_values)]
     filtered = filtered._replace(unattributed=_drop_foreign(filtered.unattributed), unclear_inputs=tuple(unsettled))
     asides = reading.asides._replace(outsiders=_drop_foreign(reading.asides.outsiders))
@@ -55,10 +55,10 @@ def _drop_foreign(observations: tuple[Observation, ...]) -> tuple[Observation, .
     return tuple(entry for entry in observations if _advisor_knows_value(entry.field, entry.value))
 
 
-def _list_phrases(deployment: Deployment) -> Iterator[Interpretation]:
+def _list_phrases(deployment: Deployment) -> Iterator[ParsedPhrase]:
     """Yield the words that are still understood, and an unrecognised word for each foreign fact."""
-    for phrase in deployment.words:
-        if _advisor_knows_all(phrase.fields):
+    for phrase in deployment.parsed_phrases:
+        if _advisor_knows_all(phrase.values):
             yield phrase
     items = [item for listing in deployment.listings.values() for item in listing.items]
     for facts in (deployment.facts, *(item.facts for item in items)):
@@ -67,8 +67,8 @@ def _list_phrases(deployment: Deployment) -> Iterator[Interpretation]:
                 yield _mark_unrecognised(field, fact)
 
 
-def _mark_unrecognised(field: str, fact: Fact) -> Interpretation:
+def _mark_unrecognised(field: str, fact: Fact) -> ParsedPhrase:
     source = fact.sources[0] if fact.sources else Source(USER_INPUT)
     if field in FIELDS and isinstance(fact, Known):
-        return Interpretation(words=str(fact.value), text="", fields=(), source=source, field=field)
-    return Interpretation(words=field, text="", fields=(), source=source)
+        return ParsedPhrase(typed=str(fact.value), meaning="", values=(), source=source, field=field)
+    return ParsedPhrase(typed=field, meaning="", values=(), source=source)

@@ -17,7 +17,7 @@ from supportable.evidence.findings import Findings
 from supportable.evidence.names.side_applications import find_side_applications, set_aside
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, deployment_of
-from supportable.facts.fact import ABSENT, Fact, Interpretation, Known, NameList, Observation, Source, Unknown
+from supportable.facts.fact import ABSENT, Fact, Known, NameList, Observation, ParsedPhrase, Source, Unknown
 from supportable.facts.field_names import NODE_VERSION_FIELDS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
@@ -30,13 +30,13 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
     if len(parts) == 1:
         return parts[0]
     records = Findings(entry for part in without_older_validations(parts) for entry in _list_records(part))
-    phrases = [phrase for part in parts for phrase in part.words]
+    phrases = [phrase for part in parts for phrase in part.parsed_phrases]
     programs = [program for part in parts for program in part.programs]
 
     # These steps compare records, so they can conclude more from all parts than they did from each.
     if side_applications := find_side_applications(records.of(Observation)):
         kept = Findings(set_aside([*records.of(Observation, NameList), *phrases], side_applications))
-        records, phrases = Findings(kept.of(Observation, NameList)), list(kept.of(Interpretation))
+        records, phrases = Findings(kept.of(Observation, NameList)), list(kept.of(ParsedPhrase))
         programs += kept.of(Program)
     if comparisons := list(compare_servers(records, outsiders=())):
         records = Findings(resolve_hints(records.plus(comparisons)).of(Observation, NameList))
@@ -48,7 +48,7 @@ def merged(parts: Sequence[Deployment]) -> Deployment:
     unattributed = tuple(observation for part in parts for observation in part.unattributed)
     unsettled = tuple(record for part in parts for record in part.unclear_inputs)
     collected = tuple(record for part in parts for record in part.collected)
-    return derived_again._replace(unattributed=unattributed, unclear_inputs=unsettled, words=tuple(phrases), collected=collected)
+    return derived_again._replace(unattributed=unattributed, unclear_inputs=unsettled, parsed_phrases=tuple(phrases), collected=collected)
 
 
 def _list_records(deployment: Deployment) -> Iterator[Observation | NameList]:

@@ -21,9 +21,9 @@ from supportable.facts.derived import is_derived
 from supportable.facts.fact import (
     USER_INPUT,
     Fact,
-    Interpretation,
     NameList,
     Observation,
+    ParsedPhrase,
     Source,
     SourceKind,
     UnclearInput,
@@ -38,7 +38,7 @@ from supportable.facts.programs import Program
 from supportable.facts.restating import make_room
 from supportable.facts.single_server import UNNAMED_NODES, drop_second_node, says_no_cluster
 from supportable.facts.topic_spellings import without_outdated
-from supportable.facts.updating import remaining_doubts, words_left
+from supportable.facts.updating import remaining_doubts, remaining_phrases
 from supportable.files.arguments import as_optional_text, wrong_type
 from supportable.files.yaml_nodes import DEPTH_MAX, TOO_MANY_LEVELS, Items, Node, Scalar, Table
 from supportable.redaction.text import redact
@@ -46,7 +46,7 @@ from supportable.redaction.text import redact
 Answers = Mapping[str, Value | None]
 """Answers by full field name. `None` means "I don't know"."""
 
-Entry = Observation | NameList | Interpretation | Program | UnclearInput
+Entry = Observation | NameList | ParsedPhrase | Program | UnclearInput
 
 _NODES_MAX = 2_000
 
@@ -134,13 +134,13 @@ def with_answers(deployment: Deployment, answers: Answers, *, about: Deployment 
     merged = without_outdated(changed.with_accepted(list_accepted(entries)), newer=answered_fields, before=deployment)
 
     merged = merged.with_programs((*merged.programs, *(entry for entry in entries if isinstance(entry, Program))))
-    new_phrases = tuple(entry for entry in entries if isinstance(entry, Interpretation))
+    new_phrases = tuple(entry for entry in entries if isinstance(entry, ParsedPhrase))
     # The nodes' names are read along with the answers, but a doubt that such a name raises is not new.
     doubts = [entry for entry in entries if isinstance(entry, UnclearInput)]
     new_doubts = tuple(doubt for doubt in doubts if doubt.typed != doubt.item)
     return derive(merged)._replace(
         unclear_inputs=remaining_doubts(deployment, answered_fields) + new_doubts,
-        words=words_left(deployment, answered_fields) + new_phrases,
+        parsed_phrases=remaining_phrases(deployment, answered_fields) + new_phrases,
     )
 
 
@@ -237,7 +237,7 @@ def _quote_entry(entry: Entry) -> str:
         return typed if entry.field in LISTINGS else f"{entry.source.place}: {typed}"
     if isinstance(entry, Program):
         return entry.name
-    return entry.listing if isinstance(entry, NameList) else entry.words
+    return entry.listing if isinstance(entry, NameList) else entry.typed
 
 
 def _to_yaml(value: object, pointer: str, problems: list[ErrorDetail]) -> Node | None:

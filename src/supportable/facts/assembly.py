@@ -20,11 +20,11 @@ from supportable.facts.fact import (
     Absence,
     Absent,
     Fact,
-    Interpretation,
     Known,
     NameList,
     NodeReport,
     Observation,
+    ParsedPhrase,
     UnclearInput,
     Unknown,
     Value,
@@ -41,7 +41,7 @@ from supportable.facts.shared_names import displaced_names, field_for
 from supportable.facts.versions import version_key
 from supportable.redaction.text import redact_with_accounts
 
-_Entry = Observation | NameList | NodeReport | Interpretation | Program | UnclearInput
+_Entry = Observation | NameList | NodeReport | ParsedPhrase | Program | UnclearInput
 
 
 class _DraftListing:
@@ -92,9 +92,9 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
 
     listings = {listing: draft.finish(listing) for listing, draft in drafts.items() if draft.names or draft.lists}
     deployment = deployment_of(name, facts, listings, tuple(unattributed))
-    deployment = deployment.with_accepted(list_accepted(entries)).with_unchecked(_list_names(entries, UNCLEAR))
+    deployment = deployment.with_accepted(list_accepted(entries)).with_unread_clauses(_list_names(entries, UNCLEAR))
     return deployment._replace(
-        words=(*_list_interpretations(entries), *_list_unknown_releases(entries, deployment)),
+        parsed_phrases=(*_list_interpretations(entries), *_list_unknown_releases(entries, deployment)),
         programs=_list_programs(entries),
         collected=tuple(node_reports),
         unclear_inputs=_gather_unsettled(entries, node_reports),
@@ -165,9 +165,9 @@ def _add_derived_facts(facts: dict[str, Fact], drafts: Mapping[str, _DraftListin
             change["changes.validated_by"] = validation
 
 
-def _list_interpretations(entries: Sequence[_Entry]) -> Iterable[Interpretation]:
+def _list_interpretations(entries: Sequence[_Entry]) -> Iterable[ParsedPhrase]:
     """Return each typed phrase once. A repeated one has the source of its first use, and the position of its last."""
-    distinct = {(entry.words, entry.text, entry.field): entry for entry in reversed(entries) if isinstance(entry, Interpretation)}
+    distinct = {(entry.typed, entry.meaning, entry.field): entry for entry in reversed(entries) if isinstance(entry, ParsedPhrase)}
     return reversed(distinct.values())
 
 
@@ -202,14 +202,14 @@ def _list_names(entries: Iterable[object], key: str) -> list[str]:
     return names
 
 
-def _list_unknown_releases(entries: Iterable[object], deployment: Deployment) -> Iterable[Interpretation]:
+def _list_unknown_releases(entries: Iterable[object], deployment: Deployment) -> Iterable[ParsedPhrase]:
     """Return the releases in evidence that no pack knows, as if they had been typed, unless a known value overrides them."""
     by_name = {}
     for entry in filter(is_unknown_value, entries):
         names_release = entry.is_newer or (entry.field == OS_RELEASE and entry.typed)
         if names_release and not _is_overridden(entry, deployment):
             words = redact_with_accounts(entry.typed)
-            by_name[words] = Interpretation(words, entry.choices, (), entry.source, field=entry.field)
+            by_name[words] = ParsedPhrase(words, entry.choices, (), entry.source, field=entry.field)
     return by_name.values()
 
 

@@ -17,10 +17,10 @@ from supportable.facts.fact import (
     NO_EVIDENCE,
     Absence,
     Fact,
-    Interpretation,
     Known,
     NodeReport,
     Observation,
+    ParsedPhrase,
     Source,
     UnclearInput,
     Unknown,
@@ -97,7 +97,7 @@ class Deployment(NamedTuple):
     listings: Mapping[str, Listing] = {}
     unattributed: tuple[Observation, ...] = ()
     values: Values = {}  # noqa: RUF012 - the default is never changed
-    words: tuple[Interpretation, ...] = ()
+    parsed_phrases: tuple[ParsedPhrase, ...] = ()
     """The distinct phrases that the user typed, with their interpretations."""
     collected: tuple[NodeReport, ...] = ()
     """The bundles and support archives in the evidence, one for each machine."""
@@ -109,7 +109,7 @@ class Deployment(NamedTuple):
     """The input that mentions a fact without giving its value. Other input may have given the value since."""
     accepted: tuple[str, ...] = ()
     """The names under `accept_unchecked`. The answer decides which of them count."""
-    unchecked: tuple[str, ...] = ()
+    unread_clauses: tuple[str, ...] = ()
     """The clauses of a description that were not read, as typed. The answer quotes them, and they change no status."""
     programs: tuple[Program, ...] = ()
     """The software beside the main application. No rule reads this list; the answer judges each program alone."""
@@ -118,14 +118,14 @@ class Deployment(NamedTuple):
         return self.facts.get(name, NO_EVIDENCE)
 
     @property
-    def typed_phrases(self) -> list[Interpretation]:
+    def typed_phrases(self) -> list[ParsedPhrase]:
         """The parsed phrases without those that were only inferred."""
-        return [phrase for phrase in self.words if not phrase.implied]
+        return [phrase for phrase in self.parsed_phrases if not phrase.implied]
 
     @property
     def typed_facts(self) -> Values:
         """What the `typed_phrases` state."""
-        return {field: value for phrase in self.typed_phrases for field, value in phrase.fields}
+        return {field: value for phrase in self.typed_phrases for field, value in phrase.values}
 
     def is_disputed(self, field: str) -> bool:
         """Return whether sources disagree on a field of the deployment or of a node."""
@@ -154,9 +154,9 @@ class Deployment(NamedTuple):
 
     def list_remarks(self) -> list[str]:
         """Return the unread clauses that are mere remarks: they contain no unrecognised word, which would withhold a "supported"."""
-        unrecognised = [phrase.words for phrase in self.words if phrase.is_unread]
+        unrecognised = [phrase.typed for phrase in self.parsed_phrases if phrase.is_unread]
         remarks = []
-        for clause in self.unchecked:
+        for clause in self.unread_clauses:
             if not any(words in clause for words in unrecognised):
                 remarks.append(clause)
         return remarks
@@ -211,9 +211,9 @@ class Deployment(NamedTuple):
         """Return the deployment under another name. A question thereby becomes a system of its own."""
         return self._replace(name=name, from_question=False)
 
-    def with_words(self, words: Iterable[Interpretation]) -> "Deployment":
+    def with_phrases(self, words: Iterable[ParsedPhrase]) -> "Deployment":
         """Return the deployment with exactly these parsed phrases."""
-        return self._replace(words=tuple(words))
+        return self._replace(parsed_phrases=tuple(words))
 
     def with_programs(self, programs: Iterable[Program]) -> "Deployment":
         return self._replace(programs=tuple(dict.fromkeys(programs)))
@@ -224,11 +224,13 @@ class Deployment(NamedTuple):
 
     def without_unknown_words(self, is_explained: Callable[[str], bool]) -> "Deployment":
         """Return a copy without the unrecognised phrases that have no possible meaning and pass the test."""
-        return self.with_words(tuple(phrase for phrase in self.words if phrase.fields or phrase.text or not is_explained(phrase.words)))
+        return self.with_phrases(
+            tuple(phrase for phrase in self.parsed_phrases if phrase.values or phrase.meaning or not is_explained(phrase.typed))
+        )
 
-    def with_unchecked(self, clauses: Iterable[str]) -> "Deployment":
+    def with_unread_clauses(self, clauses: Iterable[str]) -> "Deployment":
         """Return the deployment with exactly these unread clauses."""
-        return self._replace(unchecked=tuple(dict.fromkeys(clauses)))
+        return self._replace(unread_clauses=tuple(dict.fromkeys(clauses)))
 
     def with_own_facts(self, facts: Mapping[str, Fact]) -> "Deployment":
         """Return the deployment with exactly these deployment-level facts."""

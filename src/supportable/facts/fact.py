@@ -181,16 +181,16 @@ def is_unknown_value(entry: object) -> TypeGuard[UnclearInput]:
     return type(entry) is UnclearInput and entry.obstacle in (UnclearReason.UNKNOWN_VALUE, UnclearReason.NEWER_RELEASE)
 
 
-class Interpretation(NamedTuple):
+class ParsedPhrase(NamedTuple):
     """A phrase that the user typed, with its `meaning` for display and its `values` by full field name.
 
     Without `values`, the phrase was not recognised, and `meaning` lists its possible meanings, if any. `implied` phrases were not typed
     but inferred from the question. `field` is the field that an unrecognised value was written for; it is empty for any other phrase.
     """
 
-    words: str
-    text: str
-    fields: tuple[tuple[str, Value | Absence], ...]
+    typed: str
+    meaning: str
+    values: tuple[tuple[str, Value | Absence], ...]
     source: Source
     implied: bool = False
     field: str = ""
@@ -202,12 +202,12 @@ class Interpretation(NamedTuple):
     @property
     def is_unread(self) -> bool:
         """Whether the words gave no fact."""
-        return not self.fields
+        return not self.values
 
     @property
     def shown(self) -> str:
         """Unrecognised words as an answer lists them, with their possible meanings."""
-        return f"{self.words} ({self.text}?)" if self.text else self.words
+        return f"{self.typed} ({self.meaning}?)" if self.meaning else self.typed
 
 
 class NameList(NamedTuple):

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from supportable.errors import nearest
 from supportable.facts.component_tables import Product, Trace, component_kinds, name_key, product_named, product_with, products, products_in
-from supportable.facts.fact import Interpretation, Source
+from supportable.facts.fact import ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION_PRODUCT
 from supportable.facts.named_components import COMPONENT_PRODUCT, KIND, Found, named, of_kind, of_product
 
@@ -25,13 +25,13 @@ class InstalledName(NamedTuple):
     found: Found
     version: str = ""
 
-    def interpretation(self, words: str, source: Source) -> Interpretation:
+    def interpretation(self, words: str, source: Source) -> ParsedPhrase:
         """Return what the user is told about the words that named it."""
         component = self.found.component
         name = f"{self.found.item} {self.version}".strip()
         text = component.noun if words.casefold() == name.casefold() else f"{name} ({component.noun})"
         identity = {COMPONENT_PRODUCT: component.product} if component.product else {KIND: self.found.kind.id}
-        return Interpretation(words, text, tuple((self.found.implies or identity).items()), source)
+        return ParsedPhrase(words, text, tuple((self.found.implies or identity).items()), source)
 
 
 def installed_name(text: str, maker: str = "") -> InstalledName | None:

@@ -65,7 +65,7 @@ def may_be_a_machine(deployment: Deployment) -> bool:
         may_be_derived = value is False and any(rule.field == field for rule in rules())
         if not may_be_derived:
             return False
-    typed = (phrase for phrase in deployment.words if phrase.source.file == USER_INPUT)
+    typed = (phrase for phrase in deployment.parsed_phrases if phrase.source.file == USER_INPUT)
     return all(phrase.field in (TOPIC_LIST, UNKNOWN_KEY) for phrase in typed)
 
 

@@ -14,9 +14,9 @@ from supportable.facts.fact import (
     QUESTION,
     Absent,
     Fact,
-    Interpretation,
     Known,
     Observation,
+    ParsedPhrase,
     Source,
     UnclearInput,
     UnclearReason,
@@ -35,8 +35,8 @@ _PRESENCE_BY_TAG = {"further application": Presence.RUNNING, "mentioned release"
 def plain_of(deployment: Deployment) -> dict[str, Any]:
     """Return a deployment as JSON-compatible values."""
     unread = [
-        {"words": redact_with_accounts(phrase.words), "meanings": phrase.text, "field": phrase.field, "source": list(phrase.source)}
-        for phrase in deployment.words
+        {"words": redact_with_accounts(phrase.typed), "meanings": phrase.meaning, "field": phrase.field, "source": list(phrase.source)}
+        for phrase in deployment.parsed_phrases
         if phrase.field
     ]
     unsettled = [_plain_unclear_input(record) for record in list_unclear_inputs(deployment)]
@@ -53,7 +53,7 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
         **({"not_understood": unread} if unread else {}),
         **({"unsettled": unsettled} if unsettled else {}),
         **({"accepted": list(deployment.accepted)} if deployment.accepted else {}),
-        **({"unchecked": list(map(redact_with_accounts, deployment.unchecked))} if deployment.unchecked else {}),
+        **({"unchecked": list(map(redact_with_accounts, deployment.unread_clauses))} if deployment.unread_clauses else {}),
         **({"other_names": [list(kind_and_name) for kind_and_name in deployment.other_names]} if deployment.other_names else {}),
         **({"programs": list(map(plain_program, deployment.programs))} if deployment.programs else {}),
     }
@@ -79,12 +79,12 @@ def deployment_from(plain: Mapping[str, Any]) -> Deployment:
             column = source.place if presence is Presence.MENTIONED else None
             programs.append(Program(entry["words"], source, presence, column=column or ""))
         else:
-            unread.append(Interpretation(entry["words"], entry["meanings"], (), source, field=entry["field"]))
+            unread.append(ParsedPhrase(entry["words"], entry["meanings"], (), source, field=entry["field"]))
     deployment = mark_namesakes(deployment_of(plain["name"], _facts_from(plain["facts"]), listings, unattributed))
-    deployment = deployment.with_accepted(plain.get("accepted", ())).with_unchecked(plain.get("unchecked", ()))
+    deployment = deployment.with_accepted(plain.get("accepted", ())).with_unread_clauses(plain.get("unchecked", ()))
     other_names = tuple((kind, name) for kind, name in plain.get("other_names", ()))
     unsettled = tuple(map(_unclear_input_from, plain.get("unsettled", ())))
-    deployment = deployment.with_words(unread).with_programs(programs)
+    deployment = deployment.with_phrases(unread).with_programs(programs)
     return deployment._replace(unclear_inputs=unsettled, from_question=deployment.name == QUESTION, other_names=other_names)
 
 

@@ -63,11 +63,11 @@ def is_called(component: Component, text: str) -> bool:
 def drop_words_of_absence(deployment: Deployment, components: Sequence[Component]) -> Deployment:
     """Drop the unread words which only say that one of the components is absent, as "without Veritas" does of a lab."""
     kept = []
-    for phrase in deployment.words:
-        absent = None if phrase.fields else _ABSENT_PRODUCT.fullmatch(phrase.words)
+    for phrase in deployment.parsed_phrases:
+        absent = None if phrase.values else _ABSENT_PRODUCT.fullmatch(phrase.typed)
         if absent is None or not any(is_called(component, absent["name"]) for component in components):
             kept.append(phrase)
-    return deployment._replace(words=tuple(kept))
+    return deployment._replace(parsed_phrases=tuple(kept))
 
 
 def without_component(deployment: Deployment, component: Component) -> Deployment:

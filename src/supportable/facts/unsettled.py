@@ -52,10 +52,10 @@ def fields_without_default(deployment: Deployment) -> set[str]:
 def list_unread_values(deployment: Deployment) -> list[UnclearInput]:
     """Return a record for each value that was written for a field and gave no fact. Only restating the field removes the words."""
     records = []
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         if phrase.field and phrase.is_unread:
             record = UnclearInput(
-                (phrase.field,), "was not recognised", phrase.source, typed=phrase.words, obstacle=UnclearReason.UNKNOWN_VALUE
+                (phrase.field,), "was not recognised", phrase.source, typed=phrase.typed, obstacle=UnclearReason.UNKNOWN_VALUE
             )
             records.append(record)
     return records

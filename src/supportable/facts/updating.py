@@ -14,7 +14,7 @@ from supportable.facts.derived import is_derived, reasons_for
 from supportable.facts.fact import (
     INFERRED,
     Fact,
-    Interpretation,
+    ParsedPhrase,
     UnclearInput,
     Unknown,
 )
@@ -66,12 +66,12 @@ def _merge(old: Deployment, new: Deployment, restated: Collection[str]) -> Deplo
         listings=listings,
         unattributed=(*still_unattributed, *new.unattributed),
         # Only a phrase that gave no fact has a `field`.
-        words=tuple(phrase for phrase in (*words_left(old, restated), *new.words) if phrase.field),
+        parsed_phrases=tuple(phrase for phrase in (*remaining_phrases(old, restated), *new.parsed_phrases) if phrase.field),
         other_names=tuple(dict.fromkeys((*old.other_names, *new.other_names))),
         unclear_inputs=tuple(dict.fromkeys((*remaining_doubts(old, restated), *new.unclear_inputs))),
     )
     merged = merged.with_programs((*old.programs, *new.programs))
-    return merged.with_accepted(new.accepted).with_unchecked((*old.unchecked, *new.unchecked))
+    return merged.with_accepted(new.accepted).with_unread_clauses((*old.unread_clauses, *new.unread_clauses))
 
 
 def _without_overruled_inferences(new: Deployment, old: Deployment) -> Deployment:
@@ -80,7 +80,7 @@ def _without_overruled_inferences(new: Deployment, old: Deployment) -> Deploymen
     if all(field not in old.facts or old.facts[field].sources == (INFERRED,) for field in inferred):
         return new
     stated = new.keeping(lambda field, fact: fact.sources != (INFERRED,) and not is_derived(field, fact))
-    return stated.with_words(phrase for phrase in new.words if phrase.source != INFERRED)
+    return stated.with_phrases(phrase for phrase in new.parsed_phrases if phrase.source != INFERRED)
 
 
 def derive_again(changed: Deployment, *, newer: Collection[str], before: Deployment) -> Deployment:
@@ -98,18 +98,18 @@ def without_foreign_release(deployment: Deployment) -> Deployment:
     if not foreign:
         return deployment
     fields = (WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE, *list_details(WORKLOAD_RELEASE), *list_details(NODE_WORKLOAD_RELEASE))
-    naming_phrases = [phrase for phrase in deployment.words if dict(phrase.fields).get(WORKLOAD_RELEASE) in foreign]
-    programs = [Program(phrase.words, phrase.source, Presence.MENTIONED) for phrase in naming_phrases]
-    rest = deployment.without(fields).with_words(phrase for phrase in deployment.words if phrase not in naming_phrases)
+    naming_phrases = [phrase for phrase in deployment.parsed_phrases if dict(phrase.values).get(WORKLOAD_RELEASE) in foreign]
+    programs = [Program(phrase.typed, phrase.source, Presence.MENTIONED) for phrase in naming_phrases]
+    rest = deployment.without(fields).with_phrases(phrase for phrase in deployment.parsed_phrases if phrase not in naming_phrases)
     return derive_again(rest.with_programs((*deployment.programs, *programs)), newer=(), before=deployment)
 
 
-def words_left(deployment: Deployment, restated: Collection[str]) -> tuple[Interpretation, ...]:
+def remaining_phrases(deployment: Deployment, restated: Collection[str]) -> tuple[ParsedPhrase, ...]:
     """Return the typed words of a deployment, without the unrecognised, disputed and inferred ones whose field has been stated again."""
     kept = []
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         is_corrected = (phrase.field or phrase.disputed) in restated
-        is_overruled = phrase.source == INFERRED and any(field in restated for field, _ in phrase.fields)
+        is_overruled = phrase.source == INFERRED and any(field in restated for field, _ in phrase.values)
         if not is_corrected and not is_overruled:
             kept.append(phrase)
     return tuple(kept)

@@ -130,8 +130,8 @@ def plan_configuration(planning: Planning, deployment: Deployment, before: Answe
 def _plan_without_application(planning: Planning, deployment: Deployment, before: Answer | None) -> ConfigurationPlan | None:
     """Plan as if the application were not given, and remind the user to check it. Return `None` if that gives no task."""
     other_facts = deployment.keeping(lambda field, _: field != WORKLOAD_PRODUCT)
-    other_cells = (cell for cell in deployment.words if cell.field != WORKLOAD_PRODUCT)
-    planned = planning.plan(derive(other_facts.with_words(other_cells)), among_many=True, before=before)
+    other_cells = (cell for cell in deployment.parsed_phrases if cell.field != WORKLOAD_PRODUCT)
+    planned = planning.plan(derive(other_facts.with_phrases(other_cells)), among_many=True, before=before)
     plan = summarise_plan(planned)
     if not plan.tasks:
         return None
@@ -148,7 +148,7 @@ def _has_unknown_application(deployment: Deployment) -> bool:
     """Whether the inventory says something about the application, and yet its product is not known."""
     if list_instances(deployment):
         return False  # The inventory names several instances, and each was recognised.
-    is_mentioned = WORKLOAD_PRODUCT in deployment.facts or any(cell.field == WORKLOAD_PRODUCT for cell in deployment.words)
+    is_mentioned = WORKLOAD_PRODUCT in deployment.facts or any(cell.field == WORKLOAD_PRODUCT for cell in deployment.parsed_phrases)
     return is_mentioned and WORKLOAD_PRODUCT not in deployment.values
 
 

@@ -92,11 +92,11 @@ class FactCodes:
 
     def configuration(self, deployment: Deployment) -> Hashable:
         """Return a value that is equal for deployments with the same plan. `engines/configurations.py` groups whole tables of rows."""
-        not_understood = frozenset((phrase.field, phrase.words) for phrase in deployment.words if not phrase.fields)
+        not_understood = frozenset((phrase.field, phrase.typed) for phrase in deployment.parsed_phrases if not phrase.values)
         programs = frozenset((program.full_name, program.presence, program.node) for program in deployment.programs)
         unattributed = frozenset((observation.field, observation.value) for observation in deployment.unattributed)
         listings = tuple(self._encode_listing(name, deployment.listing(name)) for name in self.listings)
-        unchecked = deployment.accepted, deployment.unchecked
+        unchecked = deployment.accepted, deployment.unread_clauses
         return (
             self._encode_facts(deployment),
             listings,

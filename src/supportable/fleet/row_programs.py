@@ -12,7 +12,7 @@ from supportable.evidence.names.main_application import read_program, with_likel
 from supportable.evidence.names.release_names import read_release_name
 from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, item_of
-from supportable.facts.fact import Interpretation, Unknown, fact_for
+from supportable.facts.fact import ParsedPhrase, Unknown, fact_for
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, SERVICE, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Presence, Program
@@ -49,7 +49,7 @@ def _is_vaguer(program: Program, programs: Sequence[Program]) -> bool:
 
 def _name_unknown_application(deployment: Deployment) -> Deployment:
     """If the application cell was not recognised, quote the first unknown program as the application, unless a known one runs."""
-    is_quoted = any(phrase.field == WORKLOAD_PRODUCT for phrase in deployment.words)
+    is_quoted = any(phrase.field == WORKLOAD_PRODUCT for phrase in deployment.parsed_phrases)
     if not isinstance(deployment.facts.get(WORKLOAD_PRODUCT), Unknown) or is_quoted:
         return deployment
     running = deployment.list_running_programs()
@@ -59,9 +59,9 @@ def _name_unknown_application(deployment: Deployment) -> Deployment:
     if WORKLOAD_RELEASE in deployment.values or any(read_program(program) and not program.node for program in running):
         return deployment.without([WORKLOAD_PRODUCT])
     main = unknown[0]
-    phrase = Interpretation(main.full_name, "", (), main.source, field=WORKLOAD_PRODUCT)
+    phrase = ParsedPhrase(main.full_name, "", (), main.source, field=WORKLOAD_PRODUCT)
     with_unknown_product = deployment.with_own_facts({**deployment.facts, WORKLOAD_PRODUCT: Unknown(UNRECOGNISED, (main.source,))})
-    return with_unknown_product.with_words((*deployment.words, phrase)).with_programs(
+    return with_unknown_product.with_phrases((*deployment.parsed_phrases, phrase)).with_programs(
         program for program in deployment.programs if program != main
     )
 

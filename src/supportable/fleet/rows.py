@@ -48,7 +48,7 @@ from supportable.evidence.names.written import Facts
 from supportable.evidence.readers.written.deployment_inference import explain_inference
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.disputed_values import describe_dispute
-from supportable.facts.fact import DISAGREE, Absent, Fact, Interpretation, Known, Source, Unknown, Value
+from supportable.facts.fact import DISAGREE, Absent, Fact, Known, ParsedPhrase, Source, Unknown, Value
 from supportable.facts.field_names import (
     CLOUD,
     EDITION,
@@ -249,7 +249,7 @@ def doubted_deployment(row: Mapping[str, Any], source: Source | None = None) -> 
     origin = source or INVENTORY
     marks = [mark for mark in doubts.split() if not _parse_program(mark)]
     deployment = _with_unknown_facts(deployment, marks, origin)
-    deployment = deployment.with_words(_list_interpretations(marks, deployment, origin))
+    deployment = deployment.with_phrases(_list_interpretations(marks, deployment, origin))
     return with_row_programs(deployment, list_programs(doubts, origin))
 
 
@@ -303,12 +303,12 @@ def list_unread_systems(doubts: str) -> list[str]:
     return [unquote(parts[1]) for parts in marks if parts[2:] == [""]]
 
 
-def _list_interpretations(marks: Sequence[str], deployment: Deployment, source: Source) -> Iterator[Interpretation]:
+def _list_interpretations(marks: Sequence[str], deployment: Deployment, source: Source) -> Iterator[ParsedPhrase]:
     """Yield what an answer quotes beside the facts: the cells that were not understood, and warnings."""
     for mark in marks:
         if mark.count("?") == 2:
             field, text, choices = map(unquote, mark.split("?"))
-            yield Interpretation(text, choices, (), source, field=field)
+            yield ParsedPhrase(text, choices, (), source, field=field)
         elif mark == CONFIGURED_MARK:
             yield from _warn_of_releases(deployment, _CONFIGURED_WARNING, source)
         elif assumption := assumption_in(mark):
@@ -317,10 +317,10 @@ def _list_interpretations(marks: Sequence[str], deployment: Deployment, source: 
             yield explain_inference("a cluster in the inventory", {SERVICE: deployment.values[SERVICE]}, source)
 
 
-def _warn_of_releases(deployment: Deployment, warning: str, source: Source) -> Iterator[Interpretation]:
+def _warn_of_releases(deployment: Deployment, warning: str, source: Source) -> Iterator[ParsedPhrase]:
     for release in dict.fromkeys(node.values[OS_RELEASE] for node in deployment.nodes if OS_RELEASE in node.values):
         name = name_of(OS_RELEASE, release)
-        yield Interpretation(name, name, ((OS_RELEASE, release),), source, field=OS_RELEASE, warning=warning)
+        yield ParsedPhrase(name, name, ((OS_RELEASE, release),), source, field=OS_RELEASE, warning=warning)
 
 
 def _read_item(item: Mapping[str, Any], number: int, sources: tuple[Source, ...]) -> Item:

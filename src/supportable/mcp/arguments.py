@@ -22,7 +22,7 @@ from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.plain_values import deployment_from, with_answers
 from supportable.evidence.read import Reading, read_files
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Interpretation
+from supportable.facts.fact import ParsedPhrase
 from supportable.facts.fields import FIELDS, UNKNOWN_KEY
 from supportable.files.parse_errors import TOO_DEEP
 from supportable.search.scope import SCOPE_FIELDS
@@ -109,12 +109,12 @@ def _hide_unread_settings(deployment: Deployment, files: Collection[str]) -> Dep
     """Replace the words of a setting in these files by `FIELD: ...` if its value is of the wrong kind, so that it is not quoted."""
     accepted = list_accepted_words(deployment)
     phrases = []
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         # A setting is not a product's name, and not a name that may belong to another field (`or_else`).
         is_setting = phrase.field in FIELDS and phrase.field not in PRODUCT_FIELDS and not FIELDS[phrase.field].or_else
-        is_hidden = is_setting and phrase.source.file in files and not phrase.text and phrase not in accepted
-        phrases.append(phrase._replace(words=f"{phrase.field}: ...") if is_hidden else phrase)
-    return deployment.with_words(phrases)
+        is_hidden = is_setting and phrase.source.file in files and not phrase.meaning and phrase not in accepted
+        phrases.append(phrase._replace(typed=f"{phrase.field}: ...") if is_hidden else phrase)
+    return deployment.with_phrases(phrases)
 
 
 def _check_size(facts: Mapping[str, Any]) -> None:
@@ -156,9 +156,9 @@ def unrecognised_in(facts: Mapping[str, Any]) -> list[ErrorDetail]:
     if other_systems(deployment):  # A node has no release, and the words name an operating system that no pack knows.
         return []
     problems = []
-    for phrase in deployment.words:
-        if phrase.is_unread and phrase not in accepted and not _is_only_ambiguous(phrase.words):
-            problems.append(ErrorDetail(f"`{phrase.words}` was not recognised", Place(UNREAD), _suggest_replacement(phrase)))
+    for phrase in deployment.parsed_phrases:
+        if phrase.is_unread and phrase not in accepted and not _is_only_ambiguous(phrase.typed):
+            problems.append(ErrorDetail(f"`{phrase.typed}` was not recognised", Place(UNREAD), _suggest_replacement(phrase)))
     return list(dict.fromkeys(problems))
 
 
@@ -176,16 +176,16 @@ def whole_reading_of(facts: Mapping[str, Any]) -> Reading:
     return reading
 
 
-def _suggest_replacement(phrase: Interpretation) -> str:
+def _suggest_replacement(phrase: ParsedPhrase) -> str:
     """Return a hint for unrecognised words. It never advises leaving them out, because they may decide the answer."""
-    if phrase.text:
-        return phrase.text
+    if phrase.meaning:
+        return phrase.meaning
     if phrase.field == UNKNOWN_KEY:
         return "unknown field; find_fields has the known ones. If none fits, keep it, and tell the user that it was not checked"
     intended_field = FIELDS.get(phrase.field)
     fields = (intended_field.name,) if intended_field else SCOPE_FIELDS
     names = [name_of(field, value) for field in fields for value in FIELDS[field].values]
-    if suggestion := nearest(phrase.words, names):
+    if suggestion := nearest(phrase.typed, names):
         return f"did you mean `{suggestion}`?"
     values = intended_field.values if intended_field else ()
     choice = f"`{phrase.field}` is one of {', '.join(values)}" if 0 < len(values) <= VALUES_LISTED else "find_fields has the known values"

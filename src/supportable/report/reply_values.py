@@ -107,8 +107,8 @@ def find_assumed(point: OpenPoint, deployment: Deployment) -> Value | Absence | 
     for value in (point.assumption.value, point.assumption.example):
         if value is not None:
             return value
-    inferred_phrases = [phrase for phrase in deployment.words if phrase.implied]
-    inferred = {field: value for phrase in inferred_phrases for field, value in phrase.fields}
+    inferred_phrases = [phrase for phrase in deployment.parsed_phrases if phrase.implied]
+    inferred = {field: value for phrase in inferred_phrases for field, value in phrase.values}
     return inferred.get(point.fields[0])
 
 

@@ -85,7 +85,7 @@ def _is_stated(fact: Stated, parsed: Parsed) -> bool:
     deployment = parsed.deployment
     if fact.field == NODES:
         return deployment.node_list.complete and len(deployment.nodes) == fact.value
-    if any(phrase.implied and fact.field in dict(phrase.fields) for phrase in deployment.words):
+    if any(phrase.implied and fact.field in dict(phrase.values) for phrase in deployment.parsed_phrases):
         return False
     values = [view.get(fact.field) for view in deployment.node_views()]
     if fact.value == IN_PROGRESS:

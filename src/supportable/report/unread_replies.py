@@ -35,10 +35,10 @@ def offer_acceptance(names: Sequence[str], deployment: Deployment, file: str) ->
 def advise_on_values(unknown: Sequence[str], deployment: Deployment) -> Iterator[str]:
     """Yield what to write for those of the `unknown` words that cannot be accepted."""
     by_advice: dict[str, list[str]] = {}
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         written = complete_word(phrase, deployment)
         is_unknown = phrase.shown in unknown or written in unknown
-        if is_unknown and not phrase.fields and not can_accept(phrase, deployment):
+        if is_unknown and not phrase.values and not can_accept(phrase, deployment):
             by_advice.setdefault(_advise(phrase.field, deployment), []).append(f"`{written}`")
     for program in deployment.list_running_programs():
         if program.full_name in unknown and not is_unknown_software(program.full_name):

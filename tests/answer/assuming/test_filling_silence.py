@@ -10,7 +10,7 @@ from supportable.answer.assuming.traps import find_traps
 from supportable.answer.parts import Assumption
 from supportable.answer.steps.decide import decide_status
 from supportable.answer.steps.open_points import list_assumptions, list_questions
-from supportable.facts.fact import INFERRED, THIS_MACHINE, Interpretation, Known, Observation, Source, UnclearInput, UnclearReason
+from supportable.facts.fact import INFERRED, THIS_MACHINE, Known, Observation, ParsedPhrase, Source, UnclearInput, UnclearReason
 from supportable.facts.field_names import (
     CAN_BE_FENCED,
     FENCING_OBSTACLE,
@@ -39,7 +39,7 @@ def pair(values=None, a=None, b=None):
 
 
 def with_unread_value(deployment, field):
-    return deployment.with_words([Interpretation("Zork", "", (), SOURCE, field=field)])
+    return deployment.with_phrases([ParsedPhrase("Zork", "", (), SOURCE, field=field)])
 
 
 def with_unnamed_machine(deployment, *values):

@@ -108,7 +108,7 @@ def test_only_a_reply_that_excludes_the_product_settles_the_condition(tmp_path, 
 def test_a_reply_with_an_unknown_value_is_never_background(reply):
     """It is shown as not recognised, with its value."""
     assert reply in [
-        words.words for words in deployment_of_words(f"{DAG} on VMware, 2 nodes, with Zerto, {reply}").words if not words.fields
+        words.typed for words in deployment_of_words(f"{DAG} on VMware, 2 nodes, with Zerto, {reply}").parsed_phrases if not words.values
     ]
 
 

@@ -66,7 +66,7 @@ def test_a_program_without_dates_gets_the_answer_of_a_file():
 
 
 def test_only_the_words_beside_a_program_are_quoted():
-    assert parse(f"{SQL}. It also runs PostgreSQL 12 for the wiki.").deployment.unchecked == ("wiki",)
+    assert parse(f"{SQL}. It also runs PostgreSQL 12 for the wiki.").deployment.unread_clauses == ("wiki",)
 
 
 @pytest.mark.parametrize(

@@ -167,7 +167,7 @@ def test_an_abbreviation_is_not_mistaken_for_the_singular_of_another(words, fiel
     """DR is not DRS, and a PC is not `pcs`."""
     read = ADVISOR.ask(words, as_of=DAY, known=DAY).judgement.deployment
 
-    assert field not in {name for part in read.words for name, _ in part.fields}
+    assert field not in {name for part in read.parsed_phrases for name, _ in part.values}
     assert read.values["cluster.service"] == ("mscs" if "Windows" in words else "pacemaker")
 
 

@@ -60,7 +60,7 @@ def test_init_starts_every_covered_product_as_a_cluster(command, part):
         filled = re.sub(r"(?m)^( *)# ([\w.]+:)", r"\1\2", text)
         for file in (text, filled):
             made = deployment_from(yaml.load(file, yaml.BaseLoader))
-            assert all(phrase.fields for phrase in made.words), words
+            assert all(phrase.values for phrase in made.parsed_phrases), words
             assert len(made.listing("nodes").items) >= 2 and made.values.get("cluster.service") is not ABSENT, words
         assert words not in ON_LINUX or "Windows" not in text
 

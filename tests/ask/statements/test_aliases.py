@@ -61,7 +61,7 @@ def _is_only_a_name(question, alias):
 def reading(question):
     parsed = parse(question)
     systems = [(dict(stated_facts(system.deployment)), system.candidates) for system in parsed.systems]
-    unread = [words.words for words in parsed.deployment.words if not words.fields]
+    unread = [words.typed for words in parsed.deployment.parsed_phrases if not words.values]
     return systems, unread, len(parsed.deployment.listing("nodes").items)
 
 

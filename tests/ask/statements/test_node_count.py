@@ -9,7 +9,7 @@ SYSTEM = "SQL Server 2022 Standard FCI on Windows Server 2022"
 
 def read(words):
     deployment = parse(f"{SYSTEM}{words}").deployment
-    return len(deployment.nodes), [phrase.words for phrase in deployment.words if phrase.is_unread]
+    return len(deployment.nodes), [phrase.typed for phrase in deployment.parsed_phrases if phrase.is_unread]
 
 
 @pytest.mark.parametrize("size", ["", " with 2 nodes", ", 2 nodes in total"])

@@ -79,7 +79,7 @@ def test_a_number_after_a_hypervisor_is_its_version_or_a_count(words, version, n
 
     assert stated_facts(deployment).get(VERSION) == version
     assert len(deployment.nodes) == nodes if nodes else len(deployment.nodes) <= 2
-    assert all(part.fields for part in deployment.words)
+    assert all(part.values for part in deployment.parsed_phrases)
 
 
 @pytest.mark.parametrize(

@@ -97,7 +97,7 @@ def test_a_feature_that_ask_reads_states_the_same_under_uses():
     compared, different = 0, []
     for name in names:
         from_words = deployment_of_words(WINDOWS.format(name))
-        facts = {field: value for words in from_words.words if words.words == name for field, value in words.fields}
+        facts = {field: value for words in from_words.parsed_phrases if words.typed == name for field, value in words.values}
         features = {field for field, value in facts.items() if value is True and field not in plain.nodes[0].values}
         if features and not unread(from_words) and not from_words.listing("third_party").items:
             from_file = deployment_from({**WINDOWS_FILE, "uses": [name]})

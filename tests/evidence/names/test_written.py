@@ -162,16 +162,16 @@ def test_an_unread_value_stays_until_its_field_is_stated_again():
     later = with_answers(with_newer(stored, written("sites: 1")), {"cluster.fencing_enabled": True})
     corrected = (with_newer(later, written("storage: SAN")), with_answers(later, {"cluster.storage": "SAN"}))
 
-    assert [words.words for words in later.words if not words.fields] == ["Zorblax"]
-    assert [words for deployment in corrected for words in deployment.words if not words.fields] == []
+    assert [words.typed for words in later.parsed_phrases if not words.values] == ["Zorblax"]
+    assert [words for deployment in corrected for words in deployment.parsed_phrases if not words.values] == []
 
 
 def test_an_unknown_topic_stays_until_the_topics_are_stated_again():
     """Otherwise a corrected file could never clear it."""
     first = written(RHEL + "uses: [Zorblax mode]")
 
-    assert [words.words for words in with_newer(first, written("sites: 1")).words if not words.fields] == ["Zorblax mode"]
-    assert [words for words in with_newer(first, written("uses: [gfs2]")).words if not words.fields] == []
+    assert [words.typed for words in with_newer(first, written("sites: 1")).parsed_phrases if not words.values] == ["Zorblax mode"]
+    assert [words for words in with_newer(first, written("uses: [gfs2]")).parsed_phrases if not words.values] == []
 
 
 def test_a_conflict_in_plain_values_names_both_places():

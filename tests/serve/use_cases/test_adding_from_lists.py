@@ -42,7 +42,9 @@ def test_every_choice_becomes_its_facts(listed):
     wrong = []
     for name, choice in list_choices(listed, DAY).items():
         deployment = join_chosen(read_chosen({listed.name: name}, DAY), None).reading.deployment
-        if not choice.as_values().items() <= deployment.node_views()[0].items() or any(not words.fields for words in deployment.words):
+        if not choice.as_values().items() <= deployment.node_views()[0].items() or any(
+            not words.values for words in deployment.parsed_phrases
+        ):
             wrong.append(name)
 
     assert wrong == []

@@ -26,8 +26,8 @@ def other_systems(deployment: Deployment) -> list[str]:
     for fact in facts:
         if isinstance(fact, Unknown) and fact.sources and not fact.disputed:
             reasons.append(fact.reason)
-    unread_phrases = [phrase for phrase in deployment.words if not phrase.fields]
-    text = "\n".join({*reasons, *(phrase.words for phrase in unread_phrases)})
+    unread_phrases = [phrase for phrase in deployment.parsed_phrases if not phrase.values]
+    text = "\n".join({*reasons, *(phrase.typed for phrase in unread_phrases)})
     if not text:
         return []
     names = [system.name for system in systems_without_policy() if _has_any_word(text, system.words)]
@@ -40,9 +40,9 @@ def other_systems(deployment: Deployment) -> list[str]:
 
 def find_system_without_release(deployment: Deployment) -> OtherSystem | None:
     """Return the system with a life cycle that was named by words which fit several of its releases."""
-    unread_phrases = [phrase for phrase in deployment.words if not phrase.fields]
+    unread_phrases = [phrase for phrase in deployment.parsed_phrases if not phrase.values]
     # The `meaning` of an unread phrase lists what it might mean.
-    ambiguous = "\n".join(phrase.words for phrase in unread_phrases if phrase.text)
+    ambiguous = "\n".join(phrase.typed for phrase in unread_phrases if phrase.meaning)
     if not ambiguous:
         return None
     return next((system for system in list_dated_systems() if _has_any_word(ambiguous, system.words)), None)

@@ -91,12 +91,12 @@ def products_of(known: Deployment, stated: Deployment, involved: Sequence[str], 
 def _find_typed_name(field: str, stated: Deployment) -> str:
     """Return the names that stand for the value `other`, such as "Keepalived"."""
     names = []
-    for phrase in stated.words:
-        if (field, OTHER) not in phrase.fields:
+    for phrase in stated.parsed_phrases:
+        if (field, OTHER) not in phrase.values:
             continue
-        is_name = OTHER not in phrase.words.lower() and not _NOT_A_NAME.search(phrase.words)
+        is_name = OTHER not in phrase.typed.lower() and not _NOT_A_NAME.search(phrase.typed)
         if is_name:
-            names.append(phrase.words)
+            names.append(phrase.typed)
     return ", ".join(dict.fromkeys(names))
 
 
@@ -212,9 +212,9 @@ def _find_listed_origin(field: str, known: Deployment) -> _Origin | None:
 
 def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
     """Return the products that were named or detected, and that no pack knows."""
-    without_facts = [phrase for phrase in stated.words if not phrase.fields]
+    without_facts = [phrase for phrase in stated.parsed_phrases if not phrase.values]
     # A phrase with a `meaning` is ambiguous, and not unknown.
-    unknown_phrases = [phrase for phrase in without_facts if not phrase.text]
+    unknown_phrases = [phrase for phrase in without_facts if not phrase.meaning]
     products = []
     for layer in layer_fields():
         naming_fields = (layer.field, WORKLOAD_RELEASE) if WORKLOAD_RELEASE in layer.fields else (layer.field,)
@@ -223,7 +223,7 @@ def unknown_products(known: Deployment, stated: Deployment) -> list[Product]:
             # The words for a field of the whole system, such as a product and its release, are one name.
             phrase_groups = [[phrase] for phrase in phrases] if FIELDS[layer.field].listing else [phrases]
             for parts in phrase_groups:
-                name = " ".join(dict.fromkeys(word for phrase in parts for word in phrase.words.split()))  # Without repeating a word.
+                name = " ".join(dict.fromkeys(word for phrase in parts for word in phrase.typed.split()))  # Without repeating a word.
                 sources = tuple(phrase.source for phrase in parts)
                 products.append(Product(Layer(layer.layer), name, layer.fields, values={}, sources=sources))
         elif layer.field == OS_RELEASE:

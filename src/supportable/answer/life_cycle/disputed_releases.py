@@ -13,7 +13,7 @@ from supportable.answer.problems.trying import try_deployment
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.disputed_values import read_disputed_values
-from supportable.facts.fact import Absence, Fact, Interpretation, Known, Unknown, Value
+from supportable.facts.fact import Absence, Fact, Known, ParsedPhrase, Unknown, Value
 from supportable.facts.field_names import (
     CLUSTER_FIELD_OF,
     EXTENDED_RELEASES,
@@ -38,7 +38,7 @@ def settle_ended_disputes(deployment: Deployment, context_for: ContextFor) -> De
             if all(_find_ended_life_cycles(supposed, names, context_for) - ended_anyway for supposed in deployment_by_value.values()):
                 newest = next(value for value in values if not any(is_later(field, value, other) for other in values))
                 warning = _make_warning(field, values, newest, dispute, _select_disputed_part(deployment, names))
-                deployment = deployment_by_value[newest].with_words((*deployment.words, warning))
+                deployment = deployment_by_value[newest].with_phrases((*deployment.parsed_phrases, warning))
     return deployment
 
 
@@ -102,9 +102,9 @@ def _find_ended_life_cycles(deployment: Deployment, names: Collection[str], cont
     return {clause.id for clause in not_lifted if clause.life_cycle}
 
 
-def _make_warning(field: str, values: Sequence[Value], newest: Value, dispute: Fact, disputed_part: Deployment) -> Interpretation:
+def _make_warning(field: str, values: Sequence[Value], newest: Value, dispute: Fact, disputed_part: Deployment) -> ParsedPhrase:
     view = disputed_part.node_views()[0]
     names = {value: name_level(field, {**view, field: value}) for value in values}
     choices = joined(list(names.values()), "or")
     warning = f"sources disagree whether it is {choices}, and each has ended"
-    return Interpretation(choices, names[newest], ((field, newest),), dispute.sources[0], warning=warning)
+    return ParsedPhrase(choices, names[newest], ((field, newest),), dispute.sources[0], warning=warning)

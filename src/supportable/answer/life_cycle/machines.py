@@ -56,7 +56,7 @@ def find_machine(context: Context, end_dates: Sequence[EndDate]) -> Machine | No
 def no_cluster_found(known: Deployment) -> bool:
     """Return whether the machine's whole package list has no cluster software, and nothing else speaks of a cluster."""
     has_none = any(node.values.get("nodes.cluster_software_installed") is False for node in known.nodes)
-    is_named = SERVICE in known.facts or any(implies_cluster(phrase.field) for phrase in known.words)
+    is_named = SERVICE in known.facts or any(implies_cluster(phrase.field) for phrase in known.parsed_phrases)
     return has_none and not is_named and is_machine(known)
 
 

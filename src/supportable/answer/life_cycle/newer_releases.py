@@ -39,23 +39,23 @@ def newer_releases(known: Deployment) -> tuple[NewerRelease, ...]:
 
 
 def _find_in_unread_words(known: Deployment) -> Iterator[NewerRelease]:
-    for phrase in known.words:
-        if phrase.fields:
+    for phrase in known.parsed_phrases:
+        if phrase.values:
             continue
         if phrase.field in (OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE):
-            yield from newer_releases_in(phrase.words)
+            yield from newer_releases_in(phrase.typed)
         elif phrase.source.file == USER_INPUT:
             # Of a question, only the number is left over.
             in_question = newer_releases_in(phrase.source.place or "", anywhere=True)
-            yield from (newer for newer in in_question if set(numbers_in(newer.name)) & set(numbers_in(phrase.words)))
+            yield from (newer for newer in in_question if set(numbers_in(newer.name)) & set(numbers_in(phrase.typed)))
 
 
 def _find_application_release(known: Deployment) -> Iterator[NewerRelease]:
     """Yield the release of a known application, of which only a number was read."""
     if WORKLOAD_RELEASE in known.values or WORKLOAD_PRODUCT not in known.values:
         return
-    unread_phrases = [phrase for phrase in known.words if not phrase.fields]
-    versions = [phrase.words for phrase in unread_phrases if phrase.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)]
+    unread_phrases = [phrase for phrase in known.parsed_phrases if not phrase.values]
+    versions = [phrase.typed for phrase in unread_phrases if phrase.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)]
     if _VERSION in known.values:
         versions.append(str(known.values[_VERSION]))
     for version in versions:

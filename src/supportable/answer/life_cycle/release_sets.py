@@ -17,7 +17,7 @@ from supportable.answer.problems.fails_for_all import surely_failing
 from supportable.answer.problems.trying import supposing, try_deployment
 from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Interpretation, Source, Value
+from supportable.facts.fact import ParsedPhrase, Source, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import fits
 from supportable.pages.words import joined
@@ -27,7 +27,7 @@ from supportable.policy.tables.release_dates import numbers_in
 class _Candidates(NamedTuple):
     """A typed phrase, and the names of the values of a field that it can mean, the oldest first."""
 
-    phrase: Interpretation
+    phrase: ParsedPhrase
     field: str
     names: dict[Value, str]
     includes_later: bool = False
@@ -53,7 +53,7 @@ def with_release_sets(deployment: Deployment, context_for: ContextFor) -> tuple[
             still_open.append(release_set)
         elif release_set.ended:
             # Rules take a bare major version for its first release. That is only cautious while all are in support.
-            deployment = deployment.without([candidates.field]).with_words((*deployment.words, candidates.phrase))
+            deployment = deployment.without([candidates.field]).with_phrases((*deployment.parsed_phrases, candidates.phrase))
             still_open.append(release_set)
     return deployment, tuple(still_open)
 
@@ -69,27 +69,27 @@ def list_possible_releases(field: str, deployment: Deployment) -> dict[Value, st
 
 def _find_in_unread_words(deployment: Deployment) -> Iterator[_Candidates]:
     """Yield what the words for a system or an application can mean, if they were not read as one release."""
-    all_unread = [phrase for phrase in deployment.words if not phrase.fields]
+    all_unread = [phrase for phrase in deployment.parsed_phrases if not phrase.values]
     for field, phrase_fields in ((OS_RELEASE, (OS_RELEASE,)), (WORKLOAD_RELEASE, (WORKLOAD_PRODUCT, WORKLOAD_RELEASE))):
-        unread = {phrase.words: phrase for phrase in all_unread if phrase.field in phrase_fields}
+        unread = {phrase.typed: phrase for phrase in all_unread if phrase.field in phrase_fields}
         # Words do not say which node they were written for.
         if len(unread) == 1 and not is_known(field, deployment):
             yield from _read_candidates(*unread.values(), field=field)
 
 
-def _read_candidates(phrase: Interpretation, *, field: str) -> Iterator[_Candidates]:
+def _read_candidates(phrase: ParsedPhrase, *, field: str) -> Iterator[_Candidates]:
     # Imported lazily for fast startup: most runs have no unrecognised words.
     from supportable.evidence.names.open_ranges import open_range
     from supportable.evidence.names.written import read_value
 
-    unread = read_value(phrase.words, phrase.field).unread if phrase.text else ()
+    unread = read_value(phrase.typed, phrase.field).unread if phrase.meaning else ()
     # The name of a product alone also stands for releases that no pack knows.
     if len(unread) != 1 or not numbers_in(unread[0].words):
         return
     releases = [str(meaning[field]) for meaning in unread[0].meanings if field in meaning]
     if releases and len(releases) == len(unread[0].meanings):
         names: dict[Value, str] = {release: name_of(field, release) for release in sorted(releases, key=numbers_in)}
-        release_range = open_range(phrase.words, field)
+        release_range = open_range(phrase.typed, field)
         yield _Candidates(phrase, field, names, includes_later=release_range is not None and release_range.includes_later)
 
 
@@ -109,7 +109,7 @@ def _find_in_major_versions(deployment: Deployment) -> Iterator[_Candidates]:
             source = next(iter(nodes[0].fact(product.field).sources), Source(deployment.name))
             typed = product.name.replace("{release}", major)
             choices = joined(list(names.values()), "or")
-            phrase = Interpretation(typed, choices, fields=(), source=source, field=product.field)
+            phrase = ParsedPhrase(typed, choices, values=(), source=source, field=product.field)
             yield _Candidates(phrase, product.field, names)
 
 
@@ -127,14 +127,14 @@ def _judge_candidates(candidates: _Candidates, deployment: Deployment, context_f
     field_ends = [end for end in ends if end.field == candidates.field]
     release_ends = [end for end in field_ends if end.kind is EndKind.LIFE_CYCLE or end.bought_ahead]
     next_end = None if ended else min(release_ends, key=lambda end: end.day, default=None)
-    return ReleaseSet(candidates.phrase.words, candidates.field, tuple(ended), next_end)
+    return ReleaseSet(candidates.phrase.typed, candidates.field, tuple(ended), next_end)
 
 
 def _settle_on_newest(candidates: _Candidates, deployment: Deployment) -> Deployment:
     """Return the deployment with the words read as the newest release that they name, and a warning."""
     typed_phrase = candidates.phrase
     value, name = list(candidates.names.items())[-1]
-    warning = f"`{typed_phrase.words}` was checked as {name}, the newest release that it names"
-    settled_phrase = typed_phrase._replace(text=name, fields=((candidates.field, value),), warning=warning)
-    others = [phrase for phrase in deployment.words if phrase.fields or phrase.words != typed_phrase.words]
-    return supposing(deployment, {candidates.field: value}, source=typed_phrase.source).with_words((*others, settled_phrase))
+    warning = f"`{typed_phrase.typed}` was checked as {name}, the newest release that it names"
+    settled_phrase = typed_phrase._replace(meaning=name, values=((candidates.field, value),), warning=warning)
+    others = [phrase for phrase in deployment.parsed_phrases if phrase.values or phrase.typed != typed_phrase.typed]
+    return supposing(deployment, {candidates.field: value}, source=typed_phrase.source).with_phrases((*others, settled_phrase))

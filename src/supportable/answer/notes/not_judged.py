@@ -116,8 +116,8 @@ def _keep_stated(fields: set[str], deployment: Deployment) -> set[str]:
     """Leave out the fields that were derived from other facts, or inferred from the words of a question."""
     facts = _facts_of(deployment)
     derived_fields = {field for field in fields & facts.keys() if derived.is_derived(field, facts[field])}
-    implied_phrases = [phrase for phrase in deployment.words if phrase.implied]
-    inferred_fields = {field for phrase in implied_phrases for field, _ in phrase.fields}
+    implied_phrases = [phrase for phrase in deployment.parsed_phrases if phrase.implied]
+    inferred_fields = {field for phrase in implied_phrases for field, _ in phrase.values}
     return fields - derived_fields - inferred_fields
 
 

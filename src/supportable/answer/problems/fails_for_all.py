@@ -85,8 +85,8 @@ def _failing_for_all(context: Context, reported_clauses: set[str]) -> Sequence[F
     if field is None or known.is_disputed(field):
         return []
     # A name that was not recognised may be none of the candidates.
-    phrases = [phrase for phrase in known.words if phrase.field == field]
-    if any(not phrase.fields and not phrase.text for phrase in phrases):
+    phrases = [phrase for phrase in known.parsed_phrases if phrase.field == field]
+    if any(not phrase.values and not phrase.meaning for phrase in phrases):
         return []
     return _common_to_values(known, _try_values(context, field, _candidates_for(field, known)[::-1], reported_clauses))
 

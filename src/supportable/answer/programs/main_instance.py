@@ -17,7 +17,7 @@ from supportable.facts.builds import SERVICE_PACK
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.disputed_values import read_disputed_values
-from supportable.facts.fact import Interpretation, Unknown
+from supportable.facts.fact import ParsedPhrase, Unknown
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.programs import Program
@@ -46,8 +46,8 @@ def with_most_urgent_instance(deployment: Deployment, context_for: ContextFor) -
     main, with_main = _choose_main(deployment, instances, context_for)
     facts = read_program(main)
     name = name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])
-    warning = Interpretation(name, name, tuple(facts.items()), main.source, warning=_explain_choice(main, instances))
-    with_main = with_main.with_words((*with_main.words, warning))
+    warning = ParsedPhrase(name, name, tuple(facts.items()), main.source, warning=_explain_choice(main, instances))
+    with_main = with_main.with_phrases((*with_main.parsed_phrases, warning))
     return with_main.with_programs(program for program in deployment.programs if program != main)
 
 

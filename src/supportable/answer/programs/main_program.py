@@ -20,7 +20,7 @@ from supportable.evidence.names.written import OTHER
 from supportable.facts.builds import VERSION
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Interpretation, Source
+from supportable.facts.fact import ABSENT, ParsedPhrase, Source
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.programs import Program
@@ -32,27 +32,29 @@ from supportable.program_dates.support import Standing, find_distributions_suppo
 
 def with_named_programs(deployment: Deployment) -> Deployment:
     """Return the deployment with a program for each unread application or operating system that the table knows."""
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         is_unknown_application = phrase.field == WORKLOAD_PRODUCT and phrase.is_unread and not phrase.disputed
         if phrase.field == OS_RELEASE and phrase.is_unread:
             deployment = _take_appliance(deployment, phrase)
-        elif is_unknown_application or phrase.fields == ((WORKLOAD_PRODUCT, OTHER),):
+        elif is_unknown_application or phrase.values == ((WORKLOAD_PRODUCT, OTHER),):
             deployment = _take_application(deployment, phrase)
     return _take_listed_product(deployment) if is_listed_product(deployment.values.get(WORKLOAD_PRODUCT)) else deployment
 
 
-def _take_application(deployment: Deployment, phrase: Interpretation) -> Deployment:
+def _take_application(deployment: Deployment, phrase: ParsedPhrase) -> Deployment:
     """Turn an unread phrase into a program, if the table of programs knows it as an application that has no rules."""
     has_main = deployment.values.get(WORKLOAD_PRODUCT, OTHER) != OTHER
     # The version may have a key or a column of its own.
-    release_phrases = [] if has_main else [other for other in deployment.words if other.field == WORKLOAD_RELEASE and other.is_unread]
+    release_phrases = (
+        [] if has_main else [other for other in deployment.parsed_phrases if other.field == WORKLOAD_RELEASE and other.is_unread]
+    )
     version = "" if has_main else str(deployment.values.get(VERSION, ""))
-    program = Program(phrase.words, phrase.source, version=version or " ".join(other.words for other in release_phrases))
+    program = Program(phrase.typed, phrase.source, version=version or " ".join(other.typed for other in release_phrases))
     match = table_in_use().match(program.name, program.version)
     if match is None or not match.version or match.product.has_rules:
         return deployment
-    remaining_phrases = [other for other in deployment.words if other != phrase and other not in release_phrases]
-    deployment = deployment.with_words(remaining_phrases).with_programs([*deployment.programs, program])
+    remaining_phrases = [other for other in deployment.parsed_phrases if other != phrase and other not in release_phrases]
+    deployment = deployment.with_phrases(remaining_phrases).with_programs([*deployment.programs, program])
     if has_main or any(other.field == WORKLOAD_PRODUCT and other.is_unread for other in remaining_phrases):
         return deployment
     return supposing(deployment.without((WORKLOAD_RELEASE, VERSION)), {WORKLOAD_PRODUCT: OTHER}, source=phrase.source)
@@ -65,9 +67,9 @@ def _take_listed_product(deployment: Deployment) -> Deployment:
     """
     field = WORKLOAD_RELEASE if WORKLOAD_RELEASE in deployment.values else WORKLOAD_PRODUCT
     source = next(iter(deployment.fact(field).sources), Source(deployment.name))
-    phrase = Interpretation(name_of(field, deployment.values[field]), text="", fields=(), source=source)
-    other_phrases = [other for other in deployment.words if {WORKLOAD_PRODUCT, WORKLOAD_RELEASE}.isdisjoint(dict(other.fields))]
-    without_product = deployment.without((WORKLOAD_PRODUCT, WORKLOAD_RELEASE)).with_words(other_phrases)
+    phrase = ParsedPhrase(name_of(field, deployment.values[field]), meaning="", values=(), source=source)
+    other_phrases = [other for other in deployment.parsed_phrases if {WORKLOAD_PRODUCT, WORKLOAD_RELEASE}.isdisjoint(dict(other.values))]
+    without_product = deployment.without((WORKLOAD_PRODUCT, WORKLOAD_RELEASE)).with_phrases(other_phrases)
     with_program = _take_appliance(without_product, phrase) if field == WORKLOAD_RELEASE else _take_application(without_product, phrase)
     # If the shipped table has no date for the release either, the answer says to add it to the list.
     is_dated = with_program is not without_product and (field == WORKLOAD_RELEASE or _has_shipped_date(with_program.programs[-1]))
@@ -88,12 +90,12 @@ def is_appliance(name: str) -> bool:
     return match is not None and match.product.is_appliance and bool(match.version)
 
 
-def _take_appliance(deployment: Deployment, phrase: Interpretation) -> Deployment:
+def _take_appliance(deployment: Deployment, phrase: ParsedPhrase) -> Deployment:
     """Turn an unread phrase into a program, if it names an appliance and no node has an operating system."""
-    if not is_appliance(phrase.words) or any(isinstance(node.values.get(OS_RELEASE), str) for node in deployment.nodes):
+    if not is_appliance(phrase.typed) or any(isinstance(node.values.get(OS_RELEASE), str) for node in deployment.nodes):
         return deployment
-    remaining_phrases = [other for other in deployment.words if other != phrase]
-    deployment = deployment.with_words(remaining_phrases).with_programs([*deployment.programs, Program(phrase.words, phrase.source)])
+    remaining_phrases = [other for other in deployment.parsed_phrases if other != phrase]
+    deployment = deployment.with_phrases(remaining_phrases).with_programs([*deployment.programs, Program(phrase.typed, phrase.source)])
     # An appliance has no operating system, application or cluster software beside its own.
     unstated = [field for field in (WORKLOAD_PRODUCT, SERVICE) if field not in deployment.facts]
     return supposing(deployment, dict.fromkeys((OS_RELEASE, *unstated), ABSENT), source=phrase.source)

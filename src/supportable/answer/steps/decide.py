@@ -86,7 +86,7 @@ def decide_status(assessment: Assessment) -> Status:
         return Status.OPEN
 
     # Some words gave no fact, and they may be the point of the question.
-    if any(not phrase.fields for phrase in assessment.stated.words):
+    if any(not phrase.values for phrase in assessment.stated.parsed_phrases):
         return Status.OPEN
 
     # The name of a program does not show whether it is in support.
@@ -110,7 +110,7 @@ def _is_supported_apart_from(software: Collection[str], assessment: Assessment, 
     if review is not None and review.needs_facts:
         return False
     names = [row.product for row in list_unchecked_products(assessment)]
-    names += [phrase.words for phrase in assessment.stated.words if not phrase.fields]
+    names += [phrase.typed for phrase in assessment.stated.parsed_phrases if not phrase.values]
     names += [doubt.record.typed for doubt in assessment.doubts]
     names += list_vague_programs(assessment)
     if any(name not in software for name in names):

@@ -11,7 +11,7 @@ from supportable.answer.life_cycle.release_sets import ReleaseSet, with_release_
 from supportable.answer.mixed.kinds import Kind, list_kinds
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Interpretation
+from supportable.facts.fact import ABSENT, ParsedPhrase
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, LIFE_CYCLE_FIELDS, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.programs import Program
 from supportable.facts.restating import with_product_of_nodes
@@ -37,7 +37,7 @@ class Normalised(NamedTuple):
     """The kinds of node, if the nodes differ."""
     programs: tuple[Program, ...] = ()
     """The software beside the main application. The deployment no longer has it."""
-    accepted_words: tuple[Interpretation, ...] = ()
+    accepted_words: tuple[ParsedPhrase, ...] = ()
     """The records of the `accepted` statements."""
     main_package: "Dating | None" = None
     """The distribution's dates for the main application, if they count in place of the vendor's."""
@@ -60,16 +60,16 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     # `IIS 10` needs no check of its own on Windows, but is other software on RHEL.
     deployment = doubt_foreign_roles(deployment)
 
-    if any(map(_may_name_program, deployment.words)) or vocabulary.table("programs"):
+    if any(map(_may_name_program, deployment.parsed_phrases)) or vocabulary.table("programs"):
         # Imported lazily for fast startup: packs know most applications and operating systems.
         from supportable.answer.programs.main_program import with_named_programs
 
         deployment = with_named_programs(deployment)
 
     # A typed phrase is unread if it gave no fact.
-    has_unread_values = any(phrase.is_unread for phrase in deployment.words)
+    has_unread_values = any(phrase.is_unread for phrase in deployment.parsed_phrases)
     accepted: tuple[str, ...] = ()
-    accepted_phrases: list[Interpretation] = []
+    accepted_phrases: list[ParsedPhrase] = []
     if has_unread_values:
         # Imported lazily for fast startup: most input is read completely.
         from supportable.answer.coverage.unread_storage import doubt_storage
@@ -80,7 +80,7 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
         accepted = tuple(name_statement(phrase, deployment) for phrase in accepted_phrases)
         # Accepted or not, an unknown storage might be of a kind that a rule forbids.
         deployment = doubt_storage(deployment)
-        deployment = deployment.with_words([phrase for phrase in deployment.words if phrase not in accepted_phrases])
+        deployment = deployment.with_phrases([phrase for phrase in deployment.parsed_phrases if phrase not in accepted_phrases])
 
     filled = fill_missing_nodes(with_product_of_nodes(deployment))
     stated = filled.deployment
@@ -106,8 +106,8 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     return Normalised(filled, context, context_for, release_sets, accepted, kinds, programs, tuple(accepted_phrases), main_package)
 
 
-def _may_name_program(phrase: Interpretation) -> bool:
-    return phrase.fields == ((WORKLOAD_PRODUCT, "other"),) or (phrase.is_unread and phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE))
+def _may_name_program(phrase: ParsedPhrase) -> bool:
+    return phrase.values == ((WORKLOAD_PRODUCT, "other"),) or (phrase.is_unread and phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE))
 
 
 def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context_for: ContextFor) -> "tuple[ContextFor, Dating | None]":

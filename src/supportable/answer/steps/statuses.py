@@ -114,7 +114,7 @@ def _list_doubted_rules(doubts: "Sequence[Doubt]", normalised: Normalised) -> li
     An unknown name under a key, such as `storage: Acme`, is left out. It gives no reason to suspect one product, and so affects only
     the status of the whole system.
     """
-    values_of_keys = {phrase.words for phrase in normalised.stated.words if phrase.field}
+    values_of_keys = {phrase.typed for phrase in normalised.stated.parsed_phrases if phrase.field}
     values_of_keys.update(normalised.accepted)  # Step 1 has moved these out of `words`.
     rules: list[ClauseOutcome] = []
     for doubt in doubts:

@@ -28,7 +28,7 @@ def review_typed_words(assessment: Assessment, status: Status) -> TypedWords:
     typed_words = typed_words._replace(
         not_understood=(*typed_words.not_understood, *vague_names, *undated_names), ambiguous=(*typed_words.ambiguous, *vague_names)
     )
-    has_unchecked_input = stated.accepted or stated.unchecked or typed_words.not_understood
+    has_unchecked_input = stated.accepted or stated.unread_clauses or typed_words.not_understood
     if not has_unchecked_input and status is not NOT_COVERED:
         return typed_words
     # Imported lazily for fast startup: most input is read and covered.
@@ -45,13 +45,13 @@ def list_unread_texts(normalised: Normalised) -> list[tuple[str, Source]]:
     open_releases = [release_set.words for release_set in normalised.release_sets]
     # A remark beside a question, such as "We have SQL Server 2014", is quoted and costs no verdict. Once accepted, it would be lost.
     remarks = [] if stated.accepted else stated.list_remarks()
-    clauses = [clause for clause in stated.unchecked if clause not in remarks]
+    clauses = [clause for clause in stated.unread_clauses if clause not in remarks]
     texts = [(clause, Source(USER_INPUT)) for clause in clauses if not any(words in clause for words in open_releases)]
-    for phrase in (*stated.words, *normalised.accepted_words):
-        is_in_clause = any(phrase.words in clause for clause in stated.unchecked)
+    for phrase in (*stated.parsed_phrases, *normalised.accepted_words):
+        is_in_clause = any(phrase.typed in clause for clause in stated.unread_clauses)
         # An unread phrase that has a `meaning` is ambiguous.
-        if phrase.is_unread and not (phrase.text or phrase.disputed or is_in_clause or phrase.words in open_releases):
-            texts.append((phrase.words, phrase.source))
+        if phrase.is_unread and not (phrase.meaning or phrase.disputed or is_in_clause or phrase.typed in open_releases):
+            texts.append((phrase.typed, phrase.source))
     return texts
 
 
@@ -64,10 +64,10 @@ def list_vague_programs(assessment: Assessment) -> list[str]:
 def _list_undated_software(deployment: Deployment) -> tuple[str, ...]:
     """Return the applications that no pack knows, such as `Tomcat 9`."""
     names = []
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         is_unread_product = phrase.is_unread and phrase.field == WORKLOAD_PRODUCT
-        if is_unread_product and not phrase.text and not phrase.disputed:
-            names.append(phrase.words)
+        if is_unread_product and not phrase.meaning and not phrase.disputed:
+            names.append(phrase.typed)
     if not names:
         return ()
     # Imported lazily for fast startup: most input is read.
@@ -78,7 +78,7 @@ def _list_undated_software(deployment: Deployment) -> tuple[str, ...]:
 
 def sort_typed_words(deployment: Deployment) -> TypedWords:
     """Return how typed values were interpreted, where that is not obvious, and which were not recognised."""
-    if not deployment.words:
+    if not deployment.parsed_phrases:
         return TypedWords()
     # Imported here because a file of identifiers needs no names, and the command must start fast.
     from supportable.evidence.names.acceptance import complete_word
@@ -87,20 +87,20 @@ def sort_typed_words(deployment: Deployment) -> TypedWords:
     understood = []
     unrecognised = {}
     warnings = []
-    for phrase in deployment.words:
-        is_usual = phrase.implied and _USUALLY_INFERRED.issuperset(dict(phrase.fields))
+    for phrase in deployment.parsed_phrases:
+        is_usual = phrase.implied and _USUALLY_INFERRED.issuperset(dict(phrase.values))
         needs_warning = bool(phrase.warning) and not is_usual
         if needs_warning:
             warnings.append(phrase.warning)
-        if phrase.fields:
+        if phrase.values:
             if not needs_warning and adds_information(phrase):
-                understood.append(Understood(phrase.words, phrase.text, dict(phrase.fields), phrase.implied))
+                understood.append(Understood(phrase.typed, phrase.meaning, dict(phrase.values), phrase.implied))
         elif not phrase.disputed:
-            shown = phrase.shown if phrase.text else complete_word(phrase, deployment)
+            shown = phrase.shown if phrase.meaning else complete_word(phrase, deployment)
             unrecognised[shown] = phrase
 
     ambiguous = []
     for shown, phrase in unrecognised.items():
-        if phrase.text and phrase.field:
+        if phrase.meaning and phrase.field:
             ambiguous.append(shown)
     return TypedWords(tuple(understood), tuple(unrecognised), tuple(ambiguous), tuple(dict.fromkeys(warnings)))

@@ -25,7 +25,7 @@ def list_acceptable(assessment: Assessment, status: Status) -> tuple[str, ...]:
     if status not in (OPEN, NOT_COVERED) or assessment.doubts:
         return ()
     stated = assessment.stated
-    unread_phrases = [phrase for phrase in stated.words if can_accept(phrase, stated)]
+    unread_phrases = [phrase for phrase in stated.parsed_phrases if can_accept(phrase, stated)]
     names = [spell_name(name_statement(phrase, stated)) for phrase in unread_phrases]
     names += [spell_name(program.name) for program in assessment.undated_programs if not program.lacks_release and not program.is_accepted]
     if review := assessment.assumed.review:
@@ -35,9 +35,9 @@ def list_acceptable(assessment: Assessment, status: Status) -> tuple[str, ...]:
 
 def add_clauses(typed_words: TypedWords, deployment: Deployment) -> TypedWords:
     """Add the parts of a typed description that were not read. Outside a question, mere remarks among them can be accepted."""
-    clauses = [NotChecked(clause, accepted=is_among(clause, deployment.accepted)) for clause in deployment.unchecked]
+    clauses = [NotChecked(clause, accepted=is_among(clause, deployment.accepted)) for clause in deployment.unread_clauses]
     typed_words = typed_words._replace(not_checked=tuple(dict.fromkeys((*typed_words.not_checked, *clauses))))
-    understood_texts = [phrase.words for phrase in deployment.words if phrase.fields and not phrase.implied]
+    understood_texts = [phrase.typed for phrase in deployment.parsed_phrases if phrase.values and not phrase.implied]
     remarks = [] if deployment.from_question else deployment.list_remarks()
     return typed_words._replace(
         acceptable=(*typed_words.acceptable, *(spell_name(clause) for clause in remarks if clause in typed_words.quoted)),

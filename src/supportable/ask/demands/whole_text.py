@@ -130,7 +130,7 @@ def _split_opening(sentence: str) -> Report:
 
 def _only_describes(text: str) -> bool:
     parsed = parse(text)
-    return bool(parsed.deployment.words) and not parsed.quotations and not asks(text)
+    return bool(parsed.deployment.parsed_phrases) and not parsed.quotations and not asks(text)
 
 
 def read_whole_demand(text: str) -> Demand | None:

@@ -140,8 +140,8 @@ def reads_as_well(longer: Parsed, shorter: Parsed) -> bool:
     """Return whether a longer text is about as many systems as its beginning, and has no further word that was not recognised."""
 
     def unread(parsed: Parsed) -> set[str]:
-        unknown = [phrase.words for phrase in parsed.deployment.words if not phrase.text]
-        return {*parsed.passed_over, *parsed.left_out, *parsed.deployment.unchecked, *unknown}
+        unknown = [phrase.typed for phrase in parsed.deployment.parsed_phrases if not phrase.meaning]
+        return {*parsed.passed_over, *parsed.left_out, *parsed.deployment.unread_clauses, *unknown}
 
     return len(longer.systems) <= len(shorter.systems) and unread(longer) <= unread(shorter)
 
@@ -192,7 +192,7 @@ def _parse(words: str, repeated: Sequence[OwnWords], *, today: str, unreleased: 
     day = time.day if time and time.day != today else ""
     return Parsed(
         text=reading.words,
-        systems=tuple(system._replace(deployment=system.deployment.with_unchecked(unchecked)) for system, _ in systems),
+        systems=tuple(system._replace(deployment=system.deployment.with_unread_clauses(unchecked)) for system, _ in systems),
         cues=frozenset(reading.cues),
         passed_over=passed_over,
         left_out=tuple(left_out),
@@ -276,7 +276,7 @@ def _split_by_family(reading: Statements, system: Resolved) -> Iterator[tuple[St
 
 def stated_facts(deployment: Deployment) -> Mapping[str, object]:
     """Return the facts that words gave a deployment."""
-    return {field: value for phrase in deployment.words for field, value in phrase.fields}
+    return {field: value for phrase in deployment.parsed_phrases for field, value in phrase.values}
 
 
 def _is_inferred_mix(statement: Statement, reading: Statements) -> bool:

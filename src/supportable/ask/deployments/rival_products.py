@@ -12,7 +12,7 @@ from supportable.ask.deployments.reading import Parsed
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.written import OTHER
 from supportable.facts.deployment import Deployment, deployment_of, derive
-from supportable.facts.fact import ABSENT, INFERRED, USER_INPUT, Interpretation, Source, fact_for
+from supportable.facts.fact import ABSENT, INFERRED, USER_INPUT, ParsedPhrase, Source, fact_for
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.restating import OWNERS, Stated, restate, with_product
 
@@ -24,25 +24,25 @@ _ADDS = re.compile(
 """In "the second node runs RHEL 9", the word counts machines and not programs."""
 
 
-def find_rival_product(deployment: Deployment, parsed: Parsed) -> Interpretation | None:
+def find_rival_product(deployment: Deployment, parsed: Parsed) -> ParsedPhrase | None:
     """Return the first phrase that names a rival, with a warning in place of its facts."""
     views = [_list_named_products(deployment, view) for view in deployment.member_views()]
     for phrase in parsed.deployment.typed_phrases:
         phrase_facts = _list_phrase_facts(phrase)
         replaced = frozenset.intersection(*(restate(view, phrase_facts).outdated for view in views))
         # A machine has one operating system and one hypervisor, so another of these is a correction unless the words add it.
-        is_added = WORKLOAD_PRODUCT in replaced or _is_in_adding_clause(phrase.words, parsed.text)
+        is_added = WORKLOAD_PRODUCT in replaced or _is_in_adding_clause(phrase.typed, parsed.text)
         fields = [field for field in (WORKLOAD_RELEASE, *OWNERS) if field in replaced and field in with_product(phrase_facts)]
         if is_added and fields:
             return _make_warning(phrase, fields[0], views[0])
     return None
 
 
-def _list_phrase_facts(phrase: Interpretation) -> Stated:
+def _list_phrase_facts(phrase: ParsedPhrase) -> Stated:
     """Return the facts of a phrase, with the product that only its topology names, as in "RAC"."""
-    topology = {field: fact_for(value) for field, value in phrase.fields if field == TOPOLOGY}
+    topology = {field: fact_for(value) for field, value in phrase.values if field == TOPOLOGY}
     product = derive(deployment_of("", topology)).values.get(WORKLOAD_PRODUCT) if topology else None
-    return {WORKLOAD_PRODUCT: product, **dict(phrase.fields)} if product else dict(phrase.fields)
+    return {WORKLOAD_PRODUCT: product, **dict(phrase.values)} if product else dict(phrase.values)
 
 
 def _list_named_products(deployment: Deployment, view: Stated) -> Stated:
@@ -59,8 +59,8 @@ def _is_in_adding_clause(words: str, text: str) -> bool:
     return any(words in clause and _ADDS.search(clause.replace(words, "")) for clause in _CLAUSE_END.split(text))
 
 
-def _make_warning(phrase: Interpretation, field: str, present: Stated) -> Interpretation:
+def _make_warning(phrase: ParsedPhrase, field: str, present: Stated) -> ParsedPhrase:
     fields = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) else (field,)
     first = describe_values({name: present[name] for name in fields if name in present})
-    warning = f"the text says `{phrase.words}`, but the system has `{first}`"
-    return Interpretation(phrase.words, "", (), Source(USER_INPUT), warning=warning, disputed=field)
+    warning = f"the text says `{phrase.typed}`, but the system has `{first}`"
+    return ParsedPhrase(phrase.typed, "", (), Source(USER_INPUT), warning=warning, disputed=field)

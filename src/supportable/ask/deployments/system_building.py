@@ -30,7 +30,7 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, Interpretation, NameList, Observation, Source, UnclearInput
+from supportable.facts.fact import ABSENT, QUESTION, USER_INPUT, NameList, Observation, ParsedPhrase, Source, UnclearInput
 from supportable.facts.field_names import HYPERVISOR_VERSION, ORDINARY_PARTS, OS_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.programs import Program
@@ -38,7 +38,7 @@ from supportable.facts.single_server import says_no_cluster
 from supportable.language.phrases import COUNTS, MOST_NODES
 from supportable.redaction.text import redact
 
-_ReadItem = Observation | NameList | Interpretation | UnclearInput
+_ReadItem = Observation | NameList | ParsedPhrase | UnclearInput
 
 
 class System(NamedTuple):
@@ -197,7 +197,7 @@ def _observe(words: str, facts: Fields, nodes: Sequence[str], *, implied: bool) 
     source = Source(USER_INPUT, None, words)
     for field, value in facts.items():
         yield from (Observation(field, value, source, item) for item in _list_owners(field, nodes))
-    yield Interpretation(words, describe_values(facts), tuple(facts.items()), source, implied)
+    yield ParsedPhrase(words, describe_values(facts), tuple(facts.items()), source, implied)
 
 
 def _observe_kinds(words: str, kinds: Sequence[Fields], nodes: Sequence[str]) -> Iterator[_ReadItem]:
@@ -205,7 +205,7 @@ def _observe_kinds(words: str, kinds: Sequence[Fields], nodes: Sequence[str]) ->
     source = Source(USER_INPUT, None, words)
     for node, kind in zip(nodes, cycle(kinds), strict=False):
         yield from (Observation(field, value, source, node) for field, value in kind.items() if FIELDS[field].listing)
-    yield Interpretation(words, " and ".join(map(describe_values, kinds)), tuple(kinds[0].items()), source)
+    yield ParsedPhrase(words, " and ".join(map(describe_values, kinds)), tuple(kinds[0].items()), source)
 
 
 def _list_owners(field: str, nodes: Sequence[str]) -> Sequence[str | None]:
@@ -223,7 +223,7 @@ def _with_components(read_items: Sequence[_ReadItem], reading: Statements, state
     components = {reading.written(*statement.span): statement.component for statement in statements if statement.component}
     kept: list[_ReadItem] = []
     for item in read_items:
-        is_replaced = isinstance(item, Interpretation) and item.words in components
+        is_replaced = isinstance(item, ParsedPhrase) and item.typed in components
         if not is_replaced:
             kept.append(item)
     for words, entry in components.items():
@@ -239,7 +239,7 @@ def _find_unrecognised(reading: Statements, system: Resolved, implied: Implied, 
     return unrecognised_in(reading, system._replace(accounted=accounted, doubtful=doubtful))
 
 
-def _record_unrecognised(reading: Statements, unrecognised: Sequence[str], named_facts: Sequence[Fields]) -> list[Interpretation]:
+def _record_unrecognised(reading: Statements, unrecognised: Sequence[str], named_facts: Sequence[Fields]) -> list[ParsedPhrase]:
     """Return an interpretation without facts for each unrecognised phrase, and one for operating systems that conflict."""
     if not _are_of_one_family(reading, named_facts):
         unrecognised = [*unrecognised, "two operating systems"]
@@ -248,7 +248,7 @@ def _record_unrecognised(reading: Statements, unrecognised: Sequence[str], named
     records = []
     for words in dict.fromkeys(unrecognised):
         choices = "" if has_system else _describe_possible_releases(words)
-        records.append(Interpretation(words, choices, (), whole_text, field=OS_RELEASE if choices else ""))
+        records.append(ParsedPhrase(words, choices, (), whole_text, field=OS_RELEASE if choices else ""))
     return records
 
 

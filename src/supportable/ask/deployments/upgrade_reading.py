@@ -84,7 +84,7 @@ def _is_fully_read(parsed: Parsed) -> bool:
     """Return whether a text is one system on the day of asking, and all its words gave facts."""
     if parsed.day or parsed.left_out or parsed.passed_over or parsed.deployment.programs:
         return False
-    return len(parsed.systems) == 1 and all(phrase.fields for phrase in parsed.deployment.words)
+    return len(parsed.systems) == 1 and all(phrase.values for phrase in parsed.deployment.parsed_phrases)
 
 
 def view_of(parsed: Parsed) -> Values:
@@ -99,9 +99,9 @@ def _propose_targets(before: Parsed, levels: tuple[str, ...], target: str) -> It
     """
     matches = []
     for phrase in before.deployment.typed_phrases:
-        if dict(phrase.fields).keys().isdisjoint(levels):
+        if dict(phrase.values).keys().isdisjoint(levels):
             continue
-        release_match = re.search(rf"(?<!\w){re.escape(phrase.words)}(?!\w)", before.text)
+        release_match = re.search(rf"(?<!\w){re.escape(phrase.typed)}(?!\w)", before.text)
         if release_match:
             matches.append(release_match)
     if not matches:

@@ -185,7 +185,7 @@ def _read_sentence(text: str, known: Mapping[str, Value]) -> dict[str, Value | N
     deployment = parsed.deployment
     if parsed.passed_over or parsed.left_out or len(parsed.systems) > 1 or deployment.programs:
         return {}
-    is_fully_read = all(phrase.fields for phrase in deployment.words)
+    is_fully_read = all(phrase.values for phrase in deployment.parsed_phrases)
     are_alike = all(node.values == deployment.nodes[0].values for node in deployment.nodes)
     has_other_lists = bool(deployment.listings.keys() - {NODES})
     if not is_fully_read or not are_alike or has_other_lists:
@@ -252,8 +252,8 @@ def _list_unread_fields(answer: Answer, judgement: Judgement) -> list[str]:
         return []
     deployment = judgement.deployment
     fields = []
-    for phrase in deployment.words:
-        if phrase.fields or can_accept(phrase, deployment):
+    for phrase in deployment.parsed_phrases:
+        if phrase.values or can_accept(phrase, deployment):
             continue
         if phrase.field in FIELDS and FIELDS[phrase.field].listing in (None, NODES):
             fields.append(phrase.field)

@@ -77,7 +77,7 @@ def compatible_releases(
 def _states_only_a_pair(deployment: Deployment, *, may_state_edition: bool) -> bool:
     """Return whether all typed words describe the pair. With more facts, each release needs a full check."""
     endings = (*_PAIR_FIELD_ENDINGS, "edition") if may_state_edition else _PAIR_FIELD_ENDINGS
-    is_all_read = all(phrase.fields for phrase in deployment.typed_phrases)
+    is_all_read = all(phrase.values for phrase in deployment.typed_phrases)
     return is_all_read and all(field.endswith(endings) for field in deployment.typed_facts)
 
 

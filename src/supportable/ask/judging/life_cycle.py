@@ -37,7 +37,7 @@ from supportable.ask.judging.systems import Engine
 from supportable.ask.text.text_form import asks_if_supported
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values, derive
-from supportable.facts.fact import ABSENT, Interpretation
+from supportable.facts.fact import ABSENT, ParsedPhrase
 from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, OS_MINOR_RELEASE, OS_RELEASE, SERVICE, WORKLOAD_PRODUCT
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.language.phrases import END_OF_SUPPORT
@@ -101,11 +101,11 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: Engine) -> 
         if full_decision.findings or asks_if_supported(question):
             return None
         # "No end of support is known for Pacemaker 2.1".
-        return Decision(OPEN, full_decision.as_of, involved=full_decision.involved, about=POINT, point=LifeCycle(release_phrase.words))
+        return Decision(OPEN, full_decision.as_of, involved=full_decision.involved, about=POINT, point=LifeCycle(release_phrase.typed))
     cycle = _describe_major_release(release_rules, assessment, full_decision)
-    if len(_list_releases(dict(release_phrase.fields))) > 1:
+    if len(_list_releases(dict(release_phrase.values))) > 1:
         # "VCF 5.2" stands for several releases, and gets the dates of the vSphere that it contains.
-        cycle = cycle._replace(part_of=release_phrase.words)
+        cycle = cycle._replace(part_of=release_phrase.typed)
     decision = _narrow_to_life_cycles(full_decision, rules, assessment)
     streams = find_streams(assessment.context.known.node_views()[0], assessment.context.packs)
     if streams and streams.is_final:
@@ -148,17 +148,17 @@ def decide_lone_program(deployment: Deployment, engine: Engine) -> Decision | No
     return decision._replace(status=SUPPORTED, supporting=program.issuers, expiry=next(iter(full_decision.ends), None))
 
 
-def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> Interpretation | None:
+def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> ParsedPhrase | None:
     """Return the words that name a release, unless the question has another product, or a field without an `allowed` ending."""
     typed = deployment.typed_phrases
-    facts = [fact for phrase in typed for fact in phrase.fields]
+    facts = [fact for phrase in typed for fact in phrase.values]
     present = {field for field, value in facts if value is not ABSENT}
     fields = {field for field in present if not field.startswith(TOPIC_PREFIX)}
     releases = _list_releases(fields)
     if deployment.programs or not releases or not all(field.endswith(allowed) for field in fields):
         return None
     # One phrase must give all the releases, and all nodes must be alike.
-    release_phrase = next((phrase for phrase in typed if releases <= dict(phrase.fields).keys()), None)
+    release_phrase = next((phrase for phrase in typed if releases <= dict(phrase.values).keys()), None)
     if release_phrase is None or any(node != deployment.node_views()[0] for node in deployment.node_views()):
         return None
     products = {field for field, value in stated_facts(deployment).items() if value is not ABSENT} & _PRODUCTS

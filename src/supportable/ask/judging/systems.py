@@ -41,7 +41,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.phrases.implied import Candidates
 from supportable.facts.asides import NO_ASIDES
 from supportable.facts.deployment import Deployment, derive
-from supportable.facts.fact import ABSENT, USER_INPUT, Interpretation, Source
+from supportable.facts.fact import ABSENT, USER_INPUT, ParsedPhrase, Source
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.short_term import long_term_only
@@ -279,8 +279,10 @@ def _with_size(deployment: Deployment, size: int) -> Deployment:
 
 def without_special_application(deployment: Deployment) -> Deployment:
     """Return the deployment with what `NO_APPLICATION` assumes, so that a check of its file finds the same."""
-    implied = Interpretation("no application named", NO_APPLICATION.text, ((WORKLOAD_PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
-    return supposing(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED)._replace(words=(*deployment.words, implied))
+    implied = ParsedPhrase("no application named", NO_APPLICATION.text, ((WORKLOAD_PRODUCT, ANY_APPLICATION),), TRIED, implied=True)
+    return supposing(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED)._replace(
+        parsed_phrases=(*deployment.parsed_phrases, implied)
+    )
 
 
 def _is_more_informative(tried: Decision, initial: Decision) -> bool:

@@ -39,7 +39,7 @@ from supportable.ask.text.posts import asks, sentences_of
 from supportable.ask.text.text_form import Form, asks_if_supported, asks_something_else, opens_a_question
 from supportable.evidence.phrases.idioms import text_of
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Interpretation
+from supportable.facts.fact import ABSENT, ParsedPhrase
 from supportable.facts.fields import FIELDS, topics_in
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.language.tokens import NUMBERS
@@ -171,7 +171,7 @@ def _has_other_point(asked: Asked) -> bool:
     if not is_long_post and _asks_for_end_without_release(decision, parsed):
         return False
 
-    phrases_with_facts = [phrase.words for phrase in parsed.deployment.words if phrase.fields]
+    phrases_with_facts = [phrase.typed for phrase in parsed.deployment.parsed_phrases if phrase.values]
     typed_phrases = [phrase for phrase in phrases_with_facts if phrase in parsed.text]
     describes_a_system = typed_phrases or decision.findings or decision.fine
     if not describes_a_system:
@@ -266,15 +266,15 @@ def _rests_on_later_source(asked: Asked) -> bool:
 
 def _names_an_uncovered_system(decision: Decision, parsed: Parsed) -> bool:
     """Whether the only words that gave no fact are the name of a system that has no rules, or lacks its release."""
-    without_fact = [phrase for phrase in parsed.deployment.words if not phrase.fields]
+    without_fact = [phrase for phrase in parsed.deployment.parsed_phrases if not phrase.values]
     if len(without_fact) == 1 and find_system_without_release(parsed.deployment):
         return True  # "AIX 7.2"
     if decision.status != NOT_COVERED:
         return False
-    names = [phrase for phrase in without_fact if not phrase.words[:1].isdigit()]
+    names = [phrase for phrase in without_fact if not phrase.typed[:1].isdigit()]
     if not names:
         return False
-    return all(other_systems(Deployment("", words=(name,))) for name in names)
+    return all(other_systems(Deployment("", parsed_phrases=(name,))) for name in names)
 
 
 def _ignores_part_of_question(decision: Decision, judgement: Judgement) -> bool:
@@ -292,15 +292,15 @@ def _ignores_part_of_question(decision: Decision, judgement: Judgement) -> bool:
     restricted = (rule.uses for rule in topic_rules if rule.caps)
     if denied and denied.difference(*restricted):
         return True
-    features = [phrase for phrase in judgement.deployment.words if _states_a_feature(phrase, stated)]
+    features = [phrase for phrase in judgement.deployment.parsed_phrases if _states_a_feature(phrase, stated)]
     if not features:
         return False
     checked = _checked_fields(decision, judgement)
-    return any(checked.isdisjoint(dict(phrase.fields)) for phrase in features)
+    return any(checked.isdisjoint(dict(phrase.values)) for phrase in features)
 
 
-def _states_a_feature(phrase: Interpretation, stated: Mapping[str, object]) -> bool:
-    present = [field for field, value in phrase.fields if value is not ABSENT]
+def _states_a_feature(phrase: ParsedPhrase, stated: Mapping[str, object]) -> bool:
+    present = [field for field, value in phrase.values if value is not ABSENT]
     return any(stated.get(field) and FIELDS[field].feature for field in present)
 
 
@@ -326,7 +326,7 @@ def unused_rule_asked(asked: Asked) -> Rule | None:
     if best is None or best.rule.clause in _rules_used(decision) or not parsed.asking_sentences:
         return None
     # Score the rule again, with only the words that neither describe the system nor ask for a verdict, as "supported" does.
-    system_text = " ".join(phrase.words for phrase in parsed.deployment.words)
+    system_text = " ".join(phrase.typed for phrase in parsed.deployment.parsed_phrases)
     accounted = set(words_of(system_text)) | word_list("verdict")
     unaccounted = set(words_of(parsed.text)) - accounted
     other_words = [word for word in search_result.query.words if word in unaccounted]
@@ -445,7 +445,9 @@ def _is_misread(problem: Problem, asked: Asked) -> bool:
 
 def _find_only_cause(problem: Problem, parsed: Parsed) -> str | None:
     """Return the word on which a problem rests, if there is only one besides the names of products."""
-    product_names = {phrase.words for phrase in parsed.deployment.words if not dict(phrase.fields).keys().isdisjoint(IDENTIFYING_FIELDS)}
+    product_names = {
+        phrase.typed for phrase in parsed.deployment.parsed_phrases if not dict(phrase.values).keys().isdisjoint(IDENTIFYING_FIELDS)
+    }
     cited = [words for words in _list_cited_words(problem) if words not in product_names]
     causes = set(words_of(" ".join(cited))) - word_list("stop")
     if len(causes) != 1:

@@ -97,7 +97,7 @@ def with_asked_rule(verdict: Reply) -> Reply:
 def _list_passed_checks(rule: Rule, verdict: Reply) -> list[PassedCheck]:
     """Return the passed checks to show for the closest rule. The rule is run again where the decision does not settle that."""
     judgement, decision = verdict.judgement, verdict.decision
-    stated = {field for phrase in judgement.deployment.words for field, _ in phrase.fields}.difference(IDENTIFYING_FIELDS)
+    stated = {field for phrase in judgement.deployment.parsed_phrases for field, _ in phrase.values}.difference(IDENTIFYING_FIELDS)
     passed = [check for check in decision.fine if check.clause == rule.clause]
     may_be_missing = stated and not passed
     would_precede_problems = passed and decision.findings
@@ -143,7 +143,7 @@ def _keep_stated_facts(parsed: Parsed, query: Query | None) -> Deployment:
         return is_one_system and field in IDENTIFYING_FIELDS and isinstance(fact, Known)
 
     # One rule is asked about, so the other words of the text do not count.
-    stated = parsed.deployment.keeping(is_stated)._replace(words=())
+    stated = parsed.deployment.keeping(is_stated)._replace(parsed_phrases=())
     if not is_in_text(stated.node_list.sources):
         stated = stated.with_listing(NODES, Listing(stated.nodes))
     return derive(stated)

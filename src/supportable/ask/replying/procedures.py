@@ -92,7 +92,7 @@ def _mentions_support(asked: Asked, *, recognised: bool) -> bool:
     asking = asked.parsed.asking_sentences
     if (asking or recognised) and all(map(asks_if_supported, asking)):
         # A vendor's name within that of its product says nothing about dealings with its support.
-        cues -= set(words_of(" ".join(phrase.words for phrase in asked.parsed.deployment.typed_phrases if phrase.fields)))
+        cues -= set(words_of(" ".join(phrase.typed for phrase in asked.parsed.deployment.typed_phrases if phrase.values)))
     return not cues.isdisjoint(words_of(asked.found.query.text))
 
 

@@ -50,7 +50,7 @@ def leave_out_unread(parsed: Parsed, today: str) -> str:
         text = _cut(text, quotation)
     text = ", ".join([text.strip(" ,;:"), *(condition.words for condition in parsed.repeated)])
     shorter = parse(text, today)
-    is_read = all(phrase.fields for phrase in shorter.deployment.words)
+    is_read = all(phrase.values for phrase in shorter.deployment.parsed_phrases)
     return text if is_read and _summarise_meaning(shorter) == _summarise_meaning(parsed) else ""
 
 

@@ -84,8 +84,8 @@ def judge_question(parsed: Parsed, engine: Engine, given: Answers) -> Reply:
 
 def _describe_unread(parsed: Parsed) -> Iterator[str]:
     """Name the safeguards, such as fencing, that "supported" took to be in place, if the text also has unread words."""
-    safeguards = [phrase.words for phrase in parsed.deployment.typed_phrases if find_absence(dict(phrase.fields))]
-    if parsed.deployment.unchecked and safeguards:
+    safeguards = [phrase.typed for phrase in parsed.deployment.typed_phrases if find_absence(dict(phrase.values))]
+    if parsed.deployment.unread_clauses and safeguards:
         quoted = [f"`{shorten(words, ASIDE_MAX, placeholder=' ...')}`" for words in safeguards]
         yield f"Read as in place today: {joined(quoted)}."
 

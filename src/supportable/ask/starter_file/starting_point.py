@@ -31,7 +31,7 @@ _FIELDS_OF_SOME_CLUSTERS = ("workload.topology", "cluster.witness.kind", "cluste
 def system_to_start_from(words: str) -> System:
     """Return the system that the words name. It is a cluster unless they say otherwise, and a hypervisor alone means its hosts."""
     system = parse(words).systems[0]
-    inferred = (dict(phrase.fields) for phrase in system.deployment.words if phrase.implied)
+    inferred = (dict(phrase.values) for phrase in system.deployment.parsed_phrases if phrase.implied)
     if any(fields.get("cluster.service") is ABSENT for fields in inferred):
         system = parse(f"{words} cluster").systems[0]
     deployment = _without_guesses(system.deployment)
@@ -45,11 +45,11 @@ def system_to_start_from(words: str) -> System:
 
 def _without_guesses(deployment: Deployment) -> Deployment:
     """Remove what a question would take for granted. Inferred products stay, because the file's questions depend on them."""
-    inferred = [phrase for phrase in deployment.words if phrase.implied]
-    guesses = [phrase for phrase in inferred if dict(phrase.fields).keys().isdisjoint(ALWAYS_WRITTEN)]
-    guessed = {name for phrase in guesses for name, _ in phrase.fields}
-    words = tuple(phrase for phrase in deployment.words if phrase not in guesses)
-    return deployment.keeping(lambda field, _: field not in guessed)._replace(words=words)
+    inferred = [phrase for phrase in deployment.parsed_phrases if phrase.implied]
+    guesses = [phrase for phrase in inferred if dict(phrase.values).keys().isdisjoint(ALWAYS_WRITTEN)]
+    guessed = {name for phrase in guesses for name, _ in phrase.values}
+    words = tuple(phrase for phrase in deployment.parsed_phrases if phrase not in guesses)
+    return deployment.keeping(lambda field, _: field not in guessed)._replace(parsed_phrases=words)
 
 
 def stated_first(deployment: Deployment, examples: Mapping[str, Value]) -> Iterator[OpenQuestion]:

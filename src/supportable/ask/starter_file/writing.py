@@ -40,7 +40,7 @@ from supportable.ask.starter_file.field_lines import (
 from supportable.evidence.exported_values import write_program
 from supportable.facts.deployment import Deployment, Item, values_of
 from supportable.facts.derived import conclude, rules
-from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Interpretation, SourceKind, UnclearInput, Value
+from supportable.facts.fact import ABSENT, USER_INPUT, Absence, ParsedPhrase, SourceKind, UnclearInput, Value
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, TOPIC_PREFIX, UNCLEAR, topics_in
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import Found, listed, named
@@ -139,13 +139,13 @@ def _make_prompts(questions: Sequence[OpenQuestion], examples: Mapping[str, Valu
 
 def _write_comments(filled: FilledNodes, assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
     """Yield comments on the words that the file omits, on inferred facts, and on the assumptions about nodes."""
-    for phrase in filled.deployment.words:
-        is_unrecognised = not phrase.fields and not phrase.text
+    for phrase in filled.deployment.parsed_phrases:
+        is_unrecognised = not phrase.values and not phrase.meaning
         if is_unrecognised and phrase.source.file == USER_INPUT and not is_saved_as_unknown(phrase):
-            yield f"# `{printable(phrase.words)}` was not recognised: a check of this file ignores it."
-    for phrase in filled.deployment.words:
-        if phrase.implied and not phrase.warning and assumed.keys().isdisjoint(dict(phrase.fields)):
-            yield f"# Inferred from the question ({phrase.words}): {phrase.text}."
+            yield f"# `{printable(phrase.typed)}` was not recognised: a check of this file ignores it."
+    for phrase in filled.deployment.parsed_phrases:
+        if phrase.implied and not phrase.warning and assumed.keys().isdisjoint(dict(phrase.values)):
+            yield f"# Inferred from the question ({phrase.typed}): {phrase.meaning}."
     for assumption in filled.assumed:
         yield f"# Assumed: {printable(assumption.text)}."
 
@@ -231,7 +231,7 @@ def _is_known(program: Program) -> bool:
 def _write_unclear(doubts: Sequence[UnclearInput], deployment: Deployment) -> Iterator[str]:
     """Yield the section `unclear`: the words that were half read, then those that were not read."""
     items = [line for record in doubts for line in _write_doubt(record, deployment)]
-    unknown = [phrase.words for phrase in deployment.words if is_saved_as_unknown(phrase)]
+    unknown = [phrase.typed for phrase in deployment.parsed_phrases if is_saved_as_unknown(phrase)]
     items += _write_unread(unknown, deployment)
     if items:
         yield add_comment(f"{UNCLEAR}:", "not fully understood; state it elsewhere in this file, and delete it here")
@@ -268,26 +268,26 @@ def _find_assumed_facts(deployment: Deployment, conditions: Sequence[Assumption]
     conditional = {field for condition in in_headline for field in condition.fields}
     values = deployment.node_views()[0]
     assumed = {}
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         if not phrase.implied:
             continue
-        for field, value in phrase.fields:
+        for field, value in phrase.values:
             is_assumption = field in conditional or phrase.warning
             if is_assumption and values.get(field) == value:
                 assumed[field] = value
     return assumed
 
 
-def is_saved_as_unknown(phrase: Interpretation) -> bool:
+def is_saved_as_unknown(phrase: ParsedPhrase) -> bool:
     """Return whether these are unrecognised words of a question, which a file keeps under `unclear`."""
-    if phrase.fields or phrase.text or phrase.disputed:
+    if phrase.values or phrase.meaning or phrase.disputed:
         return False
     return not phrase.field or phrase.source.kind is SourceKind.UNCLEAR_WORDS
 
 
 def _write_unread(unknown: Sequence[str], deployment: Deployment) -> Iterator[str]:
     """Yield the items of `unclear` for the parts of sentences that withhold a yes, and for those that are only quoted."""
-    for clause in find_clauses(unknown, deployment.unchecked):
+    for clause in find_clauses(unknown, deployment.unread_clauses):
         yield f"  - unknown: {write_text(clause)}"
     for clause in deployment.list_remarks():
         yield f"  - words: {write_text(clause)}"

@@ -195,7 +195,7 @@ def _ask_to_choose(choices: tuple[Choice, ...], advice: DemandAdvice) -> DemandA
 def _with_users_name(situation: Situation, reading: Reading, typed_component: Component | str) -> Situation:
     """Call the component what the user called it. The catalogue's name may be that of another product of its maker."""
     selected_component = situation.about
-    texts = [phrase.words for phrase in reading.deployment.words]
+    texts = [phrase.typed for phrase in reading.deployment.parsed_phrases]
     texts.append(typed_component if isinstance(typed_component, str) else "")
     for text in texts:
         for start, end, product in products_in(text):
@@ -232,13 +232,13 @@ def find_act(demand: str, duties: Sequence[Duty], component: Component) -> str:
 
 
 def _list_unread_words(reading: Reading) -> list[str]:
-    return [phrase.words for phrase in reading.deployment.words if phrase.is_unread and not phrase.text]
+    return [phrase.typed for phrase in reading.deployment.parsed_phrases if phrase.is_unread and not phrase.meaning]
 
 
 def list_not_understood(reading: Reading) -> tuple[str, ...]:
     """Return the words and files that advice does not account for."""
     deployment = reading.deployment
-    clauses = [*find_clauses(_list_unread_words(reading), deployment.unchecked), *deployment.list_remarks()]
+    clauses = [*find_clauses(_list_unread_words(reading), deployment.unread_clauses), *deployment.list_remarks()]
     return (*clauses, *(file for file, _ in reading.unread))
 
 

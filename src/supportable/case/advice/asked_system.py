@@ -76,9 +76,9 @@ def read_beside_demand(text: str, question: PolicyQuery) -> AskedSystem:
     elif stated_facts(reading.deployment) != stated_facts(reading_by_names.deployment):
         description = without_demand(text)
     # Words that gave no fact are reported as not understood, unless they belong to the demand.
-    phrases = reading.deployment.words
-    kept_phrases = tuple(phrase for phrase in phrases if phrase.fields or not _is_demand_on(components, phrase.words))
-    reading = reading._replace(deployment=reading.deployment.with_words(kept_phrases).with_unchecked(_list_remarks(text)))
+    phrases = reading.deployment.parsed_phrases
+    kept_phrases = tuple(phrase for phrase in phrases if phrase.values or not _is_demand_on(components, phrase.typed))
+    reading = reading._replace(deployment=reading.deployment.with_phrases(kept_phrases).with_unread_clauses(_list_remarks(text)))
     return AskedSystem(reading, description, components, is_read_whole)
 
 

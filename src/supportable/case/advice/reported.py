@@ -114,8 +114,8 @@ def _read_system(text: str, description: str, question: PolicyQuery) -> AskedSys
 
 def _collect_stated_facts(reading: Reading) -> set[object]:
     deployment = reading.deployment
-    typed_phrases = [phrase for phrase in deployment.words if not phrase.implied]
-    facts = {fact for phrase in typed_phrases for fact in phrase.fields}
+    typed_phrases = [phrase for phrase in deployment.parsed_phrases if not phrase.implied]
+    facts = {fact for phrase in typed_phrases for fact in phrase.values}
     return {*facts, *(component.id for component in components_of(deployment))}
 
 
@@ -138,5 +138,5 @@ def _keep_unread_of(description: str, reading: Reading) -> Reading:
     """Return a reading in which the words of support do not count as unknown parts of the system."""
     described_words = set(words_of(description))
     deployment = reading.deployment.without_unknown_words(lambda words: not described_words.issuperset(words_of(words)))
-    clauses = [clause for clause in deployment.unchecked if described_words.issuperset(words_of(clause))]
-    return reading._replace(deployment=deployment.with_unchecked(clauses))
+    clauses = [clause for clause in deployment.unread_clauses if described_words.issuperset(words_of(clause))]
+    return reading._replace(deployment=deployment.with_unread_clauses(clauses))

@@ -89,8 +89,8 @@ def vendor_answer(
     if answer.status == NOT_COVERED and _is_supported_without_third_parties(verdict, others, question, waivers):
         stored["without_third_parties"] = str(SUPPORTED)
     # These phrases gave no fact, were typed for no field, and have no possible meaning.
-    if unrecognised := [phrase for phrase in deployment.words if not (phrase.fields or phrase.field or phrase.text)]:
-        stored["unrecognised"] = [redact_with_accounts(phrase.words) for phrase in unrecognised]
+    if unrecognised := [phrase for phrase in deployment.parsed_phrases if not (phrase.values or phrase.field or phrase.meaning)]:
+        stored["unrecognised"] = [redact_with_accounts(phrase.typed) for phrase in unrecognised]
     if assumed := _decide_duties_by_assumptions(deployment, (*verdict.packs, *others), question):
         stored["duties_assumed"] = assumed
     if overall is not None:

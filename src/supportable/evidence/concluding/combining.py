@@ -26,10 +26,10 @@ from supportable.facts.asides import NO_ASIDES, Asides, Remark
 from supportable.facts.assembly import assemble
 from supportable.facts.fact import (
     INFERRED,
-    Interpretation,
     NameList,
     NodeReport,
     Observation,
+    ParsedPhrase,
     SourceKind,
     UnclearInput,
     UnreadFile,
@@ -46,7 +46,7 @@ class Gathered(NamedTuple):
     """
 
     name: str
-    observations: tuple[Observation | NameList | NodeReport | Interpretation | Program, ...]
+    observations: tuple[Observation | NameList | NodeReport | ParsedPhrase | Program, ...]
     read: tuple[tuple[str, str], ...]
     unread: tuple[UnreadFile, ...]
     waivers: tuple[Waiver, ...] = ()

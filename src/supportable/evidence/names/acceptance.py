@@ -17,7 +17,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Absence, Interpretation, SourceKind, Value
+from supportable.facts.fact import Absence, ParsedPhrase, SourceKind, Value
 from supportable.facts.field_names import TOPOLOGY, VIRTUAL
 from supportable.facts.fields import FIELDS, TOPIC_LIST, TOPIC_PREFIX, UNKNOWN_KEY
 
@@ -36,13 +36,13 @@ def is_detail(field: str) -> bool:
     return definition is not None and definition.kind in ("name", "boolean", "text") and not definition.safeguard
 
 
-def can_accept(phrase: Interpretation, deployment: Deployment) -> bool:
+def can_accept(phrase: ParsedPhrase, deployment: Deployment) -> bool:
     """Return whether words are an unread statement that the user may accept."""
-    if phrase.fields or not spell_name(phrase.words):
+    if phrase.values or not spell_name(phrase.typed):
         return False  # It was read, or it is only punctuation.
     if phrase.field in (TOPIC_LIST, UNKNOWN_KEY):
         return True  # An unknown item under `uses`, or a key that nothing reads.
-    possible_meanings = phrase.text
+    possible_meanings = phrase.meaning
     if possible_meanings:
         return False  # The user must choose one.
     if not phrase.field:
@@ -53,39 +53,39 @@ def can_accept(phrase: Interpretation, deployment: Deployment) -> bool:
     return is_detail(phrase.field) or (phrase.field in _FIELDS_WITH_DETAILS and phrase.field in deployment.values)
 
 
-def list_accepted_words(deployment: Deployment) -> list[Interpretation]:
+def list_accepted_words(deployment: Deployment) -> list[ParsedPhrase]:
     """Return the unread statements that the user has accepted."""
     accepted = []
-    for phrase in deployment.words:
+    for phrase in deployment.parsed_phrases:
         if not can_accept(phrase, deployment):
             continue
-        if is_among(phrase.words, deployment.accepted) or is_among(name_statement(phrase, deployment), deployment.accepted):
+        if is_among(phrase.typed, deployment.accepted) or is_among(name_statement(phrase, deployment), deployment.accepted):
             accepted.append(phrase)
     return accepted
 
 
-def name_statement(phrase: Interpretation, deployment: Deployment) -> str:
+def name_statement(phrase: ParsedPhrase, deployment: Deployment) -> str:
     """Return the name of an unread statement. Words of a description are accepted with their clause, which the answer quotes."""
     # A saved description has the words that were read only in part under the key `unclear`.
     is_value_of_field = phrase.field and phrase.source.kind is not SourceKind.UNCLEAR_WORDS
     if is_value_of_field:
         return complete_word(phrase, deployment)
-    return next((clause for clause in deployment.unchecked if phrase.words in clause), phrase.words)
+    return next((clause for clause in deployment.unread_clauses if phrase.typed in clause), phrase.typed)
 
 
-def complete_word(phrase: Interpretation, deployment: Deployment) -> str:
+def complete_word(phrase: ParsedPhrase, deployment: Deployment) -> str:
     """Return unread words as they were written, although their line's reading may have taken a part.
 
     Of `DAG01`, the topology `DAG` is read and `01` stays unread. The user knows it as `DAG01`.
     """
-    for other in deployment.words:
-        is_read_on_same_line = other.fields and phrase.source.line and other.source[:2] == phrase.source[:2]  # The file and the line.
+    for other in deployment.parsed_phrases:
+        is_read_on_same_line = other.values and phrase.source.line and other.source[:2] == phrase.source[:2]  # The file and the line.
         if not is_read_on_same_line:
             continue
-        whole_words: list[str] = re.findall(rf"\w*{re.escape(phrase.words)}\w*", other.words)
-        if whole_words and phrase.words not in whole_words:
+        whole_words: list[str] = re.findall(rf"\w*{re.escape(phrase.typed)}\w*", other.typed)
+        if whole_words and phrase.typed not in whole_words:
             return whole_words[-1]
-    return phrase.words
+    return phrase.typed
 
 
 def name_feature(field: str, value: Value | Absence) -> str:

@@ -22,7 +22,7 @@ from supportable.evidence.names import name_of, name_service_pack
 from supportable.evidence.names.product_parts import find_served_product
 from supportable.evidence.names.written import OTHER, Facts, read_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
-from supportable.facts.fact import ABSENT, Absence, Interpretation, Source, Value
+from supportable.facts.fact import ABSENT, Absence, ParsedPhrase, Source, Value
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, EDITION, SERVICE, SERVICE_PACK, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.instances import EXPRESS
@@ -143,11 +143,11 @@ def can_run_beside(facts: Facts) -> bool:
     return bool(facts) and not any(FIELDS[field].listing for field in facts)
 
 
-def name_further(name: str, source: Source) -> Program | Interpretation:
+def name_further(name: str, source: Source) -> Program | ParsedPhrase:
     """Return the record of a name beside the main application. Unless it is that of a release, it stays unread."""
     if can_run_beside(read_application(name)):
         return Program(name, source)
-    return Interpretation(name, "", (), source, field=WORKLOAD_PRODUCT)
+    return ParsedPhrase(name, "", (), source, field=WORKLOAD_PRODUCT)
 
 
 def split_list(text: str) -> list[str]:

@@ -38,7 +38,7 @@ def name_beside_third_party(text: str) -> str | None:
 
 def is_service_open(deployment: Deployment) -> bool:
     """Whether nobody named known cluster software. One that was only inferred may be wrong."""
-    is_inferred = any(phrase.implied and SERVICE in dict(phrase.fields) for phrase in deployment.words)
+    is_inferred = any(phrase.implied and SERVICE in dict(phrase.values) for phrase in deployment.parsed_phrases)
     return is_inferred or SERVICE not in deployment.values
 
 
@@ -64,9 +64,9 @@ def is_proper_name(text: str) -> bool:
 
 def _find_product_name(deployment: Deployment, field: str) -> str:
     """Return the only unknown name written for `field` (empty: for no field), if it may be cluster software; otherwise nothing."""
-    phrases = [phrase for phrase in deployment.words if phrase.field == field]
+    phrases = [phrase for phrase in deployment.parsed_phrases if phrase.field == field]
     # An ambiguous phrase has known meanings, among which the user must choose.
-    unknown_names = {phrase.words for phrase in phrases if not (phrase.fields or phrase.text)}
+    unknown_names = {phrase.typed for phrase in phrases if not (phrase.values or phrase.meaning)}
     if len(unknown_names) != 1 or not is_service_open(deployment):
         return ""
     (name,) = unknown_names

@@ -9,7 +9,7 @@ from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.host_versions import SUITE_VERSIONS
 from supportable.evidence.names.keys import label
 from supportable.evidence.names.table import names_of, table
-from supportable.facts.fact import Absence, Interpretation, Value
+from supportable.facts.fact import Absence, ParsedPhrase, Value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 
 _LISTED_CHOICES_MAX = 3
@@ -45,12 +45,12 @@ def describe_choices(meanings: Sequence[Mapping[str, Value | Absence]]) -> str:
     return " or ".join(texts)
 
 
-def adds_information(phrase: Interpretation) -> bool:
+def adds_information(phrase: ParsedPhrase) -> bool:
     """Return whether the interpretation adds anything to the typed words. It does not for `Pacemaker`, for example."""
-    names = [joined(names_of(field, value).short) for field, value in phrase.fields if isinstance(value, str)]
-    labels = [label(field) for field, value in phrase.fields if value is True or isinstance(value, str)]
+    names = [joined(names_of(field, value).short) for field, value in phrase.values if isinstance(value, str)]
+    labels = [label(field) for field, value in phrase.values if value is True or isinstance(value, str)]
     names += map(joined, labels)
-    typed = joined(phrase.words).replace("edition", "")
+    typed = joined(phrase.typed).replace("edition", "")
     for name in sorted(names, key=len, reverse=True):
         typed = typed.replace(name, "", 1)
     return bool(typed.replace("microsoft", ""))

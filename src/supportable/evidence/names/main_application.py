@@ -26,7 +26,7 @@ from supportable.evidence.names.applications import (
 from supportable.evidence.names.written import OTHER, Facts
 from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment, deployment_of, values_of
-from supportable.facts.fact import ABSENT, Fact, Interpretation, Source, fact_for
+from supportable.facts.fact import ABSENT, Fact, ParsedPhrase, Source, fact_for
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.facts.restating import list_details
@@ -96,11 +96,11 @@ def is_main(program: Program, deployment: Deployment) -> bool:
     return bool(facts) and facts.items() <= deployment.values.items()
 
 
-def list_names_of_other(deployment: Deployment) -> list[Interpretation]:
+def list_names_of_other(deployment: Deployment) -> list[ParsedPhrase]:
     """Return the words that name the main application, if that is `other` because no pack has rules on it: `Tomcat 8.5`."""
     if deployment.values.get(WORKLOAD_PRODUCT) != OTHER:
         return []
-    return [phrase for phrase in deployment.words if phrase.field == WORKLOAD_PRODUCT and phrase.is_unread]
+    return [phrase for phrase in deployment.parsed_phrases if phrase.field == WORKLOAD_PRODUCT and phrase.is_unread]
 
 
 def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployment:
@@ -113,9 +113,11 @@ def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployme
     design = _read_design(deployment)
     details = [field for field in (WORKLOAD_PRODUCT, *OF_A_RELEASE, *list_details(WORKLOAD_PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.
-    phrases = [phrase for phrase in deployment.words if dict(phrase.fields).keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE))]
+    phrases = [
+        phrase for phrase in deployment.parsed_phrases if dict(phrase.values).keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE))
+    ]
     phrases = [phrase for phrase in phrases if phrase not in list_names_of_other(deployment)]
-    changed = deployment.without(details).with_facts(facts).with_words(phrases).with_programs(programs)
+    changed = deployment.without(details).with_facts(facts).with_phrases(phrases).with_programs(programs)
     return derive_again(changed, newer=facts, before=deployment)
 
 
@@ -132,7 +134,7 @@ def _list_main_as_programs(deployment: Deployment) -> list[Program]:
     if WORKLOAD_RELEASE in main:
         return [Program(name_application(main), _find_source(deployment))]
     if main.get(WORKLOAD_PRODUCT, OTHER) in (OTHER, ABSENT):
-        return [Program(phrase.words, phrase.source, version=str(main.get(VERSION, ""))) for phrase in list_names_of_other(deployment)]
+        return [Program(phrase.typed, phrase.source, version=str(main.get(VERSION, ""))) for phrase in list_names_of_other(deployment)]
     return [Program(name_of(WORKLOAD_PRODUCT, main[WORKLOAD_PRODUCT]), _find_source(deployment))]
 
 
@@ -147,7 +149,7 @@ def _read_main(deployment: Deployment) -> Facts:
 
 def _read_design(deployment: Deployment) -> dict[str, str]:
     """Return the topology and the cluster software, unless that was only inferred from the application."""
-    is_inferred = any(phrase.implied and SERVICE in dict(phrase.fields) for phrase in deployment.words)
+    is_inferred = any(phrase.implied and SERVICE in dict(phrase.values) for phrase in deployment.parsed_phrases)
     design = {field: str(deployment.values[field]) for field in DESIGN if isinstance(deployment.values.get(field), str)}
     if is_inferred:
         design.pop(SERVICE, None)

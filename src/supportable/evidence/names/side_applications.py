@@ -12,7 +12,7 @@ from typing import TypeVar
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import Rank, find_product, name_further, rank_application
 from supportable.evidence.names.written import OTHER, is_system_role
-from supportable.facts.fact import Interpretation, Observation
+from supportable.facts.fact import Observation, ParsedPhrase
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Program
 
@@ -41,7 +41,7 @@ def _is_plain_other(entry: Observation) -> bool:
     return entry.value == OTHER and not is_system_role(entry.written or "")
 
 
-def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observation]) -> list[_Entry | Program | Interpretation]:
+def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observation]) -> list[_Entry | Program | ParsedPhrase]:
     """Remove the facts of the `side_applications` from the entries, and add a record of each one's name instead.
 
     Beside SQL Server, the product and the release that `SharePoint 2019` gave become one record of that name.
@@ -49,11 +49,11 @@ def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observati
     side_origins = {(entry.source, entry.written) for entry in side_applications}
     # A role such as IIS has the value `OTHER`. The record of its words stays, because the operating system may not include it.
     side_facts = {(entry.field, entry.value) for entry in side_applications if entry.value != OTHER}
-    kept_entries: list[_Entry | Program | Interpretation] = []
+    kept_entries: list[_Entry | Program | ParsedPhrase] = []
     for entry in entries:
         if isinstance(entry, Observation) and describes_application(entry.field) and (entry.source, entry.written) in side_origins:
             continue  # Any fact about the application from the same words, such as its edition.
-        if isinstance(entry, Interpretation) and side_facts.intersection(entry.fields):
+        if isinstance(entry, ParsedPhrase) and side_facts.intersection(entry.values):
             continue  # The record of how those words were read.
         kept_entries.append(entry)
 

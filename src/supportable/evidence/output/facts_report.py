@@ -97,8 +97,8 @@ def _render_unread_files(unread: tuple[UnreadFile, ...], width: int) -> Iterator
 
 
 def _render_unrecognised(deployment: Deployment, width: int) -> Iterator[str]:
-    field_phrases = [phrase for phrase in deployment.words if phrase.field]
-    unread = [phrase.words for phrase in field_phrases if phrase.is_unread]
+    field_phrases = [phrase for phrase in deployment.parsed_phrases if phrase.field]
+    unread = [phrase.typed for phrase in field_phrases if phrase.is_unread]
     if unread:
         yield from wrap_lines(printable(f"Not recognised: {', '.join(unread)}"), width, 0, 2)
         yield ""

@@ -19,7 +19,7 @@ from typing import NamedTuple
 from supportable.facts.assembly import assemble
 from supportable.facts.attribution import attributed
 from supportable.facts.deployment import Deployment, Item, Listing
-from supportable.facts.fact import Fact, Interpretation, Known, NameList, NodeReport, Observation, UnclearInput, Unknown
+from supportable.facts.fact import Fact, Known, NameList, NodeReport, Observation, ParsedPhrase, UnclearInput, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
@@ -64,7 +64,7 @@ class _Assigned(NamedTuple):
     item: str | None
 
 
-def origins(name: str, observations: Iterable[Observation | NameList | NodeReport | Interpretation | Program | UnclearInput]) -> Origins:
+def origins(name: str, observations: Iterable[Observation | NameList | NodeReport | ParsedPhrase | Program | UnclearInput]) -> Origins:
     """Trace the value of a field, or the items of a listing."""
     records = list(observations)
     deployment = assemble("", records)

@@ -15,10 +15,10 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import (
     THIS_MACHINE,
     Absence,
-    Interpretation,
     NameList,
     NodeReport,
     Observation,
+    ParsedPhrase,
     Source,
     UnclearInput,
     Value,
@@ -189,7 +189,7 @@ Found = (
     | NameList
     | Waiver
     | NodeReport
-    | Interpretation
+    | ParsedPhrase
     | Program
     | UnclearInput
     | Hint

@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from supportable.evidence.findings import Findings
 from supportable.evidence.node_reports.members import node_key
 from supportable.facts.assembly import fact_of
-from supportable.facts.fact import Interpretation, Observation, Unknown
+from supportable.facts.fact import Observation, ParsedPhrase, Unknown
 from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import is_only_counted
@@ -26,12 +26,12 @@ class StatedFacts:
     def __init__(self, records: Findings) -> None:
         self._stated: dict[str, dict[str, dict[str | None, Observation]]] = {}
         self._members = {listed.source.file: listed.names for listed in records.member_lists()}
-        for entry in records.of(Observation, Interpretation):
+        for entry in records.of(Observation, ParsedPhrase):
             if isinstance(entry, Observation):
                 self._add(entry)
-            elif not entry.fields and entry.field.endswith(_RELEASE_ENDINGS):
+            elif not entry.values and entry.field.endswith(_RELEASE_ENDINGS):
                 # A release that no pack knows differs from every known one.
-                self._add(Observation(entry.field, entry.words.casefold(), entry.source))
+                self._add(Observation(entry.field, entry.typed.casefold(), entry.source))
 
     def _add(self, observation: Observation) -> None:
         if observation.field in FIELDS:

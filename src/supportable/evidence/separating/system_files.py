@@ -24,7 +24,7 @@ from supportable.evidence.separating.several_clusters import ADDRESS
 from supportable.evidence.separating.stated_facts import StatedFacts
 from supportable.facts.attribution import list_path_and_parents
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Interpretation, NodeReport, Observation, UnclearInput
+from supportable.facts.fact import ABSENT, NodeReport, Observation, ParsedPhrase, UnclearInput
 from supportable.facts.field_names import NODES, OS_RELEASE, SERVICE, TOPOLOGY
 from supportable.facts.item_names import is_placeholder_name, item_key
 from supportable.pages.words import shortened
@@ -62,7 +62,7 @@ def find_named_systems(files: FileFindings) -> list[set[str]]:
 def _find_files_with_os(records: Findings) -> set[str]:
     """Return the files that state an operating system, also one that no pack knows."""
     return Findings(
-        [*records.about(OS_RELEASE, Observation), *records.about(OS_RELEASE, Interpretation), *records.about(OS_RELEASE, UnclearInput)]
+        [*records.about(OS_RELEASE, Observation), *records.about(OS_RELEASE, ParsedPhrase), *records.about(OS_RELEASE, UnclearInput)]
     ).files()
 
 

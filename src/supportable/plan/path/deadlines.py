@@ -211,8 +211,8 @@ def state_of(deployment: Deployment) -> Hashable:
         (name, listing.complete, listing.disputed, len(listing.ended), *map(_item_key, listing.items))
         for name, listing in deployment.listings.items()
     )
-    doubtful_phrases = [phrase for phrase in deployment.words if phrase.warning or not phrase.fields]
-    doubts = frozenset((phrase.words, phrase.field, phrase.warning) for phrase in doubtful_phrases)
+    doubtful_phrases = [phrase for phrase in deployment.parsed_phrases if phrase.warning or not phrase.values]
+    doubts = frozenset((phrase.typed, phrase.field, phrase.warning) for phrase in doubtful_phrases)
     return _item_key(Item("", deployment.facts, deployment.values)), doubts, deployment.programs, *listings
 
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.evidence.names.keys import field_called
 from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written import deployment_file
-from supportable.facts.fact import Absence, Interpretation, Observation, Value
+from supportable.facts.fact import Absence, Observation, ParsedPhrase, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS, LISTINGS, field_groups
 from supportable.plan.rewrite.deployment import LocatedFile, full_name
@@ -46,8 +46,8 @@ def contents_of(located: LocatedFile) -> Contents:
     """Read a file as `check` does."""
     contents = Contents([], [], {})
     for entry in deployment_file.read(Evidence(located.file, located.text)):
-        if isinstance(entry, Interpretation) and not entry.fields:
-            contents.unrecognised[entry.words] = entry.field
+        if isinstance(entry, ParsedPhrase) and not entry.values:
+            contents.unrecognised[entry.typed] = entry.field
         elif isinstance(entry, Observation) and entry.field == NODES:
             contents.nodes.append(str(entry.item))
         elif isinstance(entry, Observation) and entry.field in FIELDS:

@@ -7,27 +7,29 @@ from __future__ import annotations
 
 from supportable.evidence.names.acceptance import is_among, list_accepted_words
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import USER_INPUT, Interpretation
+from supportable.facts.fact import USER_INPUT, ParsedPhrase
 
 
 def list_unread_words(deployment: Deployment) -> list[str]:
     """Return the unread clauses of a description, and its unread words outside them. What the user has accepted does not count."""
-    if not any(phrase.source.file == USER_INPUT for phrase in deployment.words):
+    if not any(phrase.source.file == USER_INPUT for phrase in deployment.parsed_phrases):
         return []  # Nothing was typed: it is a file.
     accepted = list_accepted_words(deployment)
-    unread = [clause for clause in deployment.unchecked if not is_among(clause, deployment.accepted)]
-    for phrase in deployment.words:
-        is_in_clause = any(phrase.words in clause for clause in deployment.unchecked)
+    unread = [clause for clause in deployment.unread_clauses if not is_among(clause, deployment.accepted)]
+    for phrase in deployment.parsed_phrases:
+        is_in_clause = any(phrase.typed in clause for clause in deployment.unread_clauses)
         if _is_typed_and_unread(phrase) and not is_in_clause and phrase not in accepted:
-            unread.append(phrase.words)
+            unread.append(phrase.typed)
     return unread
 
 
 def drop_unread_words(deployment: Deployment) -> Deployment:
     """Return a deployment with all its facts, but without the typed words that gave none."""
-    return deployment.with_words(phrase for phrase in deployment.words if not _is_typed_and_unread(phrase)).with_unchecked(())
+    return deployment.with_phrases(phrase for phrase in deployment.parsed_phrases if not _is_typed_and_unread(phrase)).with_unread_clauses(
+        ()
+    )
 
 
-def _is_typed_and_unread(phrase: Interpretation) -> bool:
+def _is_typed_and_unread(phrase: ParsedPhrase) -> bool:
     # Disputed words were read, and contradict the files.
     return phrase.source.file == USER_INPUT and phrase.is_unread and not phrase.disputed

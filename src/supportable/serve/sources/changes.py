@@ -109,14 +109,14 @@ def _compare_typed_words(old: Deployment, new: Deployment) -> Iterator[Change]:
     if old.accepted != new.accepted:
         yield Change("accepted unchecked", ", ".join(old.accepted) or "none", ", ".join(new.accepted) or "none")
     for remark in old.list_remarks():
-        if remark not in new.unchecked:
+        if remark not in new.unread_clauses:
             yield Change(f"“{remark}”", "not checked", "removed")
 
     # This is searched as text, because a saved file has the whole part of the sentence around an unrecognised word.
-    still_unrecognised = "\n".join(phrase.words for phrase in new.words if not phrase.fields)
-    for phrase in old.words:
-        if phrase.is_unread and phrase.words not in still_unrecognised:
-            yield Change(f"“{phrase.words}”", "not recognised", "removed")
+    still_unrecognised = "\n".join(phrase.typed for phrase in new.parsed_phrases if not phrase.values)
+    for phrase in old.parsed_phrases:
+        if phrase.is_unread and phrase.typed not in still_unrecognised:
+            yield Change(f"“{phrase.typed}”", "not recognised", "removed")
 
 
 def _describe_program(program: Program | None) -> str:
@@ -231,10 +231,10 @@ def _split_into_parts(evidence: Knowledge) -> _StateParts:
             state["item", name, item.name] = True
             state |= {("of item", name, item.name, field): fact for field, fact in item.facts.items()}
     sets = {
-        "words": deployment.words,
+        "words": deployment.parsed_phrases,
         "programs": deployment.programs,
         "accepted": deployment.accepted,
-        "unchecked": deployment.unchecked,
+        "unchecked": deployment.unread_clauses,
         "unsettled": list_unclear_inputs(deployment),
         "unattributed": deployment.unattributed,
         "nobody_knows": evidence.marked_unknown,
@@ -267,7 +267,10 @@ def _join_parts(state: _StateParts, template: Knowledge) -> Knowledge:
         deployment=derived_again(rebuilt)
         .with_programs(members("programs"))
         ._replace(
-            words=members("words"), unclear_inputs=members("unsettled"), accepted=members("accepted"), unchecked=members("unchecked")
+            parsed_phrases=members("words"),
+            unclear_inputs=members("unsettled"),
+            accepted=members("accepted"),
+            unread_clauses=members("unchecked"),
         ),
         read=members("read"),
         unread=members("unread"),

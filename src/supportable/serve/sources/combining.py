@@ -29,7 +29,7 @@ from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.facts.reported_versions import separate_versions
 from supportable.facts.restating import make_room
-from supportable.facts.updating import outdated_by, stated_facts, stated_fields, with_newer, words_left
+from supportable.facts.updating import outdated_by, remaining_phrases, stated_facts, stated_fields, with_newer
 from supportable.serve.identifying.citations import is_live
 from supportable.serve.identifying.nodes import is_host_name, matched
 from supportable.serve.sources.changes import derived_again
@@ -60,7 +60,9 @@ def combined(evidence: Knowledge, live: Live) -> Knowledge:
     by_people = own_part(evidence)
     if not any(live):
         own_facts = by_people.reading.deployment
-        return with_deployment(by_people, derived_again(own_facts)._replace(words=own_facts.words, collected=own_facts.collected))
+        return with_deployment(
+            by_people, derived_again(own_facts)._replace(parsed_phrases=own_facts.parsed_phrases, collected=own_facts.collected)
+        )
     live_facts = _without_cleared(with_edits(_merge_live_sources(live), evidence), evidence)
     if live_facts.reading.deployment.facts or len(live_facts.reading.deployment.nodes) > 1:
         # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
@@ -83,7 +85,7 @@ def on_top(upper: Knowledge, lower: Knowledge) -> Knowledge:
     top = upper.reading.deployment
     bottom = giving_way(lower, top).reading.deployment
     deployment = with_newer(bottom, top)._replace(
-        name=top.name, words=(*bottom.words, *top.words), collected=(*bottom.collected, *top.collected)
+        name=top.name, parsed_phrases=(*bottom.parsed_phrases, *top.parsed_phrases), collected=(*bottom.collected, *top.collected)
     )
     return with_deployment(_with_files_of(upper, lower), deployment)
 
@@ -104,9 +106,9 @@ def giving_way(evidence: Knowledge, newer: Deployment) -> Knowledge:
     restated_fields = stated_fields(newer)
     remaining = with_chosen_facts(make_room(old, newer), without_outdated)
     listings = {name: Listing(listing.items) if newer.listing(name).sources else listing for name, listing in remaining.listings.items()}
-    phrases = tuple(phrase for phrase in words_left(old, restated_fields) if restated_fields.isdisjoint(dict(phrase.fields)))
+    phrases = tuple(phrase for phrase in remaining_phrases(old, restated_fields) if restated_fields.isdisjoint(dict(phrase.values)))
     unattributed = tuple(observation for observation in old.unattributed if observation.field not in restated_fields)
-    remaining = remaining._replace(listings=listings, words=phrases, unattributed=unattributed)
+    remaining = remaining._replace(listings=listings, parsed_phrases=phrases, unattributed=unattributed)
     still_marked_unknown = tuple(field for field in evidence.marked_unknown if field not in restated_fields)
     return with_deployment(evidence, remaining)._replace(marked_unknown=still_marked_unknown)
 
@@ -201,12 +203,12 @@ def _drop_facts(old: Deployment, is_gone: Callable[[Source], bool]) -> Deploymen
 
 def _drop_records(old: Deployment, is_gone: Callable[[Source], bool]) -> Deployment:
     """Remove the typed words, programs, facts without a node, doubts and reports whose source is gone."""
-    words = tuple(phrase for phrase in old.words if not is_gone(phrase.source))
+    words = tuple(phrase for phrase in old.parsed_phrases if not is_gone(phrase.source))
     unattributed = tuple(observation for observation in old.unattributed if not is_gone(observation.source))
     unsettled = tuple(record for record in old.unclear_inputs if not is_gone(record.source))
     collected = tuple(record for record in old.collected if not is_gone(record.source))
     programs = tuple(program for program in old.programs if not is_gone(program.source))
-    return old._replace(words=words, programs=programs, unattributed=unattributed, unclear_inputs=unsettled, collected=collected)
+    return old._replace(parsed_phrases=words, programs=programs, unattributed=unattributed, unclear_inputs=unsettled, collected=collected)
 
 
 def _drop_files(reading: Reading, is_gone: Callable[[Source], bool]) -> Reading:

@@ -66,7 +66,7 @@ def settle_disputes(evidence: Knowledge, side: Side) -> Knowledge:
 
     before = evidence.reading.deployment
     settled = derived_again(with_chosen_facts(before, choose))
-    return with_deployment(evidence, settled._replace(words=before.words))
+    return with_deployment(evidence, settled._replace(parsed_phrases=before.parsed_phrases))
 
 
 def _find_dispute(evidence: Knowledge, field: str, fact: Fact) -> Dispute | None:

@@ -43,7 +43,7 @@ def enter_at(moment: str, *, is_dated: bool) -> Entered:
 
 def list_entered(deployment: Deployment) -> set[tuple[str, Fact]]:
     """Return the fields and facts that people entered. Inferred facts and remarks are left out, because any evidence replaces them."""
-    implied_sources = {words.source for words in deployment.words if words.implied}
+    implied_sources = {words.source for words in deployment.parsed_phrases if words.implied}
     entered = set()
     for (_, _, field), fact in every_fact(without_assumed(deployment)):
         for source in fact.sources:

@@ -98,7 +98,7 @@ def _list_doubts(deployment: Deployment) -> set[tuple[object, ...]]:
 def _list_origins(evidence: Knowledge) -> set[tuple[object, Origin]]:
     """Return each typed phrase, program, list and fact, paired with each row or report that it comes from."""
     deployment = evidence.reading.deployment
-    origins: set[tuple[object, Origin]] = {((words.words, words.warning), origin_of(words.source)) for words in deployment.words}
+    origins: set[tuple[object, Origin]] = {((words.typed, words.warning), origin_of(words.source)) for words in deployment.parsed_phrases}
     origins |= {((program.full_name, program.presence, program.node), origin_of(program.source)) for program in deployment.programs}
     origins |= {(name, origin_of(source)) for name, listing in deployment.listings.items() for source in listing.sources}
     for place, fact in combining.every_fact(deployment):

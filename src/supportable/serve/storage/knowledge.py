@@ -29,9 +29,9 @@ from supportable.facts.fact import (
     INFERRED,
     USER_INPUT,
     Fact,
-    Interpretation,
     NodeReport,
     Observation,
+    ParsedPhrase,
     Source,
     SourceKind,
     UnclearInput,
@@ -108,7 +108,7 @@ def without_assumed(deployment: Deployment) -> Deployment:
     """Return a deployment without the facts that were assumed for a question that mentions no cluster, or inferred for a file."""
     assumed = ((Source(USER_INPUT, None, "no cluster"),), (INFERRED,))
     facts = {name: fact for name, fact in deployment.facts.items() if fact.sources not in assumed}
-    return deployment.with_own_facts(facts).with_words(words for words in deployment.words if words.source != INFERRED)
+    return deployment.with_own_facts(facts).with_phrases(words for words in deployment.parsed_phrases if words.source != INFERRED)
 
 
 def renamed(evidence: Knowledge, name: str) -> Knowledge:
@@ -130,7 +130,7 @@ def with_collected(evidence: Knowledge, collected: Iterable[NodeReport]) -> Know
 def knowledge_to_json(evidence: Knowledge) -> str:
     """Return the JSON to store; refuse a deployment that is too large."""
     reading = evidence.reading
-    words = [_store_phrase(phrase) for phrase in reading.deployment.words]
+    words = [_store_phrase(phrase) for phrase in reading.deployment.parsed_phrases]
     unrecognised = reading.unrecognised[:FILES_LISTED]
     plain: dict[str, object] = {
         "deployment": plain_of(reading.deployment),
@@ -195,15 +195,15 @@ def knowledge_from_json(text: str) -> Knowledge:
     """Parse what `knowledge_to_json` returned."""
     plain = json.loads(text)
     deployment = deployment_from(plain["deployment"])
-    written_for = {unread.words: unread.field for unread in deployment.words}
+    written_for = {unread.typed: unread.field for unread in deployment.parsed_phrases}
     words = tuple(_load_phrase(phrase, written_for) for phrase in plain["words"])
     # Up to 0.8.0, the name of a program was also stored among the words.
     as_programs = {(program.name, program.source) for program in deployment.programs}
-    words = tuple(phrase for phrase in words if phrase.fields or (phrase.words, phrase.source) not in as_programs)
+    words = tuple(phrase for phrase in words if phrase.values or (phrase.typed, phrase.source) not in as_programs)
     # So was each of the instances that an inventory listed.
     instances = [phrase for phrase in words if phrase.source.kind is SourceKind.LISTED_INSTANCE]
     words = tuple(phrase for phrase in words if phrase not in instances)
-    converted = (write_program(dict(phrase.fields), phrase.source._replace(place=None)) for phrase in instances)
+    converted = (write_program(dict(phrase.values), phrase.source._replace(place=None)) for phrase in instances)
     deployment = deployment.with_programs((*deployment.programs, *converted))
     waivers = tuple(map(_load_waiver, plain["waivers"]))
     collected = (*stored_dates(plain.get("collected", ())), *stored_losses(plain.get("lost", ())))
@@ -216,7 +216,7 @@ def knowledge_from_json(text: str) -> Knowledge:
     read = tuple((file, reader) for file, reader in plain["read"])
     unread = tuple(UnreadFile(*entry) for entry in plain["unread"])
     unrecognised = tuple(_load_unknown_value(*entry) for entry in plain.get("unrecognised", ()))
-    deployment = mark_namesakes(deployment._replace(unclear_inputs=unsettled, words=words, collected=collected))
+    deployment = mark_namesakes(deployment._replace(unclear_inputs=unsettled, parsed_phrases=words, collected=collected))
     reading = Reading(
         # Up to 0.8.0, a sentence could give a system the release of another product.
         deployment=without_foreign_release(deployment),
@@ -252,10 +252,10 @@ def _separate_installed(stored: Iterable[Observation]) -> tuple[tuple[Observatio
     return tuple(outsiders), installed
 
 
-def _store_phrase(phrase: Interpretation) -> list[object]:
+def _store_phrase(phrase: ParsedPhrase) -> list[object]:
     """Return a phrase that the user typed, with what it was taken to mean. JSON's null stands for `ABSENT`."""
-    fields = [[name, None if value is ABSENT else value] for name, value in phrase.fields]
-    stored: list[object] = [phrase.words, phrase.text, fields, phrase.source]
+    fields = [[name, None if value is ABSENT else value] for name, value in phrase.values]
+    stored: list[object] = [phrase.typed, phrase.meaning, fields, phrase.source]
     if phrase.warning:
         stored.append(phrase.warning)
     if phrase.disputed:
@@ -263,13 +263,13 @@ def _store_phrase(phrase: Interpretation) -> list[object]:
     return stored
 
 
-def _load_phrase(stored: list[Any], written_for: Mapping[str, str]) -> Interpretation:
+def _load_phrase(stored: list[Any], written_for: Mapping[str, str]) -> ParsedPhrase:
     """Parse what `_store_phrase` returned. `written_for` has the field for which each unrecognised value was written."""
     words, text, fields, source, *optional = stored
-    return Interpretation(
-        words=words,
-        text=text,
-        fields=tuple((name, ABSENT if value is None else value) for name, value in fields),
+    return ParsedPhrase(
+        typed=words,
+        meaning=text,
+        values=tuple((name, ABSENT if value is None else value) for name, value in fields),
         source=Source(*source),
         field=written_for.get(words, ""),
         warning="".join(optional[:1]),

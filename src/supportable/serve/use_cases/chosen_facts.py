@@ -98,7 +98,7 @@ def _add_text(evidence: Knowledge, facts: Mapping[str, Value], text: str) -> Kno
     """Add the choices first and then the text, because the choices give its words their context."""
     with_choices = _add_missing(evidence, facts)
     whole = with_sent_words(with_choices, text)
-    disputes_count = any(words.disputed == NODES for words in whole.reading.deployment.words)
+    disputes_count = any(words.disputed == NODES for words in whole.reading.deployment.parsed_phrases)
     if disputes_count and has_uncounted_nodes(with_choices.reading.deployment):
         # Two nodes only stood in for those that nobody had counted, and the text says that there is one.
         return with_sent_words(_add_missing(evidence, {**facts, NODES: 1}), text)
@@ -122,7 +122,7 @@ def _refuse_contradiction(chosen: Sequence[Chosen], deployment: Deployment, sour
     for listed, choice in chosen:
         if WORKLOAD_RELEASE in choice.facts and choice.facts[WORKLOAD_RELEASE] in releases_beside:
             continue  # It runs too, although another became the main application.
-        disputing = [words.words for words in deployment.words if words.disputed in choice.facts]
+        disputing = [words.typed for words in deployment.parsed_phrases if words.disputed in choice.facts]
         other = next(iter(disputing), "") or _describe_other(choice, deployment)
         if other:
             message = f"you chose `{choice.text}`, but {source_says} `{other}`"
@@ -165,9 +165,9 @@ def _infer_software(deployment: Deployment) -> Deployment:
     described = deployment_from({**context_in(deployment), NODES: len(deployment.nodes)})
     inferred = {field: fact for field, fact in described.facts.items() if fact.sources == (INFERRED,)}
     facts = {field: fact for field, fact in inferred.items() if field not in deployment.facts}
-    inferred_phrases = [phrase for phrase in described.words if phrase.source == INFERRED]
-    reasons = [phrase for phrase in inferred_phrases if dict(phrase.fields).keys() <= facts.keys()]
-    return derive(deployment.with_facts(facts)).with_words((*deployment.words, *reasons))
+    inferred_phrases = [phrase for phrase in described.parsed_phrases if phrase.source == INFERRED]
+    reasons = [phrase for phrase in inferred_phrases if dict(phrase.values).keys() <= facts.keys()]
+    return derive(deployment.with_facts(facts)).with_phrases((*deployment.parsed_phrases, *reasons))
 
 
 def _make_refusal(listed: Input, message: str, hint: str) -> Refusal:

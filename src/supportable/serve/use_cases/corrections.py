@@ -15,7 +15,7 @@ from supportable.facts.fact import USER_INPUT, Fact, Observation, Source
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, SERVICE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.restating import OWNERS, list_details
-from supportable.facts.updating import with_newer, words_left
+from supportable.facts.updating import remaining_phrases, with_newer
 from supportable.serve.sources.changes import derived_again
 from supportable.serve.storage.knowledge import Knowledge
 from supportable.serve.use_cases.merging import apply_answers
@@ -51,8 +51,8 @@ def corrected(evidence: Knowledge, field: str, answers: Answers, *, item: str) -
         new = with_newer(old, _with_item_facts(listing, chosen, stated_values, old))
         evidence = evidence._replace(marked_unknown=tuple(name for name in evidence.marked_unknown if name not in stated_values))
     # A typed phrase that gave the old value no longer applies.
-    words = tuple(phrase for phrase in words_left(old, stated_values) if answers.keys().isdisjoint(dict(phrase.fields)))
-    return evidence._replace(reading=evidence.reading._replace(deployment=new._replace(words=words)))
+    words = tuple(phrase for phrase in remaining_phrases(old, stated_values) if answers.keys().isdisjoint(dict(phrase.values)))
+    return evidence._replace(reading=evidence.reading._replace(deployment=new._replace(parsed_phrases=words)))
 
 
 def _without_fact(old: Deployment, field: str, items: list[str]) -> Deployment:

@@ -135,8 +135,8 @@ def todays_advice(call: Call, evidence: Knowledge, source: sources.Source) -> Ad
 def reading_without_words(call: Call, evidence: Knowledge) -> Reading:
     """Return the reading for features that use only facts; reject it if its status depends on other words of its question."""
     reading = evidence.reading
-    unread_words = [f"“{word.words}”" for word in reading.deployment.words if word.is_unread]
-    without_words = Knowledge(reading._replace(deployment=reading.deployment.with_words(())))
+    unread_words = [f"“{word.typed}”" for word in reading.deployment.words if word.is_unread]
+    without_words = Knowledge(reading._replace(deployment=reading.deployment.with_phrases(())))
     if unread_words and advice_for(call, without_words).answer.status != advice_for(call, evidence).answer.status:
         hint = "accept it unchecked under Answer; or under Settings, enter it as a fact or delete its line"
         raise Refusal(409, f"the answer depends on {', '.join(unread_words)}, which plans, timelines and cases would ignore", hint)

@@ -113,7 +113,7 @@ def _build_rows(deployment: Deployment, field: str, facts: Mapping[str, Fact], *
     """Yield a row for each value of a field. `facts` are by the name of the item, which is empty for a fact of the whole cluster."""
     listing = FIELDS[field].listing
     all_items = [item.name for item in deployment.listing(listing).items] if listing else []
-    is_implied = any(phrase.implied and field in dict(phrase.fields) for phrase in deployment.words)
+    is_implied = any(phrase.implied and field in dict(phrase.values) for phrase in deployment.parsed_phrases)
     doubt = find_doubted(deployment).get(field)
     for value, names in _group_by_value(field, facts).items():
         first = facts[names[0]]

@@ -136,11 +136,11 @@ def with_sent_words(evidence: Knowledge, words: str) -> Knowledge:
 
 def check_understood(before: Knowledge, after: Knowledge) -> None:
     """Refuse a text without files of which nothing was recognised: it may be output that no reader knows."""
-    new = [phrase for phrase in after.reading.deployment.words if phrase not in before.reading.deployment.words]
+    new = [phrase for phrase in after.reading.deployment.parsed_phrases if phrase not in before.reading.deployment.parsed_phrases]
     has_new_program = after.reading.deployment.programs != before.reading.deployment.programs
-    is_understood = has_new_program or any(phrase.fields or phrase.disputed for phrase in new)
+    is_understood = has_new_program or any(phrase.values or phrase.disputed for phrase in new)
     if new and not is_understood:
-        why = [ErrorDetail(f"`{phrase.words}` was not recognised", Place(typed_lines.PASTED)) for phrase in new[:_UNREAD_SHOWN]]
+        why = [ErrorDetail(f"`{phrase.typed}` was not recognised", Place(typed_lines.PASTED)) for phrase in new[:_UNREAD_SHOWN]]
         raise with_problems(422, [ErrorDetail("no facts were found, so nothing was saved", None, _FILES_HINT), *why])
 
 
@@ -170,7 +170,7 @@ def read_files(call: Call, files: list[tuple[str, Path | bytes]]) -> Knowledge:
     reading = evidence.reading
     if has_facts(reading.deployment) or reading.waivers or reading.asides.mentioned:
         return evidence
-    hint = _FILES_HINT if all(words.fields for words in reading.deployment.words) else _FIELD_HINT
+    hint = _FILES_HINT if all(words.values for words in reading.deployment.parsed_phrases) else _FIELD_HINT
     raise with_problems(422, [ErrorDetail("no facts were found, so nothing was saved", None, hint), *why_no_facts(reading)])
 
 
@@ -178,10 +178,10 @@ def why_no_facts(reading: Reading) -> list[ErrorDetail]:
     """Return why each file gave no facts."""
     why = []
     explained = set()
-    for words in reading.deployment.words:
-        if not words.fields:
+    for words in reading.deployment.parsed_phrases:
+        if not words.values:
             place = Place(words.source.file, words.source.line)
-            why.append(ErrorDetail(f"`{words.words}` was not recognised", place))
+            why.append(ErrorDetail(f"`{words.typed}` was not recognised", place))
             explained.add(place.file)
     for file, reason in reading.unread:
         why.append(ErrorDetail(reason, Place(file)))

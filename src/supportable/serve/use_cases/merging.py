@@ -28,7 +28,7 @@ from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.facts.reported_versions import place_versions
 from supportable.facts.single_server import drop_second_node
-from supportable.facts.updating import stated_fields, with_newer, words_left
+from supportable.facts.updating import remaining_phrases, stated_fields, with_newer
 from supportable.serve.identifying.citations import report_folder
 from supportable.serve.identifying.nodes import is_placeholder, matched, named
 from supportable.serve.sources.entered_facts import EntryTimes, list_entered, weigh
@@ -82,7 +82,7 @@ def _keep_main_application(reading: Reading, old: Deployment) -> Reading:
     It is meant so under a key such as `application`, beside a topology, and in a new version of the file that named the old one.
     """
     new = reading.deployment
-    is_listed = any(phrase.words.casefold().startswith(f"{SOFTWARE}:") for phrase in new.words)
+    is_listed = any(phrase.typed.casefold().startswith(f"{SOFTWARE}:") for phrase in new.parsed_phrases)
     is_command_output = bool(reading.read) and not has_deployment_file(reading.read)
     has_main = old.values.get(WORKLOAD_PRODUCT, OTHER) not in (OTHER, ABSENT) or list_names_of_other(old)
     if not (is_listed or is_command_output) or not has_main:
@@ -115,13 +115,13 @@ def _merge_facts(
 
     # Unrecognised words still apply, unless the new evidence states what they were written for.
     unrecognised = []
-    for phrase in words_left(old, stated_fields(new)):
+    for phrase in remaining_phrases(old, stated_fields(new)):
         is_gone_with_its_file = phrase.field == UNKNOWN_KEY and phrase.source.file in sent_again
-        if not phrase.fields and not is_gone_with_its_file:
+        if not phrase.values and not is_gone_with_its_file:
             unrecognised.append(phrase)
-    typed = (*unrecognised, *list_requests(old), *new.words)
+    typed = (*unrecognised, *list_requests(old), *new.parsed_phrases)
     merged = merged.with_programs((*_list_remaining_programs(earlier, merged, new, sent_again), *new.programs))
-    return merged._replace(words=typed, collected=(*old.collected, *new.collected)), weighed.disputes
+    return merged._replace(parsed_phrases=typed, collected=(*old.collected, *new.collected)), weighed.disputes
 
 
 def _list_remaining_programs(old: Deployment, merged: Deployment, new: Deployment, sent_again: Collection[str]) -> Iterator[Program]:
@@ -166,9 +166,9 @@ def apply_answers(evidence: Knowledge, answers: Answers) -> Knowledge:
     answered = with_answers(only_names, answers, about=old)
     deployment = drop_second_node(with_newer(old, _spare_known_nodes(answered, old)))
 
-    earlier_words = words_left(old, stated_fields(answered))
-    unrecognised = [words for words in answered.words if not words.fields]
-    deployment = deployment._replace(words=(*earlier_words, *unrecognised))
+    earlier_words = remaining_phrases(old, stated_fields(answered))
+    unrecognised = [words for words in answered.parsed_phrases if not words.values]
+    deployment = deployment._replace(parsed_phrases=(*earlier_words, *unrecognised))
 
     # An answer of `None` means that nobody knows, and any other answer takes that back.
     asked_fields = dict.fromkeys([*evidence.marked_unknown, *answers])
@@ -192,9 +192,9 @@ def _spare_known_nodes(answered: Deployment, old: Deployment) -> Deployment:
 def prepare_edit(evidence: Knowledge, file: str) -> str:
     """Return a deployment file for editing, with the unrecognised words that it lacks as comments."""
     comments = ""
-    for words in evidence.reading.deployment.words:
+    for words in evidence.reading.deployment.parsed_phrases:
         if words.is_unread and not is_saved_as_unknown(words):
-            comments += f"{_UNRECOGNISED_PREFIX}{words.words}\n"
+            comments += f"{_UNRECOGNISED_PREFIX}{words.typed}\n"
     return comments + file.replace(COMMANDS_HINT.format(file="cluster.yaml"), _HINT_IN_A_FORM)
 
 
@@ -213,16 +213,16 @@ def apply_edit(old: Knowledge, edited: Knowledge, *, text: str) -> Knowledge:
         if listing.items or listing.complete:
             listings[name] = listing
 
-    unrecognised = [words for words in before.words if not words.fields]
-    not_deleted = [words for words in unrecognised if _UNRECOGNISED_PREFIX + words.words in text]
+    unrecognised = [words for words in before.parsed_phrases if not words.values]
+    not_deleted = [words for words in unrecognised if _UNRECOGNISED_PREFIX + words.typed in text]
 
     # The file shows the doubts about typed words (those with `might`), but not those about evidence that was missed. These are kept.
     missed = [record for record in before.unclear_inputs if not record.possible_values]
 
     deployment = before.with_own_facts(_keep_sources(before.facts, after.facts))
-    typed = (*not_deleted, *list_requests(before), *after.words)
-    deployment = deployment._replace(listings=listings, words=typed, unclear_inputs=(*missed, *after.unclear_inputs))
-    deployment = deployment._replace(accepted=after.accepted, unchecked=after.unchecked)
+    typed = (*not_deleted, *list_requests(before), *after.parsed_phrases)
+    deployment = deployment._replace(listings=listings, parsed_phrases=typed, unclear_inputs=(*missed, *after.unclear_inputs))
+    deployment = deployment._replace(accepted=after.accepted, unread_clauses=after.unread_clauses)
     not_shown = [program for program in before.programs if program.presence is not Presence.RUNNING]
     return set_programs(old._replace(reading=old.reading._replace(deployment=deployment)), [*not_shown, *after.programs])
 

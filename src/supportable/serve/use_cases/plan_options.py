@@ -38,7 +38,7 @@ def list_plan_options(deployment: Deployment, today: str) -> list[Input]:
     for option in _TARGETS:
         if targets := _list_targets(option, deployment, today):
             lists.append(option._replace(choices={"": "Let the plan choose", **{name: name for name in targets}}))
-    was_typed = any(phrase.source.file == USER_INPUT for phrase in deployment.words)
+    was_typed = any(phrase.source.file == USER_INPUT for phrase in deployment.parsed_phrases)
     flags = [IN_PLACE, ORDER, IGNORE_UNREAD] if was_typed else [IN_PLACE, ORDER]
     return [*lists, UNTIL, *flags]
 

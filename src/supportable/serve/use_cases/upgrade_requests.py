@@ -11,7 +11,7 @@ from supportable.change.requested import RequestedPlan, read_request
 from supportable.errors import UsageError
 from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import USER_INPUT, Interpretation, Source
+from supportable.facts.fact import USER_INPUT, ParsedPhrase, Source
 from supportable.policy.question import PolicyQuery
 from supportable.upgrades.releases import UPDATES_OF
 
@@ -31,19 +31,19 @@ def read_description(text: str, question: PolicyQuery) -> Deployment:
     meaning = f"{describe_values(today)} today, with a plan for {describe_values({**today, **requested.target})}"
     if requested.doubts:
         meaning = f"{describe_values(today)} today; the plan asks for its target"
-    return deployment.with_words((*deployment.words, Interpretation(text, meaning, tuple(today.items()), _REQUEST)))
+    return deployment.with_phrases((*deployment.parsed_phrases, ParsedPhrase(text, meaning, tuple(today.items()), _REQUEST)))
 
 
-def list_requests(deployment: Deployment) -> list[Interpretation]:
+def list_requests(deployment: Deployment) -> list[ParsedPhrase]:
     """Return the stored requests, which outlast new evidence and edits."""
-    return [words for words in deployment.words if words.source == _REQUEST]
+    return [words for words in deployment.parsed_phrases if words.source == _REQUEST]
 
 
 def find_request(deployment: Deployment, question: PolicyQuery) -> RequestedPlan | None:
     """Return what the saved text asks of the plan, as long as a node runs the release that it starts from."""
     for words in list_requests(deployment):
-        if any(dict(words.fields).items() <= node.items() for node in deployment.node_views()):
-            return _read_upgrade(words.words, question)
+        if any(dict(words.values).items() <= node.items() for node in deployment.node_views()):
+            return _read_upgrade(words.typed, question)
     return None
 
 

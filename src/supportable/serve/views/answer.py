@@ -70,7 +70,7 @@ def answer_values(
         "servers": servers_of(deployment),
         **question_values,
         "accepting": {**advice.answers, ACCEPT_UNCHECKED: ", ".join(filter(None, accepted_names))},
-        "disagrees": any(words.disputed for words in deployment.words),
+        "disagrees": any(words.disputed for words in deployment.parsed_phrases),
         "unused": unread_texts,
         "assumptions": with_forms(advice.answer.assumed, deployment),
         "facts": facts,

@@ -31,7 +31,7 @@ def read(lines, **others):
 
 
 def facts(deployment):
-    return {name: value for name, value in values_from(deployment.with_words(())).items() if name != "deployment"}
+    return {name: value for name, value in values_from(deployment.with_phrases(())).items() if name != "deployment"}
 
 
 def error_of(lines):
@@ -89,7 +89,7 @@ def test_a_guessed_file_has_the_facts_of_the_usual_one():
     for guessed, usual in SAME.items():
         expected = facts(read(usual).deployment)
         for deployment in (read(guessed).deployment, deployment_from(yaml.load(file(guessed), yaml.BaseLoader))):
-            if facts(deployment) != expected or not all(words.fields for words in deployment.words):
+            if facts(deployment) != expected or not all(words.values for words in deployment.parsed_phrases):
                 different.append((guessed, facts(deployment), expected))
 
     assert not different
@@ -188,7 +188,7 @@ def test_an_inference_gives_way_to_anything_else():
     assert read(counted).deployment.values["cluster.service"] == "pacemaker"
     for deployment in (answered, beside_file, beside_evidence, unknown, denied):
         assert deployment.values.get("cluster.service") != "pacemaker"
-        assert not any(words.implied for words in deployment.words)
+        assert not any(words.implied for words in deployment.parsed_phrases)
 
 
 def test_no_inner_key_of_a_mapping_is_dropped():

@@ -34,7 +34,7 @@ def test_every_program_is_written_so_that_it_is_read_again():
     deployment = read(SERVER + LISTED)
     for again in (deployment, deployment_from(values_from(deployment)), read(start_file(deployment, (), "a.yaml"))):
         assert described(again) == DESCRIBED
-        assert again.values["workload.release"] == "sql-server-2022" and not any(phrase.is_unread for phrase in again.words)
+        assert again.values["workload.release"] == "sql-server-2022" and not any(phrase.is_unread for phrase in again.parsed_phrases)
 
 
 def test_a_starter_file_omits_installed_programs_without_dates():

@@ -178,7 +178,7 @@ def test_the_reply_fits_an_unknown_product_and_a_packed_file(advisor):
 def test_a_vendors_own_word_is_read(lines, field, value):
     deployment = read_files({"a.yaml": lines.encode()}).deployment
 
-    assert deployment.values[field] == value and all(words.fields for words in deployment.words)
+    assert deployment.values[field] == value and all(words.values for words in deployment.parsed_phrases)
 
 
 @pytest.mark.parametrize("lines", ["application: SAP HANA scale-out\ntopology: scale-up\n", "topology: Galera\nreplication: HSR\n"])

@@ -21,7 +21,7 @@ from supportable.evidence.readers.naming.other_systems import other_system
 from supportable.evidence.readers.naming.signs import shown_by_settings
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.facts.fact import THIS_MACHINE, Interpretation, Source
+from supportable.facts.fact import THIS_MACHINE, ParsedPhrase, Source
 
 _ASSIGNMENT = re.compile(r"""([A-Z][A-Z0-9_]{1,40})=(["']?)([^"'$`\\]{0,400})\2[ \t]*""")
 _ONLY_ASSIGNMENTS = re.compile(r"\A(?:(?:[A-Z][A-Z0-9_]{1,40}=[^\n]{0,400}|#[^\n]{0,400}|[ \t\r]{0,40})\n?){1,80}\Z")
@@ -75,11 +75,11 @@ def read(evidence: Evidence) -> Iterator[Found]:
     raise UnreadableEvidence(reason, Place(evidence.name, identity_line or 1), hint)
 
 
-def _warn_of_preview(name: str, line: int, *, file: str) -> Iterator[Interpretation]:
+def _warn_of_preview(name: str, line: int, *, file: str) -> Iterator[ParsedPhrase]:
     """Yield `Beta` in the name as a word that gives no fact. As in a deployment file, such a word rules out the answer "supported"."""
     if "Beta" in name.split():
         warning = "the operating system is a preview; the rules and dates here are those of the final release"
-        yield Interpretation("Beta", "", (), Source(file, line, "PRETTY_NAME"), field="nodes.os.edition", warning=warning)
+        yield ParsedPhrase("Beta", "", (), Source(file, line, "PRETTY_NAME"), field="nodes.os.edition", warning=warning)
 
 
 READER = Reader(name="os-release", reads="the file `/etc/os-release`", recognises=recognises, read=read)

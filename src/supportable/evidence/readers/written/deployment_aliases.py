@@ -37,7 +37,7 @@ from supportable.evidence.readers.written.deployment_lines import read_lines
 from supportable.evidence.readers.written.deployment_node_lists import Pair, choose_list
 from supportable.evidence.readers.written.deployment_values import DESCRIPTION, IN_NODE, NAME, VOTER
 from supportable.facts.component_tables import products_in
-from supportable.facts.fact import Interpretation, Source
+from supportable.facts.fact import ParsedPhrase, Source
 from supportable.facts.field_names import (
     HYPERVISOR,
     HYPERVISOR_VERSION,
@@ -71,7 +71,7 @@ class FileRewriter:
     def __init__(self, tree: Table) -> None:
         self.tree = tree
         self.problems: list[ErrorDetail] = []
-        self.readings: list[Interpretation | Program] = []
+        self.readings: list[ParsedPhrase | Program] = []
         """The programs, and what the answer will say about how lines were read, or that they were not."""
         self.renamed: list[KeyLine] = []
         self.unknown_software: list[Scalar] = []
@@ -223,13 +223,13 @@ class FileRewriter:
                 kept_lines.append(line)
                 continue
             # `application: Acme Shop` is dropped, and the answer shows it as read to mean its database.
-            reading = _interpret(database)._replace(words=line.shown, warning=f"`{line.text}` itself was not checked")
+            reading = _interpret(database)._replace(typed=line.shown, warning=f"`{line.text}` itself was not checked")
             if product in FIELDS[SERVES].values:
                 kept_lines.append(line.rewrite(SERVES, str(product)))
             elif product not in (None, "other"):
                 # `application: MySQL` beside `database: PostgreSQL`
                 warning = f"`{line.text}` has rules of its own: check it in a separate file"
-                reading = _interpret(line)._replace(text="", fields=(), warning=warning)
+                reading = _interpret(line)._replace(meaning="", values=(), warning=warning)
             self.readings.append(reading)
         return kept_lines
 
@@ -252,7 +252,7 @@ class FileRewriter:
         for line in lines:
             if line.written and line.field in FIELDS and line.text:
                 reading = _interpret(line)
-                if reading.fields:
+                if reading.values:
                     self.readings.append(reading)
             pair = (line.key._replace(text=line.field) if line.is_renamed else line.key, line.value)
             if line.prefix == prefix or (line.is_renamed and not line.field.startswith(line.prefix)):
@@ -280,7 +280,7 @@ class FileRewriter:
                 self._leave_unread(typed, line, field)
 
     def _leave_unread(self, typed: str, line: KeyLine, field: str) -> None:
-        self.readings.append(Interpretation(typed, "", (), Line(line.key.place, field).source, field=field))
+        self.readings.append(ParsedPhrase(typed, "", (), Line(line.key.place, field).source, field=field))
 
     def _assign_hypervisor_field(self, line: KeyLine) -> KeyLine:
         """Read a hypervisor as what the nodes run on if the file describes guests, and as what they run if it lists hosts."""
@@ -379,10 +379,10 @@ def _has_release_elsewhere(line: KeyLine, lines: Sequence[KeyLine]) -> bool:
     return False
 
 
-def _interpret(line: KeyLine) -> Interpretation:
+def _interpret(line: KeyLine) -> ParsedPhrase:
     facts = read_value(line.text, line.field).facts
     place = line.value.place
-    return Interpretation(line.shown, describe_values(facts), tuple(facts.items()), Source(place.file, place.line, line.field))
+    return ParsedPhrase(line.shown, describe_values(facts), tuple(facts.items()), Source(place.file, place.line, line.field))
 
 
 def _merge_components(lines: list[KeyLine]) -> list[KeyLine]:

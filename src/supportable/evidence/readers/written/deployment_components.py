@@ -12,7 +12,7 @@ from supportable.errors import ErrorDetail, Place, nearest
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
 from supportable.facts.component_tables import component_kinds, kind_named, products_in
-from supportable.facts.fact import Interpretation, Observation, Source
+from supportable.facts.fact import Observation, ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
 from supportable.facts.fields import THIRD_PARTY, UNKNOWN_KEY
 from supportable.facts.named_components import LOADED, Found, named, of_product
@@ -86,7 +86,7 @@ def record_products(text: str, field: str, line: Line, facts: WrittenFacts) -> s
         if not product.fact:
             for observation in component.observations(line.source):
                 facts.add(observation)
-        facts.add(Interpretation(typed_name, describe_values(stated or implied), tuple(implied.items()), line.source))
+        facts.add(ParsedPhrase(typed_name, describe_values(stated or implied), tuple(implied.items()), line.source))
         remaining_text = remaining_text[:start] + remaining_text[end:]
     return remaining_text if remaining_text == text or any(map(str.isalnum, remaining_text)) else None
 
@@ -139,7 +139,7 @@ def _find_component(texts: dict[str, Scalar], place: Place, facts: WrittenFacts)
         facts.add(installed.interpretation(name, source))
         return installed.found
     if kind is None and (suggestion := near_miss(name)):
-        facts.add(Interpretation(name, suggestion.name, (), source))
+        facts.add(ParsedPhrase(name, suggestion.name, (), source))
     if kind is None:
         facts.unknown_software.append(Scalar(name, place))
     return typed_component or unknown_component(name, maker)

@@ -20,7 +20,7 @@ from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.names.written import Facts, WrittenValue, read_value
 from supportable.evidence.readers.written.deployment_facts import Entry, Line, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import is_null
-from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, Interpretation, NameList, Observation, UnclearInput
+from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, NameList, Observation, ParsedPhrase, UnclearInput
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, TOPICS, UNCLEAR, UNKNOWN_KEY
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -36,7 +36,7 @@ def record_assumed(node: Node, facts: WrittenFacts) -> None:
         if key.text not in stated:
             line, text = Line(key.place, ASSUMED), describe_values(values)
             facts.imply(values, None, line)
-            facts.add(Interpretation(ASSUMED, text, tuple(values.items()), line.source, implied=True, warning=f"assumed: {text}"))
+            facts.add(ParsedPhrase(ASSUMED, text, tuple(values.items()), line.source, implied=True, warning=f"assumed: {text}"))
 
 
 def record_unclear(node: Node, facts: WrittenFacts) -> None:
@@ -70,7 +70,7 @@ def _record_unknown(parts: dict[str, Node], facts: WrittenFacts) -> bool:
         key = field_name = field.text
     else:
         return False
-    facts.add(Interpretation(redact_typed(unknown.text), "", (), Line(unknown.place, key).source, field=field_name))
+    facts.add(ParsedPhrase(redact_typed(unknown.text), "", (), Line(unknown.place, key).source, field=field_name))
     return True
 
 

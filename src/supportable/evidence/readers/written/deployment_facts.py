@@ -17,7 +17,7 @@ from supportable.evidence.names.side_applications import NAMING_FIELDS, describe
 from supportable.evidence.names.written import WrittenValue
 from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import SERVICE_PACK
-from supportable.facts.fact import THIS_MACHINE, Absence, Interpretation, NameList, Observation, Source, UnclearInput, Value
+from supportable.facts.fact import THIS_MACHINE, Absence, NameList, Observation, ParsedPhrase, Source, UnclearInput, Value
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, CLUSTER_FIELD_OF, NODE_FIELD_OF, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.namesakes import Namesakes
@@ -26,7 +26,7 @@ from supportable.facts.programs import Program
 from supportable.facts.versions import version_key
 from supportable.files.yaml_nodes import Node, Scalar
 
-Entry = Observation | NameList | Interpretation | Program | UnclearInput
+Entry = Observation | NameList | ParsedPhrase | Program | UnclearInput
 
 NAMED_BY = "the vocabulary of the packs"
 
@@ -112,7 +112,7 @@ class WrittenFacts:
         if self.is_strict or not typed.strip():
             self.problems.append(error)
         else:
-            self.add(Interpretation(" ".join(typed.split()), "", (), line.source, field=line.key))
+            self.add(ParsedPhrase(" ".join(typed.split()), "", (), line.source, field=line.key))
 
     def record(self, field: str, item: str | None, value: Value | Absence, line: Line) -> None:
         """Record a field's value. A node field without an `item` applies to all nodes."""

@@ -30,7 +30,7 @@ from supportable.evidence.readers.written.deployment_mentions import list_mentio
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_walk import Walk
 from supportable.facts.asides import KeyNotes
-from supportable.facts.fact import Interpretation, NameList, Observation, SourceKind, UnclearInput
+from supportable.facts.fact import NameList, Observation, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.vocabulary import per_catalogue
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -51,7 +51,7 @@ def read(evidence: Evidence) -> list[Entry]:
     return [*observations, *infer_unstated(rewritten, observations)] if rewritten else []
 
 
-def infer_unstated(rewritten: Rewritten, entries: Sequence[Entry]) -> list[Observation | Interpretation]:
+def infer_unstated(rewritten: Rewritten, entries: Sequence[Entry]) -> list[Observation | ParsedPhrase]:
     """Return what the observations of a whole file imply, if they name no cluster software and are not about hosts."""
     if any(map(_rules_out_inference, entries)):
         return []
@@ -165,13 +165,13 @@ def _observe(walk: Walk) -> Iterator[Entry]:
         entries = iter(_count_third_replica(list(entries)))
     walk.problems += rewritten.problems
     # If the rewriting already says how a line was read, the walk's interpretation of its value would repeat that.
-    explained = {_reading_key(reading) for reading in rewritten.readings if isinstance(reading, Interpretation)}
-    kept_entries = (entry for entry in entries if not (isinstance(entry, Interpretation) and _reading_key(entry) in explained))
+    explained = {_reading_key(reading) for reading in rewritten.readings if isinstance(reading, ParsedPhrase)}
+    kept_entries = (entry for entry in entries if not (isinstance(entry, ParsedPhrase) and _reading_key(entry) in explained))
     return chain(rewritten.readings, kept_entries, () if walk.in_pack else list_mentions(rewritten.tree, walk.left.keys))
 
 
-def _reading_key(reading: Interpretation) -> tuple[object, ...]:
-    return reading.source.file, reading.source.line, reading.fields
+def _reading_key(reading: ParsedPhrase) -> tuple[object, ...]:
+    return reading.source.file, reading.source.line, reading.values
 
 
 def _clean_table(table: Table) -> Table:

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from supportable.evidence.names.descriptions import describe_values
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, INFERRED, Absence, Interpretation, Observation, Source, Value
+from supportable.facts.fact import ABSENT, INFERRED, Absence, Observation, ParsedPhrase, Source, Value
 from supportable.facts.field_names import OS_RELEASE, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ _DEFAULT_NODE_COUNT = 2
 """The defaults already describe a cluster of this size, so only a larger one says more."""
 
 
-def infer(entries: Sequence[Entry], *, counts_nodes: bool) -> Iterator[Observation | Interpretation]:
+def infer(entries: Sequence[Entry], *, counts_nodes: bool) -> Iterator[Observation | ParsedPhrase]:
     """Yield what the facts of one file imply for all of its nodes. It `counts_nodes` if it gives their number instead of a list."""
     deployment = assemble("", entries)
     # "Two nodes" are a cluster, as in a sentence. A list of machines does not say that they belong together.
@@ -44,10 +44,10 @@ def infer_software(cluster: Deployment) -> Value | Absence | None:
     return next((facts[SERVICE] for _, facts in _infer_for_cluster(cluster) if SERVICE in facts), None)
 
 
-def explain_inference(reason: str, facts: Fields, source: Source) -> Interpretation:
+def explain_inference(reason: str, facts: Fields, source: Source) -> ParsedPhrase:
     """Return the record that makes an answer name inferred facts."""
     description = describe_values(facts)
-    return Interpretation(reason, description, tuple(facts.items()), source, implied=True, warning=f"inferred: {description}")
+    return ParsedPhrase(reason, description, tuple(facts.items()), source, implied=True, warning=f"inferred: {description}")
 
 
 def _infer_for_cluster(cluster: Deployment) -> list[tuple[str, Fields]]:
@@ -76,7 +76,7 @@ def add_usual_software(known_facts: Fields) -> Fields:
 
 def _may_name_the_software(deployment: Deployment) -> bool:
     """Whether a key that takes cluster software has only words that were not understood."""
-    unread_fields = {phrase.field for phrase in deployment.words if not phrase.fields}
+    unread_fields = {phrase.field for phrase in deployment.parsed_phrases if not phrase.values}
     return any(field in unread_fields and field not in deployment.values for field in (SERVICE, TOPOLOGY, WORKLOAD_PRODUCT))
 
 

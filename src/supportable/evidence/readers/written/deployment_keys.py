@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from supportable.errors import ErrorDetail
 from supportable.evidence.names.applications import read_application, split_applications
-from supportable.facts.fact import Interpretation
+from supportable.facts.fact import ParsedPhrase
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, UNCLEAR, field_groups
 from supportable.facts.programs import Program
@@ -40,7 +40,7 @@ class Rewritten(NamedTuple):
     """A file with the usual keys, how its other keys were read, and what was wrong with them."""
 
     tree: Table
-    readings: tuple[Interpretation | Program, ...] = ()
+    readings: tuple[ParsedPhrase | Program, ...] = ()
     problems: tuple[ErrorDetail, ...] = ()
     unread_keys: tuple[str, ...] = ()
     """The keys that state no fact, as they were written."""

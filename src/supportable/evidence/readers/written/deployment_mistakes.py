@@ -19,7 +19,7 @@ from supportable.evidence.readers.written.deployment_keys import (
     USUAL_AT_TOP,
     is_null,
 )
-from supportable.facts.fact import Interpretation
+from supportable.facts.fact import ParsedPhrase
 from supportable.facts.field_names import SERVICE
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, TOPIC_LIST, TOPIC_PREFIX, TOPICS, UNKNOWN_KEY, Field
 from supportable.facts.written_dates import is_ambiguous
@@ -55,7 +55,7 @@ def report_topic(key: Scalar, facts: WrittenFacts, *, in_pack: bool) -> None:
         hint = f"did you mean `{suggestion}`? {_TOPICS_HINT}" if suggestion else _TOPICS_HINT
         facts.problems.append(ErrorDetail(f"unknown topic `{key.text}`", key.place, hint))
     else:
-        facts.add(Interpretation(key.text, suggestion or "", (), Line(key.place, TOPIC_LIST).source, field=TOPIC_LIST))
+        facts.add(ParsedPhrase(key.text, suggestion or "", (), Line(key.place, TOPIC_LIST).source, field=TOPIC_LIST))
 
 
 def report_key(leftover: LeftKey, facts: WrittenFacts) -> None:

@@ -14,7 +14,7 @@ from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.descriptions import describe_choices, describe_values
 from supportable.evidence.names.written import PRODUCT_FIELDS, WrittenValue
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
-from supportable.facts.fact import Interpretation
+from supportable.facts.fact import ParsedPhrase
 from supportable.facts.field_names import TOPOLOGY
 from supportable.facts.fields import FIELDS
 
@@ -60,10 +60,10 @@ def record_value(value: WrittenValue, text: str, line: Line, *, item: str | None
     facts.imply(value.implied, item, line)
     if value.stated and (FIELDS[field].kind == "name" or set(value.stated) != {field}):
         warning = f"assumed: {value.assumption}" if value.assumption else ""
-        facts.add(Interpretation(typed, describe_values(value.facts), tuple(value.facts.items()), line.source, warning=warning))
+        facts.add(ParsedPhrase(typed, describe_values(value.facts), tuple(value.facts.items()), line.source, warning=warning))
 
 
 def record_unread(value: WrittenValue, line: Line, facts: WrittenFacts) -> None:
     """Record the words of a value that gave no fact."""
     for unread in value.unread:
-        facts.add(Interpretation(unread.words, describe_choices(unread.meanings), (), line.source, field=line.key))
+        facts.add(ParsedPhrase(unread.words, describe_choices(unread.meanings), (), line.source, field=line.key))

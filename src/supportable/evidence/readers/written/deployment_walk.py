@@ -27,7 +27,7 @@ from supportable.evidence.readers.written.deployment_keys import (
 )
 from supportable.evidence.readers.written.deployment_programs import record_programs
 from supportable.evidence.readers.written.deployment_shorthand import Shorthand
-from supportable.facts.fact import ABSENT, Interpretation, NameList, Observation, Source, Value
+from supportable.facts.fact import ABSENT, NameList, Observation, ParsedPhrase, Source, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import (
     ACCEPT_UNCHECKED,
@@ -119,7 +119,7 @@ class Walk:
         is_physical = values.get(VIRTUAL) is False and values.keys().isdisjoint((HYPERVISOR, "nodes.hypervisor_host"))
         if is_physical and isinstance(values.get(HYPERVISOR_VERSION), str) and values.get(WORKLOAD_PRODUCT) != "hyper-v":
             version = f"hypervisor version {values[HYPERVISOR_VERSION]}"
-            self.facts.add(Interpretation(version, "of physical machines", (), _source(tree.place, HYPERVISOR_VERSION)))
+            self.facts.add(ParsedPhrase(version, "of physical machines", (), _source(tree.place, HYPERVISOR_VERSION)))
 
     def _read_unconfirmed(self, tree: Table) -> None:
         # Imported lazily for fast startup: only saved questions have these keys.
@@ -198,8 +198,8 @@ class Walk:
             self.left.keys.append(LeftKey(key, node, prefix, item))
         elif not is_null(node):
             self.facts.add(
-                Interpretation(
-                    words=full_key, text=f"unknown key; did you mean {suggestion}", fields=(), source=_source(key.place, full_key)
+                ParsedPhrase(
+                    typed=full_key, meaning=f"unknown key; did you mean {suggestion}", values=(), source=_source(key.place, full_key)
                 )
             )
 
@@ -233,7 +233,7 @@ class Walk:
             name = "workload.release"
         line = Line(node.place, name)
         if name == "workload.edition" and _is_of_another_product(node.text, parent):
-            self.facts.add(Interpretation(node.text, "", (), line.source, field=name))
+            self.facts.add(ParsedPhrase(node.text, "", (), line.source, field=name))
             return
         is_no_identifier = product and product != {"workload.product": "exchange-server"}
         if is_no_identifier or read_named_version(node.text, name):

@@ -32,7 +32,7 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.readers.written.deployment_facts import Line, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import NOTES, is_null
 from supportable.facts.component_tables import products_in
-from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, Interpretation, SourceKind, UnclearInput
+from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, SERVICE, TOPOLOGY, VIRTUAL
 from supportable.facts.fields import FIELDS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, topic_called, topics_in
 from supportable.files.yaml_nodes import Items, Node, Scalar, Table
@@ -166,7 +166,7 @@ def record_remark(key: Scalar, node: Node, item: str | None, facts: WrittenFacts
             is_recorded = record_meaning(meanings[0], quotation, line, item, facts)
             if not is_recorded:
                 # `memory: dynamic` beside `dynamic_memory: no` gives no fact, and the answer says so.
-                facts.add(Interpretation(quotation, "", (), line.source))
+                facts.add(ParsedPhrase(quotation, "", (), line.source))
         else:
             # `memory: dynamic, 8-64 GB` might mean dynamic memory.
             possible_meanings = (*meanings, *_read_long_value(key.text, value.text, facts), *_list_absence_meanings(key.text, value.text))
@@ -306,5 +306,5 @@ def record_meaning(meaning: Meaning, quotation: str, line: Line, item: str | Non
         facts.record(field, owner, value, line)
     facts.imply({**meaning.implied, **declined_offers}, item, line)
     if meaning.stated:
-        facts.add(Interpretation(quotation, describe_values(meaning.stated), tuple(meaning.stated.items()), line.source))
+        facts.add(ParsedPhrase(quotation, describe_values(meaning.stated), tuple(meaning.stated.items()), line.source))
     return True
