@@ -95,7 +95,7 @@ def interpreted(reading: Reading) -> Reading:
 def _load_packs(reading: Reading, query: PolicyQuery) -> list[Compiled]:
     """Return the packs in effect. For speed, those that cannot apply to the deployment stay unloaded."""
     # Each of these may concern a product that the deployment itself does not have.
-    if reading.waivers or reading.instances or reading.asides.mentioned or reading.asides.outsiders:
+    if reading.waivers or reading.instances or reading.asides.mentioned or reading.asides.non_member_servers:
         return compiled_packs(query)
     return compiled_packs(query, reading.deployment)
 

@@ -25,7 +25,7 @@ from supportable.answer.status import NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.answer.steps.decide import decide
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import find_product
-from supportable.facts.asides import NO_MEMBER, OTHER_GROUP, Asides, KeyNotes
+from supportable.facts.asides import NO_MEMBER, OTHER_GROUP, EvidenceExtras, KeyNotes
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Item, derive
 from supportable.facts.fact import THIS_MACHINE, Absence, Observation, Source, UnclearInput, Value
@@ -37,21 +37,21 @@ _RELEASE_DETAILS = ("workload.edition", "workload.service_pack", "workload.cumul
 _HOW_TO_CONFIRM = "Ask whoever wrote it, or look on a node"
 
 
-def add_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
+def add_asides(decision: Decision, asides: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Return the decision with a question for what is only mentioned, and with the other servers whose support has ended."""
     mentions = _choose_mentions(asides.mentioned, deployment)
     if mentions and decision.status != NOT_SUPPORTED:
         decision = _ask_to_confirm(decision, mentions, deployment, context_for)
 
     keys = drop_quoted_keys(asides.keys, decision.doubts)
-    other_groups = [str(observation.value) for observation in asides.outsiders if observation.field == OTHER_GROUP]
+    other_groups = [str(observation.value) for observation in asides.non_member_servers if observation.field == OTHER_GROUP]
     caveats = decision.caveats._replace(
-        outsiders=tuple(_find_ended_outsiders(asides.outsiders, deployment, context_for, decision.as_of)),
+        outsiders=tuple(_find_ended_outsiders(asides.non_member_servers, deployment, context_for, decision.as_of)),
         other_groups=tuple(dict.fromkeys(other_groups)),
         keys=keys,
         disputed_systems=name_disputed_systems(deployment),
     )
-    non_members = tuple(str(observation.item) for observation in asides.outsiders if observation.field == NO_MEMBER)
+    non_members = tuple(str(observation.item) for observation in asides.non_member_servers if observation.field == NO_MEMBER)
     return decision._replace(caveats=caveats, evidence=decision.evidence._replace(non_members=non_members))
 
 

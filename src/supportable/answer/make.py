@@ -19,7 +19,7 @@ from supportable.answer.status import Status
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.evidence.read import Reading
-from supportable.facts.asides import NO_ASIDES, Asides
+from supportable.facts.asides import NO_EXTRAS, EvidenceExtras
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE
@@ -44,7 +44,7 @@ def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQue
     return judgement._replace(read=reading.read, unread=reading.unread, silent=reading.silent, has_mentions=has_mentions)
 
 
-def complete_decision(decision: Decision, assessment: Assessment, judgement: Judgement, asides: Asides = NO_ASIDES) -> Decision:
+def complete_decision(decision: Decision, assessment: Assessment, judgement: Judgement, asides: EvidenceExtras = NO_EXTRAS) -> Decision:
     """Add all that `check` shows for a single system.
 
     `asides` are what the evidence holds besides facts, such as a release that is only mentioned. Of all that is added here, only they can
@@ -64,9 +64,9 @@ def complete_decision(decision: Decision, assessment: Assessment, judgement: Jud
     return with_asides(decision, asides, judgement.in_effect, assessment.normalised.context_for)
 
 
-def with_asides(decision: Decision, asides: Asides, deployment: Deployment, context_for: ContextFor) -> Decision:
+def with_asides(decision: Decision, asides: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Add what the evidence holds besides the facts that were judged, such as other releases."""
-    if asides == NO_ASIDES and not deployment.is_disputed(OS_RELEASE):
+    if asides == NO_EXTRAS and not deployment.is_disputed(OS_RELEASE):
         return decision
     # Imported lazily for fast startup: most evidence has none.
     from supportable.answer.asides import add_asides
@@ -113,5 +113,5 @@ def answer_in_context(
     decision = decide(assessment, as_of=as_of, needs_rows=needs_rows)
     if names_releases and as_of and decision.group in URGENT:
         decision = decision._replace(next_steps=find_next_steps(decision, assessment, among_many=True))
-    decision = with_asides(decision, NO_ASIDES, in_effect, context_for)
+    decision = with_asides(decision, NO_EXTRAS, in_effect, context_for)
     return put_into_words(decision)

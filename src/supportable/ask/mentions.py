@@ -18,7 +18,7 @@ from supportable.evidence.names.product_parts import is_only_part
 from supportable.evidence.names.release_names import locate_releases
 from supportable.evidence.names.running_releases import list_running
 from supportable.evidence.phrases.idioms import blanked, text_of
-from supportable.facts.asides import Asides, Remark
+from supportable.facts.asides import EvidenceExtras, Remark
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Observation, Value
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -37,7 +37,7 @@ _SUBJECTS = (
 _RELEASES = ("nodes.os.release", "workload.release")
 
 
-def with_mentions(extras: Asides, deployment: Deployment) -> Asides:
+def with_mentions(extras: EvidenceExtras, deployment: Deployment) -> EvidenceExtras:
     """Return the extras with the values that their remarks name, in place of the remarks."""
     fields_with_facts = set(deployment.facts).union(*(node.facts for node in deployment.nodes))
     if not extras.remarks or fields_with_facts.issuperset(_RELEASES):

@@ -18,7 +18,7 @@ from supportable.change.parts import Effect
 from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, colour, exit_code, print_report, width
 from supportable.errors import UsageError
 from supportable.evidence.read import Reading, read_evidence
-from supportable.facts.asides import NO_ASIDES
+from supportable.facts.asides import NO_EXTRAS
 from supportable.facts.deployment import Deployment
 from supportable.files.save import save_text
 from supportable.pages.words import printable
@@ -64,7 +64,7 @@ def run_for_question(asked_change: AskedChange, options: argparse.Namespace, que
 def _compare(reading: Reading, changes: Sequence[str], options: argparse.Namespace, question: PolicyQuery) -> CheckedChange:
     # Usually only the policy packs that concern the deployment are loaded. But a waiver (a vendor's written exception) may be for any
     # rule, and an aside (such as a line about a server outside the cluster) may be about any release.
-    needs_all = bool(reading.waivers) or reading.asides != NO_ASIDES
+    needs_all = bool(reading.waivers) or reading.asides != NO_EXTRAS
     cache = Cache(question.cache)
 
     def packs_for(query: PolicyQuery, deployment: Deployment) -> list[Compiled]:

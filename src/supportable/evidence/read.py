@@ -30,7 +30,7 @@ from supportable.evidence.opening.walking import is_yaml_file, list_bundle, list
 from supportable.evidence.separating.deployment_names import also_for, name_in_evidence
 from supportable.evidence.separating.several_clusters import refuse_clusters, several_clusters
 from supportable.evidence.waiver import Waiver
-from supportable.facts.asides import NO_ASIDES, Asides
+from supportable.facts.asides import NO_EXTRAS, EvidenceExtras
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import INFERRED, Observation, UnclearInput, UnreadFile
@@ -54,7 +54,7 @@ class Reading(NamedTuple):
     silent: tuple[str, ...] = ()
     unrecognised: tuple[UnclearInput, ...] = ()
     """Values that match no known value of their field, including those not assigned to a node."""
-    asides: Asides = NO_ASIDES
+    asides: EvidenceExtras = NO_EXTRAS
     inventories: tuple[str, ...] = ()
     """The unread files that list many systems."""
     has_several_clusters: bool = False
@@ -152,7 +152,9 @@ def _read_system(files: FileFindings, default_name: str) -> Reading:
     if not instances:
         return reading
     outsiders = list_outsiders(gathered, parts.values())
-    return reading._replace(deployment=instances[0].deployment, instances=instances, asides=gathered.asides._replace(outsiders=outsiders))
+    return reading._replace(
+        deployment=instances[0].deployment, instances=instances, asides=gathered.asides._replace(non_member_servers=outsiders)
+    )
 
 
 def each_instance(reading: Reading) -> dict[str, Reading]:

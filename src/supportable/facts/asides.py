@@ -31,7 +31,7 @@ class KeyNotes(NamedTuple):
         return KeyNotes(tuple(unread), tuple(guesses))
 
 
-class Asides(NamedTuple):
+class EvidenceExtras(NamedTuple):
     """`remarks` are lines that are not interpreted yet, and `mentioned` the values that such lines name.
 
     `non_member_servers` are the values of servers that are not members of the cluster; the `item` of each is its machine, if that is known.
@@ -39,8 +39,8 @@ class Asides(NamedTuple):
 
     remarks: tuple[Remark, ...] = ()
     mentioned: tuple[Observation, ...] = ()
-    outsiders: tuple[Observation, ...] = ()
+    non_member_servers: tuple[Observation, ...] = ()
     keys: KeyNotes = KeyNotes()
 
 
-NO_ASIDES = Asides()
+NO_EXTRAS = EvidenceExtras()

@@ -39,7 +39,7 @@ from supportable.ask.judging.candidates import combine_releases, combine_values
 from supportable.ask.text.bare_releases import family_name
 from supportable.evidence.names import name_of
 from supportable.evidence.phrases.implied import Candidates
-from supportable.facts.asides import NO_ASIDES
+from supportable.facts.asides import NO_EXTRAS
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT, USER_INPUT, ParsedPhrase, Source
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -88,7 +88,7 @@ class Engine:
         assessment = self.assess(judgement)
         decision = decide(assessment, as_of=judgement.as_of)
         decision = add_details(decision, assessment, judgement)
-        return with_asides(decision, NO_ASIDES, judgement.in_effect, assessment.normalised.context_for)
+        return with_asides(decision, NO_EXTRAS, judgement.in_effect, assessment.normalised.context_for)
 
     @cached_property
     def life_cycles(self) -> dict[str, list[str]]:

@@ -22,7 +22,7 @@ from supportable.evidence.opening.file_findings import FileFindings
 from supportable.evidence.reader_calls import NEVER_QUOTED
 from supportable.evidence.readers.reader import INSTALLED_PROGRAM, Found, Hint, OptionFile
 from supportable.evidence.waiver import Waiver
-from supportable.facts.asides import NO_ASIDES, Asides, Remark
+from supportable.facts.asides import NO_EXTRAS, EvidenceExtras, Remark
 from supportable.facts.assembly import assemble
 from supportable.facts.fact import (
     INFERRED,
@@ -52,7 +52,7 @@ class Gathered(NamedTuple):
     waivers: tuple[Waiver, ...] = ()
     silent: tuple[str, ...] = ()
     unrecognised: tuple[UnclearInput, ...] = ()
-    asides: Asides = NO_ASIDES
+    asides: EvidenceExtras = NO_EXTRAS
     is_named: bool = False
     """Whether the user chose `name`. Otherwise it is that of the first path."""
     unplaced: tuple[NodeReport, ...] = ()
@@ -66,7 +66,7 @@ def combine_findings(files: FileFindings, default_name: str) -> Gathered:
     """Resolve what only all files together decide. `default_name` is the name to use if no deployment file sets one."""
     all_records = files.findings
     records, files_set_aside = _select_among_reports(all_records, files)
-    asides = Asides(remarks=tuple(files.remarks), keys=files.keys)
+    asides = EvidenceExtras(remarks=tuple(files.remarks), keys=files.keys)
     read, unread = files.read, files.unread
     if has_output(files):
         concluded, asides = _conclude_from_outputs(records, asides, list_written(read))
@@ -87,7 +87,7 @@ def combine_findings(files: FileFindings, default_name: str) -> Gathered:
     partly_read = [doubt for doubt in records.of(UnclearInput) if not is_unknown_value(doubt)]
     observations = tuple(records.to_assemble())
     # A file that was set aside had facts too.
-    files_with_facts = files_set_aside | Findings((*observations, *waivers, *asides.outsiders)).files()
+    files_with_facts = files_set_aside | Findings((*observations, *waivers, *asides.non_member_servers)).files()
     silent = tuple(file for file, _ in read if file not in files_with_facts)
     names_in_files = [own_name for file in sorted(files.names) for own_name in files.names[file]]
     return Gathered(
@@ -117,7 +117,7 @@ def _select_among_reports(records: Findings, files: FileFindings) -> tuple[Findi
     return selected, records.files() - selected.files()
 
 
-def _conclude_from_outputs(records: Findings, asides: Asides, written_files: set[str]) -> tuple[Findings, Asides]:
+def _conclude_from_outputs(records: Findings, asides: EvidenceExtras, written_files: set[str]) -> tuple[Findings, EvidenceExtras]:
     """Move the instances and machines outside the cluster to the asides, then add what comparisons, hints and labelled lines show."""
     # Imported lazily for fast startup: a deployment file needs none of it.
     from supportable.evidence.concluding.applications import with_one_application
@@ -136,7 +136,7 @@ def _conclude_from_outputs(records: Findings, asides: Asides, written_files: set
     records = records.plus(compare_servers(records, outsiders))
     resolved, remarks = _resolve_hints_and_lines(records.without(records.about(INSTALLED_PROGRAM, Hint)), list(asides.remarks))
     resolved = resolved.plus(list_installed_programs(records, resolved, written_files))
-    return resolved, asides._replace(remarks=tuple(remarks), outsiders=(*outsiders, *unclustered, *unlisted))
+    return resolved, asides._replace(remarks=tuple(remarks), non_member_servers=(*outsiders, *unclustered, *unlisted))
 
 
 def _count_explained_as_read(files: FileFindings, *, before: Findings, after: Findings) -> tuple[list[tuple[str, str]], list[UnreadFile]]:

@@ -53,9 +53,9 @@ def split_system(files: FileFindings, whole: Gathered) -> dict[str, Gathered]:
 
 def list_outsiders(whole: Gathered, parts: Iterable[Gathered]) -> tuple[Observation, ...]:
     """Return the records about servers that are in no part."""
-    outside = list(whole.asides.outsiders)
+    outside = list(whole.asides.non_member_servers)
     used_sources: set[Source] = set()
     for part in parts:
-        outside += part.asides.outsiders
+        outside += part.asides.non_member_servers
         used_sources.update(entry.source for entry in part.observations)
     return tuple(dict.fromkeys(entry for entry in outside if entry.source not in used_sources))

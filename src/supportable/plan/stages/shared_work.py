@@ -12,7 +12,7 @@ from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.recommendation import YEARS
 from supportable.errors import unknown_word
 from supportable.evidence.waiver import Waiver
-from supportable.facts.asides import NO_ASIDES, Asides
+from supportable.facts.asides import NO_EXTRAS, EvidenceExtras
 from supportable.facts.builds import CUMULATIVE_UPDATE
 from supportable.facts.dates import years_after
 from supportable.facts.deployment import Deployment
@@ -45,7 +45,7 @@ class SharedWork:
         name: str = "",
         topics: Collection[str] = (),
         about: Deployment | None = None,
-        asides: Asides = NO_ASIDES,
+        asides: EvidenceExtras = NO_EXTRAS,
     ) -> None:
         """`waivers` and `asides` belong to the deployment called `name`. `topics` are those stated by any of the deployments.
 
@@ -60,7 +60,7 @@ class SharedWork:
             model = without_unknown_updates(model)
         self.until = request.until or years_after(question.as_of, YEARS)
         changes_vendor = about is not None and on_successor(fill_missing_nodes(about).deployment, model) is not None
-        needs_all_packs = waivers or asides.outsiders or changes_vendor
+        needs_all_packs = waivers or asides.non_member_servers or changes_vendor
         self.packs = PacksByDay(question, topics, None if needs_all_packs else about)
         self.model = with_topic_moves(
             with_releases(model, (compiled.pack for compiled in self.packs.today)), topics, (pack.whole for pack in self.packs.dated())

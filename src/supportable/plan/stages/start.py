@@ -14,7 +14,7 @@ from supportable.answer.output.notes import describe_remedies, list_notes
 from supportable.answer.steps.decide import decide
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.errors import ContradictionError
-from supportable.facts.asides import Asides
+from supportable.facts.asides import EvidenceExtras
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
 from supportable.facts.fields import FIELDS
@@ -56,7 +56,7 @@ def find_start(shared: SharedWork, deployment: Deployment, answer: Answer | None
     return Start(judgement._replace(deployment=deployment), judgement.in_effect, baseline, model, among_many, answer)
 
 
-def answer_with_warnings(judgement: Judgement, asides: Asides) -> tuple[Answer, tuple[str, ...]]:
+def answer_with_warnings(judgement: Judgement, asides: EvidenceExtras) -> tuple[Answer, tuple[str, ...]]:
     """Return the answer of `check`, and those of its notes that no step deals with, such as an ended server outside the cluster."""
     assessment = assessment_of(judgement)
     decision = add_details(decide(assessment, as_of=judgement.as_of), assessment, judgement)

@@ -22,7 +22,7 @@ from typing import NamedTuple
 
 from supportable.evidence.merging import merged
 from supportable.evidence.read import Reading
-from supportable.facts.asides import Asides, KeyNotes
+from supportable.facts.asides import EvidenceExtras, KeyNotes
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.fact import Fact, Source
 from supportable.facts.field_names import NODES
@@ -218,9 +218,9 @@ def _drop_files(reading: Reading, is_gone: Callable[[Source], bool]) -> Reading:
     silent = tuple(file for file in reading.silent if not is_gone(Source(file)))
     unrecognised = tuple(entry for entry in reading.unrecognised if not is_gone(entry.source))
     mentioned = tuple(entry for entry in reading.asides.mentioned if not is_gone(entry.source))
-    outsiders = tuple(entry for entry in reading.asides.outsiders if not is_gone(entry.source))
+    outsiders = tuple(entry for entry in reading.asides.non_member_servers if not is_gone(entry.source))
     keys = reading.asides.keys if has_deployment_file(read) else KeyNotes()
-    asides = Asides(mentioned=mentioned, outsiders=outsiders, keys=keys)
+    asides = EvidenceExtras(mentioned=mentioned, non_member_servers=outsiders, keys=keys)
     return reading._replace(read=read, unread=unread, silent=silent, unrecognised=unrecognised, asides=asides)
 
 
@@ -281,9 +281,9 @@ def _with_files_of(evidence: Knowledge, other: Knowledge) -> Knowledge:
         waivers=first.waivers + tuple(waiver for waiver in second.waivers if waiver.clause not in waived_clauses),
         silent=tuple(dict.fromkeys(first.silent + second.silent)),
         unrecognised=first.unrecognised + second.unrecognised,
-        asides=Asides(
+        asides=EvidenceExtras(
             mentioned=first.asides.mentioned + second.asides.mentioned,
-            outsiders=first.asides.outsiders + second.asides.outsiders,
+            non_member_servers=first.asides.non_member_servers + second.asides.non_member_servers,
             keys=first.asides.keys.join(second.asides.keys),
         ),
     )

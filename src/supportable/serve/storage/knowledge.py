@@ -21,7 +21,7 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import write_program
 from supportable.evidence.read import Reading
 from supportable.evidence.waiver import Ending, Waiver
-from supportable.facts.asides import Asides
+from supportable.facts.asides import EvidenceExtras
 from supportable.facts.assembly import fact_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import (
@@ -145,7 +145,7 @@ def knowledge_to_json(evidence: Knowledge) -> str:
     }
     optional = {
         "mentioned": _store_observations(reading.asides.mentioned),
-        "outsiders": _store_observations(reading.asides.outsiders),
+        "outsiders": _store_observations(reading.asides.non_member_servers),
         "collected": dates_to_store(reading.deployment),
         "lost": losses_to_store(reading.deployment),
         "set_aside": set_aside_to_store(reading.deployment),
@@ -212,7 +212,7 @@ def knowledge_from_json(text: str) -> Knowledge:
     unsettled = (*deployment.unclear_inputs, *stored_configuration_losses(plain.get("lost", ())))
     outsiders, installed = _separate_installed(_load_observations(plain.get("outsiders", ())))
     deployment = deployment.with_programs((*deployment.programs, *installed, *_list_noted_releases(plain)))
-    asides = Asides(mentioned=_load_observations(plain.get("mentioned", ())), outsiders=outsiders)
+    asides = EvidenceExtras(mentioned=_load_observations(plain.get("mentioned", ())), non_member_servers=outsiders)
     read = tuple((file, reader) for file, reader in plain["read"])
     unread = tuple(UnreadFile(*entry) for entry in plain["unread"])
     unrecognised = tuple(_load_unknown_value(*entry) for entry in plain.get("unrecognised", ()))

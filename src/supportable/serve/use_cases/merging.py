@@ -19,7 +19,7 @@ from supportable.evidence.node_reports.later_reports import place_reports
 from supportable.evidence.plain_values import Answers, with_answers
 from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
-from supportable.facts.asides import Asides
+from supportable.facts.asides import EvidenceExtras
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of, values_of
 from supportable.facts.fact import ABSENT, PASTED_TEXT, Fact, ReportUse
 from supportable.facts.field_names import NODES, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -56,7 +56,7 @@ def add_evidence(old: Knowledge, new: Knowledge, times: EntryTimes, *, machine: 
     still_read = [(file, reader) for file, reader in before.read if file not in sent_again]
     still_unread = [entry for entry in before.unread if entry.file not in sent_again]
     still_silent = [file for file in before.silent if file not in sent_again]
-    still_outside = tuple(entry for entry in before.asides.outsiders if entry.source.file not in sent_again)
+    still_outside = tuple(entry for entry in before.asides.non_member_servers if entry.source.file not in sent_again)
     waived_again = {waiver.clause for waiver in after.waivers}
     still_waived = [waiver for waiver in before.waivers if waiver.clause not in waived_again]
 
@@ -67,9 +67,9 @@ def add_evidence(old: Knowledge, new: Knowledge, times: EntryTimes, *, machine: 
         unread=(*after.unread, *still_unread),
         waivers=(*still_waived, *after.waivers),
         silent=(*after.silent, *still_silent),
-        asides=Asides(
+        asides=EvidenceExtras(
             mentioned=after.asides.mentioned or before.asides.mentioned,
-            outsiders=after.asides.outsiders or still_outside,
+            non_member_servers=after.asides.non_member_servers or still_outside,
             keys=after.asides.keys if has_deployment_file(after.read) else before.asides.keys,
         ),
     )
