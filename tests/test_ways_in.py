@@ -20,7 +20,7 @@ from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, THIRD_PARTY
-from supportable.files.yaml_nodes import Items, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping
 from supportable.mcp.tools import Tools
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.engine.topics import with_all_topics
@@ -138,12 +138,12 @@ def test_all_names_of_a_value_give_the_same_status(part):
 
 def with_nonsense(node, fields: set[str], path: str = ""):
     """Yield the example with one value of these fields replaced, for each such value."""
-    if isinstance(node, Table):
+    if isinstance(node, YamlMapping):
         whole = plain(node)
         for key, child in node.pairs:
             below = path if key.text == "items" else f"{path}.{key.text}".lstrip(".")
             yield from ({**whole, key.text: changed} for changed in with_nonsense(child, fields, below))
-    elif isinstance(node, Items):
+    elif isinstance(node, YamlList):
         whole = plain(node)
         for place, child in enumerate(node.items):
             yield from ([*whole[:place], changed, *whole[place + 1 :]] for changed in with_nonsense(child, fields, path))
@@ -152,9 +152,9 @@ def with_nonsense(node, fields: set[str], path: str = ""):
 
 
 def plain(node):
-    if isinstance(node, Table):
+    if isinstance(node, YamlMapping):
         return {key.text: plain(child) for key, child in node.pairs}
-    return [plain(child) for child in node.items] if isinstance(node, Items) else node.text
+    return [plain(child) for child in node.items] if isinstance(node, YamlList) else node.text
 
 
 def is_name_of_a_thing(field: str) -> bool:

@@ -21,7 +21,7 @@ from supportable.errors import PackError, SupportableError, reason_of
 from supportable.files.decoding import decode
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Node
+from supportable.files.yaml_nodes import YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.load import of_each
@@ -58,7 +58,7 @@ def load_scopes() -> tuple[Scope, ...]:
     return _load(SHIPPED / "scope.yaml", parse_scopes)
 
 
-def _load(path: Path, parse: Callable[[Node, Problems], tuple[_Entry, ...]], name: str = "") -> tuple[_Entry, ...]:
+def _load(path: Path, parse: Callable[[YamlNode, Problems], tuple[_Entry, ...]], name: str = "") -> tuple[_Entry, ...]:
     problems = Problems()
     file = name or path.name
     tree, yaml_problems = read_marked(with_dates(_read(path), file, (), problems), file)

@@ -40,7 +40,7 @@ from supportable.facts.single_server import UNNAMED_NODES, drop_second_node, say
 from supportable.facts.topic_spellings import without_outdated
 from supportable.facts.updating import remaining_doubts, remaining_phrases
 from supportable.files.arguments import as_optional_text, wrong_type
-from supportable.files.yaml_nodes import DEPTH_MAX, TOO_MANY_LEVELS, Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import DEPTH_MAX, TOO_MANY_LEVELS, YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.redaction.text import redact
 
 Answers = Mapping[str, Value | None]
@@ -208,17 +208,17 @@ def _facts_by_node(entries: Sequence[Entry]) -> dict[str | None, dict[str, Fact]
     return {key: facts_by_field(observations) for key, observations in by_item.items()}
 
 
-def _build_tree(values: Mapping[str, object]) -> Table:
+def _build_tree(values: Mapping[str, object]) -> YamlMapping:
     problems: list[ErrorDetail] = []
     tree = _to_yaml(values, "", problems)
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         problems.append(ErrorDetail("a deployment must be a mapping", Place("/"), "specify the fields by name, such as `cluster`"))
-    if problems or not isinstance(tree, Table):
+    if problems or not isinstance(tree, YamlMapping):
         raise DeploymentFileError(problems)
     return tree
 
 
-def _read_tree(tree: Table, *, is_strict: bool) -> list[Entry]:
+def _read_tree(tree: YamlMapping, *, is_strict: bool) -> list[Entry]:
     """Return the observations for these values, each citing the given value as its source."""
     problems: list[ErrorDetail] = []
     entries = list(open_reader("deployment_file").observe(tree, problems, is_strict=is_strict))
@@ -240,7 +240,7 @@ def _quote_entry(entry: Entry) -> str:
     return entry.listing if isinstance(entry, NameList) else entry.typed
 
 
-def _to_yaml(value: object, pointer: str, problems: list[ErrorDetail]) -> Node | None:
+def _to_yaml(value: object, pointer: str, problems: list[ErrorDetail]) -> YamlNode | None:
     """Convert a value to a node of a YAML tree, or to `None` if it is unknown or invalid. Mistakes are appended to `problems`.
 
     `pointer` is the value's location as a JSON pointer (RFC 6901), such as `/nodes/0/os`.
@@ -259,15 +259,15 @@ def _to_yaml(value: object, pointer: str, problems: list[ErrorDetail]) -> Node |
             child_pointer = f"{pointer}/{escaped_key}"
             child = _to_yaml(raw_child, child_pointer, problems)
             if child is not None:
-                pairs.append((Scalar(key, Place(child_pointer)), child))
-        return Table(pairs, place)
+                pairs.append((YamlScalar(key, Place(child_pointer)), child))
+        return YamlMapping(pairs, place)
     if isinstance(value, bool | int | str):
-        return Scalar(spell_value(value), place)
+        return YamlScalar(spell_value(value), place)
     if isinstance(value, date):
-        return Scalar(date.isoformat(value), place)
+        return YamlScalar(date.isoformat(value), place)
     if isinstance(value, Sequence) and not isinstance(value, bytes | bytearray):
         children = (_to_yaml(child, f"{pointer}/{number}", problems) for number, child in enumerate(value))
-        return Items([child for child in children if child is not None], place)
+        return YamlList([child for child in children if child is not None], place)
     hint = "write it as a string: `9.10` and `9.1` are the same number" if isinstance(value, float) else "use a string, integer or Boolean"
     problems.append(ErrorDetail(f"values of type `{type(value).__name__}` are not allowed", place, hint))
     return None

@@ -14,7 +14,7 @@ from typing import NamedTuple
 import yaml
 
 from supportable.errors import ErrorDetail, Place
-from supportable.files.yaml_nodes import DEPTH_MAX, TOO_MANY_LEVELS, Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import DEPTH_MAX, TOO_MANY_LEVELS, YamlList, YamlMapping, YamlNode, YamlScalar
 
 GIVE_UP_DEPTH = 200
 """The nesting depth at which parsing stops, because the parser's time is quadratic in the depth."""
@@ -27,7 +27,7 @@ _SURROGATE_PAIR = re.compile(r"(?<!\\)((?:\\\\)*)\\u([dD][89abAB][0-9a-fA-F]{2})
 _LOW_SURROGATE = re.compile(r"(?<!\\)((?:\\\\)*)\\u[dD][c-fC-F][0-9a-fA-F]{2}")
 
 
-def read_marked(text: str, file: str) -> tuple[Node | None, list[ErrorDetail]]:
+def read_marked(text: str, file: str) -> tuple[YamlNode | None, list[ErrorDetail]]:
     """Return the node tree of one document and every problem; the tree is `None` when the text cannot be parsed at all."""
     problems: list[ErrorDetail] = []
     looks_like_json = text.lstrip()[:1] in ("{", "[")
@@ -68,7 +68,7 @@ def _join_surrogates(match: re.Match[str]) -> str:
 class _OpenCollection(NamedTuple):
     """An unfinished sequence or mapping, with the locations of its keys so far."""
 
-    node: Items | Table
+    node: YamlList | YamlMapping
     keys: dict[str, Place]
 
 
@@ -78,14 +78,14 @@ class _Builder:
     def __init__(self, file: str, problems: list[ErrorDetail]) -> None:
         self.file = file
         self.problems = problems
-        self.root: Node | None = None
+        self.root: YamlNode | None = None
         self.stack: list[_OpenCollection] = []
         # For each collection on the stack, the key that waits for its value, if any.
-        self.pending_keys: list[Scalar | None] = []
+        self.pending_keys: list[YamlScalar | None] = []
         # How many collections are open beyond `DEPTH_MAX`. Their contents are ignored.
         self.excess_depth = 0
 
-    def build(self, text: str) -> Node | None:
+    def build(self, text: str) -> YamlNode | None:
         """Return the tree of the first document."""
         documents = count = 0
         # The loader in C is faster, but not every build of PyYAML has it.
@@ -109,7 +109,7 @@ class _Builder:
                     break
             elif isinstance(event, yaml.AliasEvent) and not self.excess_depth:
                 self.add_problem(f"alias `*{event.anchor}` is not allowed", event, "write the value itself")
-                self.attach(Scalar("", self.place(event)))
+                self.attach(YamlScalar("", self.place(event)))
         return self.root
 
     def begin(self, event: yaml.ScalarEvent | yaml.SequenceStartEvent | yaml.MappingStartEvent) -> None:
@@ -122,13 +122,13 @@ class _Builder:
             self.add_problem("anchors and tags are not allowed", event, "write the plain value")
         place = self.place(event)
         if isinstance(event, yaml.ScalarEvent):
-            self.attach(Scalar(event.value, place, quoted=event.style in ("'", '"')))
+            self.attach(YamlScalar(event.value, place, quoted=event.style in ("'", '"')))
         elif len(self.stack) >= DEPTH_MAX:
             self.add_problem(TOO_MANY_LEVELS, event, "flatten this part")
-            self.attach(Scalar("", place))
+            self.attach(YamlScalar("", place))
             self.excess_depth = 1
         else:
-            node: Items | Table = Items([], place) if isinstance(event, yaml.SequenceStartEvent) else Table([], place)
+            node: YamlList | YamlMapping = YamlList([], place) if isinstance(event, yaml.SequenceStartEvent) else YamlMapping([], place)
             self.attach(node)
             self.stack.append(_OpenCollection(node, {}))
             self.pending_keys.append(None)
@@ -141,20 +141,20 @@ class _Builder:
             self.stack.pop()
             self.pending_keys.pop()
 
-    def attach(self, node: Node) -> None:
+    def attach(self, node: YamlNode) -> None:
         """Attach a node as the root, a list item, a key, or the value of the preceding key."""
         if not self.stack:
             self.root = node
             return
         parent, key = self.stack[-1], self.pending_keys[-1]
-        if isinstance(parent.node, Items):
+        if isinstance(parent.node, YamlList):
             parent.node.items.append(node)
         elif key is not None:
             parent.node.pairs.append((key, node))
             self.pending_keys[-1] = None
-        elif not isinstance(node, Scalar):
+        elif not isinstance(node, YamlScalar):
             self.problems.append(ErrorDetail("a key must be a plain word", node.place, "start the line with `name:`"))
-            self.pending_keys[-1] = Scalar("", node.place)
+            self.pending_keys[-1] = YamlScalar("", node.place)
         else:
             if node.text in parent.keys:
                 hint = f"it first appears on line {parent.keys[node.text].line}; remove one of them"

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 
 from supportable.errors import ErrorDetail, Place, nearest
 from supportable.files.pasted_yaml import invisible_in_key
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 
 
 class Problems(list[ErrorDetail]):
@@ -26,12 +26,12 @@ def near(text: str, candidates: Iterable[str], otherwise: str) -> str:
     return f"did you mean `{closest}`? {otherwise}" if closest else otherwise
 
 
-def place_of(table: Table, key: str) -> Place:
+def place_of(table: YamlMapping, key: str) -> Place:
     """Return the location of a key's value, or of the table if the key is missing."""
     return (table.get(key) or table).place
 
 
-def known_keys(table: Table, keys: Iterable[str], problems: Problems) -> None:
+def known_keys(table: YamlMapping, keys: Iterable[str], problems: Problems) -> None:
     """Report the table's keys that are not in `keys`."""
     for key, _ in table.pairs:
         if key.text not in keys:
@@ -39,28 +39,28 @@ def known_keys(table: Table, keys: Iterable[str], problems: Problems) -> None:
             problems.add(f"unknown key `{key.text}`", key.place, hint)
 
 
-def required_scalar(table: Table, key: str, problems: Problems, hint: str | None = None) -> Scalar | None:
+def required_scalar(table: YamlMapping, key: str, problems: Problems, hint: str | None = None) -> YamlScalar | None:
     """Return the scalar of a required key. Report a problem and return `None` if it is missing or empty."""
     node = table.get(key)
-    if isinstance(node, Scalar) and node.text.strip():
+    if isinstance(node, YamlScalar) and node.text.strip():
         return node
     problems.add(f"`{key}` is missing or empty", place_of(table, key), hint or f"write `{key}: ...`")
     return None
 
 
-def date_of(node: Node, message: str, hint: str, problems: Problems) -> str:
+def date_of(node: YamlNode, message: str, hint: str, problems: Problems) -> str:
     """Return a date as YYYY-MM-DD. If the value is no date, or could be two, report `message` with the reason and return ""."""
     # Imported lazily for fast startup: few files hold a date.
     from supportable.facts.written_dates import iso_date
 
     try:
-        return iso_date(node.text if isinstance(node, Scalar) else "a list")
+        return iso_date(node.text if isinstance(node, YamlScalar) else "a list")
     except ValueError as error:
         problems.add(f"{message}: {error}", node.place, hint)
         return ""
 
 
-def one_of(text: str, values: Iterable[str], table: Table, key: str, problems: Problems) -> str:
+def one_of(text: str, values: Iterable[str], table: YamlMapping, key: str, problems: Problems) -> str:
     """Return the text if it is one of `values`; otherwise report it and return "". Empty text is not reported again."""
     if text and text not in values:
         problems.add(f"`{text}` is not a value of `{key}`", place_of(table, key), near(text, values, f"one of {', '.join(values)}"))

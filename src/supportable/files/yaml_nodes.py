@@ -11,7 +11,7 @@ DEPTH_MAX = 40
 TOO_MANY_LEVELS = f"nested too deeply (more than {DEPTH_MAX} levels)"
 
 
-class Scalar(NamedTuple):
+class YamlScalar(NamedTuple):
     """An uninterpreted scalar. `quoted` distinguishes `"none"` from `none`."""
 
     text: str
@@ -19,29 +19,29 @@ class Scalar(NamedTuple):
     quoted: bool = False
 
 
-class Items(NamedTuple):
+class YamlList(NamedTuple):
     """A sequence."""
 
-    items: list[Node]
+    items: list[YamlNode]
     place: Place
 
 
-class Table(NamedTuple):
+class YamlMapping(NamedTuple):
     """A mapping in the order written."""
 
-    pairs: list[tuple[Scalar, Node]]
+    pairs: list[tuple[YamlScalar, YamlNode]]
     place: Place
 
-    def get(self, key: str) -> Node | None:
+    def get(self, key: str) -> YamlNode | None:
         """Return the value of `key`, or `None` if it is missing."""
         return next((value for name, value in self.pairs if name.text == key), None)
 
 
-Node = Union[Scalar, Items, Table]  # noqa: UP007 - a forward reference cannot be joined with `|` at run time
+YamlNode = Union[YamlScalar, YamlList, YamlMapping]  # noqa: UP007 - a forward reference cannot be joined with `|` at run time
 
 
-def as_list(node: Node | None) -> list[Node]:
+def as_list(node: YamlNode | None) -> list[YamlNode]:
     """Return the items of a sequence. Any other node counts as a list of one, and a missing one as an empty list."""
     if node is None:
         return []
-    return node.items if isinstance(node, Items) else [node]
+    return node.items if isinstance(node, YamlList) else [node]

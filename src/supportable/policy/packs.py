@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from supportable.errors import ErrorDetail, PackError, Place, SupportableError, reason_of
-from supportable.files.yaml_nodes import Node, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.built_in_packs import load_with_displaced_fields
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
 from supportable.policy.engine.digests import digest_of
@@ -99,7 +99,7 @@ def _parse_rules(files: list[tuple[str, bytes]], name: str, *, examples: bool, a
 
     releases = own_releases(files)
     problems = Problems()
-    trees: list[tuple[str, Node]] = []
+    trees: list[tuple[str, YamlNode]] = []
     for file, data in files:
         if is_vocabulary(file):
             continue
@@ -129,7 +129,7 @@ def _parse_rules(files: list[tuple[str, bytes]], name: str, *, examples: bool, a
 
 
 def _parse_trees(
-    trees: list[tuple[str, Node]], name: str, releases: list[DatedRelease], problems: Problems, *, examples: bool
+    trees: list[tuple[str, YamlNode]], name: str, releases: list[DatedRelease], problems: Problems, *, examples: bool
 ) -> Pack | None:
     """Return the pack in these YAML trees, each with its file's name, or `None` without a usable `pack.yaml`."""
     from supportable.policy.parsing.parse import parse_pack
@@ -182,7 +182,7 @@ def own_releases(files: list[tuple[str, bytes]]) -> list[DatedRelease]:
         text = text_of(file, data) if is_vocabulary(file) else ""
         if "releases" in text:
             tree, _ = read_marked(text, file)
-            if isinstance(tree, Table):
+            if isinstance(tree, YamlMapping):
                 # Mistakes were reported when the vocabulary was loaded.
                 releases += parse_release_dates(tree, Problems())
     return releases

@@ -16,7 +16,7 @@ from supportable.files.addresses import address_problem, origin_of
 from supportable.files.decoding import decode
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, one_of, place_of
-from supportable.files.yaml_nodes import Node, Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, as_list
 from supportable.serve import config_values as values
 from supportable.serve.access.roles import ADMINISTRATOR, ROLES, Grant
 from supportable.serve.notify.settings import Notifications, read_notifications
@@ -102,7 +102,7 @@ def with_url(settings: Settings, url: str) -> Settings:
     return Settings(url and origin_of(url), settings.sign_in, settings.grants, settings.notifications)
 
 
-def _read_settings(top: Table, problems: Problems) -> Settings:
+def _read_settings(top: YamlMapping, problems: Problems) -> Settings:
     sign_in, notifications = top.get("sign_in"), top.get("notifications")
     grants = tuple(_read_grant(node, problems) for node in as_list(top.get("access")))
     if sign_in is not None and not grants:
@@ -116,7 +116,7 @@ def _read_settings(top: Table, problems: Problems) -> Settings:
     )
 
 
-def _read_grant(node: Node, problems: Problems) -> Grant:
+def _read_grant(node: YamlNode, problems: Problems) -> Grant:
     entry = values.table(node, ("group", "role", "owners"), problems)
     role = one_of(values.text(entry, "role", problems), ROLES, entry, "role", problems)
     owners = values.texts(entry, "owners", problems)
@@ -125,7 +125,7 @@ def _read_grant(node: Node, problems: Problems) -> Grant:
     return Grant(values.text(entry, "group", problems), role, owners)
 
 
-def _read_sign_in(node: Node, problems: Problems) -> OpenId | Proxy | None:
+def _read_sign_in(node: YamlNode, problems: Problems) -> OpenId | Proxy | None:
     section = values.table(node, ("oidc", "proxy"), problems)
     oidc, proxy = section.get("oidc"), section.get("proxy")
     if oidc is not None and proxy is None:
@@ -138,7 +138,7 @@ def _read_sign_in(node: Node, problems: Problems) -> OpenId | Proxy | None:
     return None
 
 
-def _read_open_id(section: Table, problems: Problems) -> OpenId:
+def _read_open_id(section: YamlMapping, problems: Problems) -> OpenId:
     groups_claims = values.texts(section, "groups_claim", problems) or ("groups",)
     return OpenId(
         issuer=values.url(section, "issuer", problems),
@@ -149,7 +149,7 @@ def _read_open_id(section: Table, problems: Problems) -> OpenId:
     )
 
 
-def _read_proxy(section: Table, problems: Problems) -> Proxy:
+def _read_proxy(section: YamlMapping, problems: Problems) -> Proxy:
     headers = {key: values.text(section, key, problems, default) for key, default in _DEFAULT_HEADERS.items()}
     for key, name in headers.items():
         if name and not re.fullmatch(r"[A-Za-z0-9-]+", name):

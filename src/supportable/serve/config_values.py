@@ -14,19 +14,19 @@ from supportable.errors import reason_of
 from supportable.files.addresses import address_problem
 from supportable.files.decoding import secret_text
 from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
-from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 
 
-def table(node: Node, keys: Iterable[str], problems: Problems) -> Table:
+def table(node: YamlNode, keys: Iterable[str], problems: Problems) -> YamlMapping:
     """Return a mapping that has only these keys."""
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         problems.add("a mapping is expected here", node.place, f"its keys are {', '.join(keys)}")
-        return Table([], node.place)
+        return YamlMapping([], node.place)
     known_keys(node, keys, problems)
     return node
 
 
-def text(parent: Table, key: str, problems: Problems, default: str | None = None) -> str:
+def text(parent: YamlMapping, key: str, problems: Problems, default: str | None = None) -> str:
     """Return the text of a key, which is required unless there is a default."""
     if default is not None and parent.get(key) is None:
         return default
@@ -34,17 +34,17 @@ def text(parent: Table, key: str, problems: Problems, default: str | None = None
     return scalar.text.strip() if scalar else ""
 
 
-def texts(parent: Table, key: str, problems: Problems) -> tuple[str, ...] | None:
+def texts(parent: YamlMapping, key: str, problems: Problems) -> tuple[str, ...] | None:
     """Return the texts of a list, or `None` if the key is absent. An empty list is a problem: it could be read as "all" or as "none"."""
     if (node := parent.get(key)) is None:
         return None
-    values = tuple(" ".join(item.text.split()) if isinstance(item, Scalar) else "" for item in as_list(node))
+    values = tuple(" ".join(item.text.split()) if isinstance(item, YamlScalar) else "" for item in as_list(node))
     if not values or not all(values):
         problems.add(f"`{key}` is empty or has an item that is not text", node.place, f"write `{key}: [first, second]`, or remove the key")
     return values
 
 
-def url(parent: Table, key: str, problems: Problems) -> str:
+def url(parent: YamlMapping, key: str, problems: Problems) -> str:
     """Return a URL that is safe to send secrets to: HTTPS, or HTTP on this machine."""
     address = text(parent, key, problems)
     if address and (why := address_problem(address)):
@@ -52,7 +52,7 @@ def url(parent: Table, key: str, problems: Problems) -> str:
     return address
 
 
-def secret(parent: Table, key: str, problems: Problems, *, shortest: int = 1) -> str:
+def secret(parent: YamlMapping, key: str, problems: Problems, *, shortest: int = 1) -> str:
     """Return the one line of the file that a key names, relative to the configuration file."""
     name, place = text(parent, key, problems), place_of(parent, key)
     if not name:

@@ -19,7 +19,7 @@ from supportable.errors import ErrorDetail, LabError, Place, reason_of
 from supportable.files.decoding import decode
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of, required_scalar
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.trials.goal import GOAL_KEYS, Goal
 
 ROLES = ("subject", "reference", "other")
@@ -81,7 +81,7 @@ def read_lab(path: Path) -> Lab:
     tree, syntax_problems = read_marked(decode(data), str(path))
     problems.extend(syntax_problems)
     lab = None
-    if isinstance(tree, Table):
+    if isinstance(tree, YamlMapping):
         lab = _read_top_level(tree, path, hashlib.sha256(data).hexdigest(), problems)
     elif tree is not None or not problems:  # A list, a single value or an empty file. A syntax error is reported already.
         place = tree.place if tree else Place(str(path))
@@ -91,7 +91,7 @@ def read_lab(path: Path) -> Lab:
     return lab
 
 
-def _read_top_level(tree: Table, path: Path, sha256: str, problems: Problems) -> Lab:
+def _read_top_level(tree: YamlMapping, path: Path, sha256: str, problems: Problems) -> Lab:
     known_keys(tree, _TOP_LEVEL_KEYS, problems)
     folder = path.resolve().parent
     return Lab(
@@ -107,9 +107,9 @@ def _read_top_level(tree: Table, path: Path, sha256: str, problems: Problems) ->
     )
 
 
-def _read_goal(tree: Table, problems: Problems) -> Goal:
+def _read_goal(tree: YamlMapping, problems: Problems) -> Goal:
     node = tree.get("goal")
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         problems.add("`goal` is missing or not a mapping", (node or tree).place, "write `goal: {rate: 0.5, alpha: 0.05, beta: 0.05}`")
         return Goal(rate=1, alpha=0.5, beta=0.5)
     known_keys(node, GOAL_KEYS, problems)
@@ -138,12 +138,12 @@ def _is_allowed_in_goal(key: str, number: float) -> bool:
     return 0 < number < 1
 
 
-def _read_limits(tree: Table, problems: Problems) -> dict[str, float]:
+def _read_limits(tree: YamlMapping, problems: Problems) -> dict[str, float]:
     node = tree.get("time_limits_s")
     limits = dict(LIMITS_S)
     if node is None:
         return limits
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         problems.add("`time_limits_s` must be a mapping", node.place, "write `time_limits_s: {trigger: 30, probe: 30}`")
         return limits
     known_keys(node, tuple(LIMITS_S), problems)
@@ -156,9 +156,9 @@ def _read_limits(tree: Table, problems: Problems) -> dict[str, float]:
     return limits
 
 
-def _read_environments(tree: Table, folder: Path, problems: Problems) -> tuple[Environment, ...]:
+def _read_environments(tree: YamlMapping, folder: Path, problems: Problems) -> tuple[Environment, ...]:
     node = tree.get("environments")
-    if not isinstance(node, Table) or not node.pairs:
+    if not isinstance(node, YamlMapping) or not node.pairs:
         hint = "write `environments:` and below it `subject: {role: subject, ...}`"
         problems.add("`environments` is missing or empty", place_of(tree, "environments"), hint)
         return ()
@@ -167,7 +167,7 @@ def _read_environments(tree: Table, folder: Path, problems: Problems) -> tuple[E
         if not _ENVIRONMENT_NAME.fullmatch(name.text):
             hint = "use letters, digits, `-`, `_` and `.`, at most 64 characters"
             problems.add(f"`{name.text}` is not a valid environment name", name.place, hint)
-        if isinstance(entry, Table):
+        if isinstance(entry, YamlMapping):
             environments.append(_read_environment(name, entry, folder, problems))
         else:
             hint = "write `role:`, `deployment:`, `trigger:` and `probe:`"
@@ -188,7 +188,7 @@ def _check_roles(roles: list[str], place: Place, problems: Problems) -> None:
         problems.add(f"{references} environments have the role `reference`", place, "give the others `role: other`")
 
 
-def _read_environment(name: Scalar, entry: Table, folder: Path, problems: Problems) -> Environment:
+def _read_environment(name: YamlScalar, entry: YamlMapping, folder: Path, problems: Problems) -> Environment:
     known_keys(entry, _ENVIRONMENT_KEYS, problems)
     role = _read_text(entry, "role", problems)
     if role and role not in ROLES:
@@ -214,7 +214,7 @@ def _read_environment(name: Scalar, entry: Table, folder: Path, problems: Proble
     )
 
 
-def _read_deployment(entry: Table, folder: Path, problems: Problems) -> Path:
+def _read_deployment(entry: YamlMapping, folder: Path, problems: Problems) -> Path:
     typed_path = _read_text(entry, "deployment", problems)
     path = folder / typed_path
     if not typed_path:
@@ -231,17 +231,17 @@ def _read_deployment(entry: Table, folder: Path, problems: Problems) -> Path:
     return path
 
 
-def _read_pairs(table: Table, key: str, problems: Problems) -> tuple[tuple[str, str], ...]:
+def _read_pairs(table: YamlMapping, key: str, problems: Problems) -> tuple[tuple[str, str], ...]:
     node = table.get(key)
     if node is None:
         return ()
-    if not isinstance(node, Table) or not all(isinstance(value, Scalar) for _, value in node.pairs):
+    if not isinstance(node, YamlMapping) or not all(isinstance(value, YamlScalar) for _, value in node.pairs):
         problems.add(f"`{key}` must map names to plain values", node.place, f"write `{key}: {{NAME: value}}`")
         return ()
-    return tuple((name.text, _safe_text(value, key, problems)) for name, value in node.pairs if isinstance(value, Scalar))
+    return tuple((name.text, _safe_text(value, key, problems)) for name, value in node.pairs if isinstance(value, YamlScalar))
 
 
-def _read_text(table: Table, key: str, problems: Problems, optional: bool = False) -> str:
+def _read_text(table: YamlMapping, key: str, problems: Problems, optional: bool = False) -> str:
     if optional and table.get(key) is None:
         return ""
     hint = f"write `{key}: ...`, or omit it" if optional else None
@@ -249,7 +249,7 @@ def _read_text(table: Table, key: str, problems: Problems, optional: bool = Fals
     return _safe_text(node, key, problems).strip() if node is not None else ""
 
 
-def _safe_text(node: Scalar, key: str, problems: Problems) -> str:
+def _safe_text(node: YamlScalar, key: str, problems: Problems) -> str:
     """Return the text if it can be passed to a command, or report a problem."""
     has_surrogate = any("\ud800" <= character <= "\udfff" for character in node.text)
     if "\0" in node.text or has_surrogate:
@@ -259,7 +259,7 @@ def _safe_text(node: Scalar, key: str, problems: Problems) -> str:
     return node.text
 
 
-def _read_number(table: Table, key: str, problems: Problems) -> float | None:
+def _read_number(table: YamlMapping, key: str, problems: Problems) -> float | None:
     text = _read_text(table, key, problems)
     if text and not re.fullmatch(r"\d{1,9}(\.\d{1,9})?", text, re.ASCII):
         problems.add(f"`{text}` is not a number", place_of(table, key), f"write `{key}` as 0.5 or 30")
@@ -267,7 +267,7 @@ def _read_number(table: Table, key: str, problems: Problems) -> float | None:
     return float(text) if text else None
 
 
-def _read_optional_integer(table: Table, key: str, problems: Problems, *, least: int) -> int | None:
+def _read_optional_integer(table: YamlMapping, key: str, problems: Problems, *, least: int) -> int | None:
     if table.get(key) is None:
         return None
     text = _read_text(table, key, problems)

@@ -12,7 +12,7 @@ from supportable.evidence.names.table import PACKAGE, lines, table
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 
 VALUES = [(field.name, value) for field in FIELDS.values() for value in field.values]
 
@@ -76,10 +76,10 @@ def test_the_table_names_only_existing_values():
 def test_the_quick_reading_of_the_tables_is_that_of_yaml(file):
     """The files are YAML, and the reading line by line gives what a YAML parser gives."""
     tree, problems = read_marked((PACKAGE / file).read_text("utf-8"), file)
-    assert problems == [] and isinstance(tree, Table)
+    assert problems == [] and isinstance(tree, YamlMapping)
     found = []
     for group, node in tree.pairs:
-        pairs = node.pairs if isinstance(node, Table) else [(Scalar("", group.place), node)]
-        found += [(group.text, key.text, value.text) for key, value in pairs if isinstance(value, Scalar)]
+        pairs = node.pairs if isinstance(node, YamlMapping) else [(YamlScalar("", group.place), node)]
+        found += [(group.text, key.text, value.text) for key, value in pairs if isinstance(value, YamlScalar)]
 
     assert found == list(lines(file))

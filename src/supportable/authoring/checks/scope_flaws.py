@@ -20,7 +20,7 @@ from supportable.errors import DeploymentFileError
 from supportable.facts.conditions import Always, Any, Is, Order, walk
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import TRUE
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Clause, Example, Level, Pack, conditions_read, fields_in, fields_read
 from supportable.policy.parsing.upkeep import Reviewed
 
@@ -183,14 +183,14 @@ def _may_replace(field: str, example_value: str, value: str) -> bool:
     return value in family and family.index(value) > family.index(example_value)
 
 
-def _values_of(node: object, field: str, path: str = "") -> Iterator[Scalar]:
+def _values_of(node: object, field: str, path: str = "") -> Iterator[YamlScalar]:
     """Yield the values that an example's YAML has for a field. `path` is the dotted name of `node`, such as `nodes.os`."""
-    if isinstance(node, Scalar) and path == field:
+    if isinstance(node, YamlScalar) and path == field:
         yield node
-    elif isinstance(node, Items):
+    elif isinstance(node, YamlList):
         for item in node.items:
             yield from _values_of(item, field, path)
-    elif isinstance(node, Table):
+    elif isinstance(node, YamlMapping):
         for key, value in node.pairs:
             child_path = path if key.text == "items" else f"{path}.{key.text}".lstrip(".")
             yield from _values_of(value, field, child_path)
@@ -200,12 +200,12 @@ def _with_value(example: Example, field: str, value: str) -> Example:
     """Return an example with another value wherever it writes one for the field."""
     value_nodes = list(_values_of(example.deployment, field))
 
-    def replace_in(node: Node) -> Node:
-        if isinstance(node, Items):
+    def replace_in(node: YamlNode) -> YamlNode:
+        if isinstance(node, YamlList):
             return node._replace(items=[replace_in(item) for item in node.items])
-        if isinstance(node, Table):
+        if isinstance(node, YamlMapping):
             return node._replace(pairs=[(key, replace_in(child)) for key, child in node.pairs])
         return node._replace(text=value) if node in value_nodes else node
 
-    assert isinstance(example.deployment, Table)
+    assert isinstance(example.deployment, YamlMapping)
     return example._replace(deployment=replace_in(example.deployment))

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from supportable.authoring.coverage.evidence_reach import forbidding_rules
 from supportable.files.yaml_checks import Problems, known_keys
-from supportable.files.yaml_nodes import Node, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.parsing.parse_values import tables_of, text_of, texts_of
 
@@ -52,15 +52,15 @@ def tested_rules(packs: Sequence[Pack]) -> int:
     return sum(clause.id in pack.tested for pack in packs for clause in forbidding_rules(pack))
 
 
-def parse_scopes(tree: Node, problems: Problems) -> tuple[Scope, ...]:
+def parse_scopes(tree: YamlNode, problems: Problems) -> tuple[Scope, ...]:
     """Return the entries under `products`."""
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         problems.add("the scope must be a mapping", tree.place, "start with `products:`")
         return ()
     return tuple(_parse_scope(entry, problems) for entry in tables_of(tree, "products", problems))
 
 
-def _parse_scope(entry: Table, problems: Problems) -> Scope:
+def _parse_scope(entry: YamlMapping, problems: Problems) -> Scope:
     known_keys(entry, ("product", "packs", "covers", "lacks"), problems)
     product, covers, lacks = (text_of(entry, key, problems) for key in ("product", "covers", "lacks"))
     return Scope(product, tuple(texts_of(entry, "packs", problems)), covers, lacks)

@@ -25,7 +25,7 @@ from supportable.errors import DeploymentFileError, Place
 from supportable.facts.dates import is_date
 from supportable.facts.deployment import Deployment
 from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
-from supportable.files.yaml_nodes import Items, Node, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Example
 from supportable.policy.engine.compile import Compiled
 
@@ -76,15 +76,15 @@ class Outcome(NamedTuple):
         return f"More information needed: {self.answer.questions[0].text}"
 
 
-def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
+def parse_systems(tree: YamlNode, problems: Problems) -> tuple[System, ...]:
     """Parse the systems of a file, adding any errors to `problems`."""
-    systems_node = tree.get("systems") if isinstance(tree, Table) else None
-    if not isinstance(systems_node, Items):
+    systems_node = tree.get("systems") if isinstance(tree, YamlMapping) else None
+    if not isinstance(systems_node, YamlList):
         problems.add("there is no list of systems", tree.place, "write `systems:` and one `- system: NAME` per system, with `facts:`")
         return ()
     systems: dict[str, System] = {}
     for entry in systems_node.items:
-        if not isinstance(entry, Table):
+        if not isinstance(entry, YamlMapping):
             problems.add("a system must be a mapping", entry.place, "write `- system: NAME` and `facts: {...}`")
             continue
         known_keys(entry, ("system", "status", "day", "facts"), problems)
@@ -106,7 +106,7 @@ def parse_systems(tree: Node, problems: Problems) -> tuple[System, ...]:
     return tuple(systems.values())
 
 
-def _parse_expected(entry: Table, problems: Problems) -> Expected | None:
+def _parse_expected(entry: YamlMapping, problems: Problems) -> Expected | None:
     status_node = required_scalar(entry, "status", problems)
     if status_node is None:
         return None

@@ -19,7 +19,7 @@ from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_builds import parse_builds
 
 BUILDS_KEY = re.compile(rf"^{BUILDS}:", re.M)
@@ -62,7 +62,7 @@ def _parse_tables(name: str, text: str) -> list[ReleaseBuilds]:
     tree, yaml_problems = read_marked(text, name)
     problems = Problems()
     problems.extend(yaml_problems)
-    tables = parse_builds(tree, problems) if isinstance(tree, Table) and len(tree.pairs) == 1 else []
+    tables = parse_builds(tree, problems) if isinstance(tree, YamlMapping) and len(tree.pairs) == 1 else []
     if problems:
         raise PackError(problems)
     return tables

@@ -16,12 +16,12 @@ from supportable.errors import Place
 from supportable.files.decoding import decode
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Node
+from supportable.files.yaml_nodes import YamlNode
 
 SIZE_MAX = 64 * 2**20
 
 
-def read_mapping(path: Path, problems: Problems) -> Node | None:
+def read_mapping(path: Path, problems: Problems) -> YamlNode | None:
     """Return the parsed mapping file, adding any errors to `problems`."""
     tree, yaml_problems = read_marked(_read_text(path), path.name)
     problems.extend(yaml_problems)

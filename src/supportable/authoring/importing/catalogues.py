@@ -16,7 +16,7 @@ from supportable.facts.dates import Dates, is_date
 from supportable.facts.fact import spell_value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of, required_scalar
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 MATCHES = ("exactly", "equal-or-later")
 LEVELS = ("full", "limited", "unsupported")
@@ -106,9 +106,9 @@ class Entry(NamedTuple):
     dates: Dates
 
 
-def parse_mapping(tree: Node, problems: Problems) -> CatalogueMapping | None:
+def parse_mapping(tree: YamlNode, problems: Problems) -> CatalogueMapping | None:
     """Parse a catalogue's mapping, adding any errors to `problems`."""
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         problems.add("the mapping file must contain a YAML mapping", tree.place, f"keys: {', '.join(_KEYS)}")
         return None
     known_keys(tree, _KEYS, problems)
@@ -135,26 +135,26 @@ def parse_mapping(tree: Node, problems: Problems) -> CatalogueMapping | None:
     return None if problems else mapping
 
 
-def _optional_text(table: Table, key: str) -> str:
+def _optional_text(table: YamlMapping, key: str) -> str:
     node = table.get(key)
-    return node.text.strip() if isinstance(node, Scalar) else ""
+    return node.text.strip() if isinstance(node, YamlScalar) else ""
 
 
-def _required_text(table: Table, key: str, problems: Problems) -> str:
+def _required_text(table: YamlMapping, key: str, problems: Problems) -> str:
     node = required_scalar(table, key, problems)
     return node.text.strip() if node is not None else ""
 
 
-def _required_table(table: Table, key: str, keys: Sequence[str], problems: Problems) -> Table | None:
+def _required_table(table: YamlMapping, key: str, keys: Sequence[str], problems: Problems) -> YamlMapping | None:
     node = table.get(key)
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         problems.add(f"`{key}` is missing or is not a mapping", place_of(table, key), f"write `{key}:` with the keys {', '.join(keys)}")
         return None
     known_keys(node, keys, problems)
     return node
 
 
-def _parse_source(tree: Table, problems: Problems) -> Source:
+def _parse_source(tree: YamlMapping, problems: Problems) -> Source:
     table = _required_table(tree, "document", ("id", "title", "address", "published", "section"), problems)
     if table is None:
         return Source(id="", title="", address="", published="", section="")
@@ -165,7 +165,7 @@ def _parse_source(tree: Table, problems: Problems) -> Source:
     return Source(id=name, title=title, address=address, published=published, section=_optional_text(table, "section") or "the list")
 
 
-def _parse_grade(tree: Table, key: str, problems: Problems) -> Grade:
+def _parse_grade(tree: YamlMapping, key: str, problems: Problems) -> Grade:
     table = _required_table(tree, key, ("label", "level", "why"), problems)
     if table is None:
         return Grade("", "", "")
@@ -173,23 +173,23 @@ def _parse_grade(tree: Table, key: str, problems: Problems) -> Grade:
     return Grade(_required_text(table, "label", problems), level, _required_text(table, "why", problems))
 
 
-def _parse_field_values(tree: Table, key: str, listing: str, problems: Problems) -> tuple[tuple[str, str], ...]:
+def _parse_field_values(tree: YamlMapping, key: str, listing: str, problems: Problems) -> tuple[tuple[str, str], ...]:
     node = tree.get(key)
     if node is None:
         return ()
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         problems.add(f"`{key}` must be a mapping from fields to values", place_of(tree, key), f"write `{key}: {{FIELD: VALUE}}`")
         return ()
     field_values = []
     for name, value in node.pairs:
-        if _check_field(name, listing, problems) and isinstance(value, Scalar):
+        if _check_field(name, listing, problems) and isinstance(value, YamlScalar):
             field_values.append((name.text, _parse_value(name.text, value.text, value.place, {}, problems)))
-        elif not isinstance(value, Scalar):
+        elif not isinstance(value, YamlScalar):
             problems.add(f"`{name.text}` takes one value here", value.place, "write one value")
     return tuple(field_values)
 
 
-def _check_field(name: Scalar, listing: str, problems: Problems) -> bool:
+def _check_field(name: YamlScalar, listing: str, problems: Problems) -> bool:
     """Return whether a name is a field of the whole system, or of the items of `listing`. If not, add a problem."""
     field = FIELDS.get(name.text)
     if field is None:
@@ -203,9 +203,9 @@ def _check_field(name: Scalar, listing: str, problems: Problems) -> bool:
     return True
 
 
-def _parse_columns(tree: Table, listing: str, problems: Problems) -> tuple[Column, ...]:
+def _parse_columns(tree: YamlMapping, listing: str, problems: Problems) -> tuple[Column, ...]:
     node = tree.get("columns")
-    if not isinstance(node, Table) or not node.pairs:
+    if not isinstance(node, YamlMapping) or not node.pairs:
         problems.add(
             "`columns` must be a mapping from fields to columns", place_of(tree, "columns"), "write `columns: {components.model: Model}`"
         )
@@ -213,10 +213,10 @@ def _parse_columns(tree: Table, listing: str, problems: Problems) -> tuple[Colum
     return tuple(_parse_column(name, value, problems) for name, value in node.pairs if _check_field(name, listing, problems))
 
 
-def _parse_column(name: Scalar, node: Node, problems: Problems) -> Column:
-    if isinstance(node, Scalar):
+def _parse_column(name: YamlScalar, node: YamlNode, problems: Problems) -> Column:
+    if isinstance(node, YamlScalar):
         return Column(field=name.text, column=node.text, match="exactly", empty_is_any=False, names={})
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         problems.add(
             f"`{name.text}` must name a column", node.place, "write the name of the column, or `{column: ..., match: equal-or-later}`"
         )
@@ -228,24 +228,24 @@ def _parse_column(name: Scalar, node: Node, problems: Problems) -> Column:
     empty = one_of(_optional_text(node, "empty"), ("any",), node, "empty", problems)
     names = node.get("names")
     texts: dict[str, str] = {}
-    if isinstance(names, Table):
-        texts = {key.text: value.text for key, value in names.pairs if isinstance(value, Scalar)}
+    if isinstance(names, YamlMapping):
+        texts = {key.text: value.text for key, value in names.pairs if isinstance(value, YamlScalar)}
     elif names is not None:
         problems.add("`names` must map the catalogue's spellings to field values", names.place, "write `names: {WRITTEN: VALUE}`")
     return Column(field=name.text, column=_required_text(node, "column", problems), match=match, empty_is_any=empty == "any", names=texts)
 
 
-def _parse_date_columns(tree: Table, problems: Problems) -> list[tuple[str, str]]:
+def _parse_date_columns(tree: YamlMapping, problems: Problems) -> list[tuple[str, str]]:
     node = tree.get("dates")
     if node is None:
         return []
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         problems.add("`dates` must map dates to columns", node.place, f"write `dates: {{until: COLUMN}}`; dates: {', '.join(_DATES)}")
         return []
     known_keys(node, _DATES, problems)
     columns = []
     for key, column in node.pairs:
-        if key.text in _DATES and isinstance(column, Scalar):
+        if key.text in _DATES and isinstance(column, YamlScalar):
             columns.append((_DATES[key.text], column.text))
     return columns
 
@@ -313,15 +313,15 @@ def _parse_day(column: str, row: RawRow, problems: Problems) -> str | None:
     return text or None
 
 
-def rows_of_tree(tree: Node, problems: Problems) -> list[RawRow]:
+def rows_of_tree(tree: YamlNode, problems: Problems) -> list[RawRow]:
     """Return the rows of a JSON catalogue: a list of flat objects."""
-    if not isinstance(tree, Items):
+    if not isinstance(tree, YamlList):
         problems.add("a JSON catalogue must be a list of objects", tree.place, "write `[{...}, ...]`")
         return []
     rows = []
     for item in tree.items:
-        if isinstance(item, Table) and all(isinstance(value, Scalar) for _, value in item.pairs):
-            cells = {key.text: value for key, value in item.pairs if isinstance(value, Scalar)}
+        if isinstance(item, YamlMapping) and all(isinstance(value, YamlScalar) for _, value in item.pairs):
+            cells = {key.text: value for key, value in item.pairs if isinstance(value, YamlScalar)}
             texts = {column: "" if cell.text == "null" and not cell.quoted else cell.text for column, cell in cells.items()}
             rows.append(RawRow(texts, item.place))
         else:

@@ -17,7 +17,7 @@ from supportable.files.decoding import decode
 from supportable.files.save import keep_copy, save_files
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Node
+from supportable.files.yaml_nodes import YamlNode
 from supportable.policy.folders.pack_files import PARTS, VOCABULARY_PARTS, Files
 from supportable.policy.folders.pack_writing import write_folder
 
@@ -36,7 +36,7 @@ def read_file(path: Path, size_max: int = SIZE_MAX, size_hint: str = "specify a 
         raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint="specify a readable file") from None
 
 
-def read_tree(path: Path, problems: Problems) -> Node | None:
+def read_tree(path: Path, problems: Problems) -> YamlNode | None:
     """Return the parsed file, adding any errors to `problems`."""
     text = decode(read_file(path))
     if text.lstrip()[:1] not in ("{", "["):

@@ -17,7 +17,7 @@ from supportable.authoring.importing.life_cycle_products import Product
 from supportable.errors import Place
 from supportable.facts.dates import is_date
 from supportable.files.yaml_checks import Problems, place_of
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.parsing.parse_values import optional_text
 
 
@@ -36,10 +36,10 @@ _OLD_API = _Shape(cycle="cycle", label="releaseLabel")
 class ProductFile(NamedTuple):
     """What the three formats have in common. `name` is the product's at endoflife.date, and `place` is where that stands."""
 
-    tree: Node
+    tree: YamlNode
     name: str
     place: Place
-    releases: Node | None
+    releases: YamlNode | None
     shape: _Shape
     title: str = ""
     category: str = ""
@@ -49,27 +49,27 @@ class ProductFile(NamedTuple):
 class Cycle(NamedTuple):
     """A release as the file has it, with the last day of each end."""
 
-    name: Scalar
+    name: YamlScalar
     label: str
     ends: Mapping[str, str | None]
-    entry: Table
+    entry: YamlMapping
     has_ended_without_day: bool
 
 
-def recognise_format(tree: Node, stem: str) -> ProductFile | None:
+def recognise_format(tree: YamlNode, stem: str) -> ProductFile | None:
     """Return the parts of a file. `stem` is the file name without its extension, for the format that does not name the product."""
-    if isinstance(tree, Items):
+    if isinstance(tree, YamlList):
         return ProductFile(tree, stem, tree.place, tree, _OLD_API)
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         return None
     result = tree.get("result")
-    if not isinstance(result, Table):
+    if not isinstance(result, YamlMapping):
         return _describe_product(tree, _FILE, name_key="permalink", title_key="title")
     day = (optional_text(tree, "generated_at") or "")[:10]
     return _describe_product(result, _API_1, name_key="name", title_key="label")._replace(published=day if is_date(day) else None)
 
 
-def _describe_product(product: Table, shape: _Shape, *, name_key: str, title_key: str) -> ProductFile:
+def _describe_product(product: YamlMapping, shape: _Shape, *, name_key: str, title_key: str) -> ProductFile:
     name, title, category = (optional_text(product, key) or "" for key in (name_key, title_key, "category"))
     return ProductFile(product, name.strip("/"), place_of(product, name_key), product.get("releases"), shape, title, category)
 
@@ -80,31 +80,31 @@ def read_cycles(file: ProductFile, columns: Mapping[str, str], problems: Problem
     `columns` names the column of each end date, as in `{"support": "eol"}`.
     """
     releases, shape = file.releases, file.shape
-    if not isinstance(releases, Items) or not releases.items:
+    if not isinstance(releases, YamlList) or not releases.items:
         problems.add("there are no releases", (releases or file.tree).place, "`releases` must be a list with one mapping per release")
         return
     for entry in releases.items:
-        if not isinstance(entry, Table):
+        if not isinstance(entry, YamlMapping):
             problems.add("a release must be a mapping", entry.place, f"write `- {shape.cycle}: ...`")
             continue
         name, label = entry.get(shape.cycle), entry.get(shape.label)
-        if not isinstance(name, Scalar) or not name.text.strip():
+        if not isinstance(name, YamlScalar) or not name.text.strip():
             problems.add(f"a release has no `{shape.cycle}`", entry.place, f"write `{shape.cycle}: ...`")
             continue
         ends = _read_ends(entry, name.text, columns, product, problems)
         # `eol: true` says that the end has passed, and not when.
         cells = cells_of(entry)
         is_undated = str(cells.get(find_key(cells, columns["support"]))).lower() == "true"
-        yield Cycle(name, label.text if isinstance(label, Scalar) else name.text, ends, entry, is_undated)
+        yield Cycle(name, label.text if isinstance(label, YamlScalar) else name.text, ends, entry, is_undated)
 
 
-def cells_of(entry: Table) -> Release:
+def cells_of(entry: YamlMapping) -> Release:
     """Return the values of a release as text, by key."""
-    return {key.text: value.text if isinstance(value, Scalar) else "a list" for key, value in entry.pairs}
+    return {key.text: value.text if isinstance(value, YamlScalar) else "a list" for key, value in entry.pairs}
 
 
 def _read_ends(
-    entry: Table, cycle: str, columns: Mapping[str, str], product: Product | None, problems: Problems
+    entry: YamlMapping, cycle: str, columns: Mapping[str, str], product: Product | None, problems: Problems
 ) -> Mapping[str, str | None]:
     """Return the ends of a release, or add the line of its mistake to the problems."""
     cells = cells_of(entry)

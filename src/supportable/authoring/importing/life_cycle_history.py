@@ -14,7 +14,7 @@ from supportable.authoring.importing.life_cycle_products import Product
 from supportable.authoring.importing.life_cycles import LifeCycle, ReleaseRow, limit_extension
 from supportable.facts.dates import is_date
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_nodes import Items, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar
 
 FRONT = re.compile(r"\A---\n(.*?\n)---\n", re.S)
 """The front matter: the YAML between the two `---` lines at the top of a Markdown file."""
@@ -43,14 +43,14 @@ def entries(text: str) -> list[Entry]:
     """Return the releases in a text's front matter; none if it is not a product file."""
     front_matter = FRONT.match(text.replace("\r\n", "\n"))
     tree = read_marked(front_matter[1], "front matter")[0] if front_matter else None
-    releases = tree.get("releases") if isinstance(tree, Table) else None
-    if not isinstance(releases, Items):
+    releases = tree.get("releases") if isinstance(tree, YamlMapping) else None
+    if not isinstance(releases, YamlList):
         return []
     release_entries = []
     for release in releases.items:
-        if not isinstance(release, Table):
+        if not isinstance(release, YamlMapping):
             continue
-        values = {key.text: value.text for key, value in release.pairs if isinstance(value, Scalar)}
+        values = {key.text: value.text for key, value in release.pairs if isinstance(value, YamlScalar)}
         if "releaseCycle" in values:
             dates_and_flags = {key: text for key, text in values.items() if is_date(text) or text in ("true", "false")}
             days = {key: text for key, text in dates_and_flags.items() if not key.startswith("latest")}

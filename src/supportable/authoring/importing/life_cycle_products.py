@@ -18,7 +18,7 @@ from supportable.facts.dates import end_of_month
 from supportable.facts.fields import FIELDS
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, texts_of
 
@@ -125,7 +125,7 @@ class Product(NamedTuple):
         return hash(self.name)
 
 
-def _parse_product(entry: Table, problems: Problems) -> Product:
+def _parse_product(entry: YamlMapping, problems: Problems) -> Product:
     known_keys(entry, _KEYS, problems)
     texts = {key: optional_text(entry, key) or "" for key in _KEYS}
     _check_entry(entry, texts, problems)
@@ -163,7 +163,7 @@ def _parse_product(entry: Table, problems: Problems) -> Product:
     )
 
 
-def _check_entry(entry: Table, texts: Mapping[str, str], problems: Problems) -> None:
+def _check_entry(entry: YamlMapping, texts: Mapping[str, str], problems: Problems) -> None:
     """Report the values that the importer could not use."""
     if re.search("[{}]", texts["release"].replace("{cycle}", "")):
         problems.add("`release` may contain only the placeholder `{cycle}`", place_of(entry, "release"), "write `release: 'acme-{cycle}'`")
@@ -184,23 +184,23 @@ def _extracts_cycle(pattern: str) -> bool:
         return False
 
 
-def _texts_by_key(entry: Table, key: str) -> dict[str, str]:
+def _texts_by_key(entry: YamlMapping, key: str) -> dict[str, str]:
     mapping = entry.get(key)
-    if not isinstance(mapping, Table):
+    if not isinstance(mapping, YamlMapping):
         return {}
-    return {name.text: node.text for name, node in mapping.pairs if isinstance(node, Scalar)}
+    return {name.text: node.text for name, node in mapping.pairs if isinstance(node, YamlScalar)}
 
 
 def _read() -> tuple[dict[str, Product], dict[str, str]]:
     tree, yaml_problems = read_marked(FILE.read_text("utf-8"), FILE.name)
     problems = Problems(yaml_problems)
-    entries = tables_of(tree, "products", problems) if isinstance(tree, Table) else []
+    entries = tables_of(tree, "products", problems) if isinstance(tree, YamlMapping) else []
     products = [_parse_product(entry, problems) for entry in entries]
-    tiers = tables_of(tree, "tiers", problems) if isinstance(tree, Table) else []
+    tiers = tables_of(tree, "tiers", problems) if isinstance(tree, YamlMapping) else []
     tier_texts = {}
     for entry in tiers:
         text = entry.get("text")
-        if isinstance(text, Scalar):
+        if isinstance(text, YamlScalar):
             tier_texts[text_of(entry, "id", problems)] = text.text
     for entry, product in zip(entries, products, strict=True):
         if product.after and product.after not in tier_texts:

@@ -21,7 +21,7 @@ from supportable.errors import Place
 from supportable.facts.dates import is_date
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, near
-from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 from supportable.policy.tables.release_dates import is_later_release
 
 
@@ -94,7 +94,7 @@ OPENEOX = "OpenEoX"
 NO_END_GIVEN = "the file does not say whether support has ended"
 
 
-def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | None:
+def parse_life_cycle(tree: YamlNode, stem: str, problems: Problems) -> LifeCycle | None:
     """Parse the life cycle of a product that `life-cycle-products.yaml` lists. `stem` is the file name without its extension."""
     file = recognise_format(tree, stem)
     if file is None:
@@ -120,13 +120,13 @@ def parse_life_cycle(tree: Node, stem: str, problems: Problems) -> LifeCycle | N
     return LifeCycle(product, rows, skipped_cycles, file.published, vendor_page=_find_vendor_page(file.tree), undated=undated)
 
 
-def _find_vendor_page(product: Node) -> str:
+def _find_vendor_page(product: YamlNode) -> str:
     """Return the address of the vendor's policy. The older API has none, and neither have some products."""
-    if not isinstance(product, Table):
+    if not isinstance(product, YamlMapping):
         return ""
     links = product.get("links")
-    link = links.get("releasePolicy") if isinstance(links, Table) else product.get("releasePolicyLink")
-    if isinstance(link, Scalar) and re.fullmatch(r"https?://[!-~]+", link.text):
+    link = links.get("releasePolicy") if isinstance(links, YamlMapping) else product.get("releasePolicyLink")
+    if isinstance(link, YamlScalar) and re.fullmatch(r"https?://[!-~]+", link.text):
         return link.text
     return ""
 
@@ -151,7 +151,7 @@ def _find_product(file: ProductFile, problems: Problems) -> Product | None:
 
 def _read_rows(file: ProductFile, product: Product, problems: Problems) -> tuple[tuple[ReleaseRow, ...], tuple[SkippedCycle, ...]]:
     """Return a row for each cycle that can be used, and the cycles that cannot."""
-    entries = [cells_of(item) for item in as_list(file.releases) if isinstance(item, Table)]
+    entries = [cells_of(item) for item in as_list(file.releases) if isinstance(item, YamlMapping)]
     rows: list[ReleaseRow] = []
     skipped_cycles = []
     for cycle in read_cycles(file, choose_columns(product, entries), problems, product):
@@ -237,7 +237,7 @@ def find_extension(extended: str | None, support: str | None) -> str | None:
 
 def _find_release_date(cycle: Cycle) -> str | None:
     node = cycle.entry.get("releaseDate")
-    return node.text if isinstance(node, Scalar) and is_date(node.text) else None
+    return node.text if isinstance(node, YamlScalar) and is_date(node.text) else None
 
 
 def joined(life_cycles: Sequence[LifeCycle]) -> list[LifeCycle]:

@@ -16,7 +16,7 @@ from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle, Rele
 from supportable.facts.conditions import Is, Row
 from supportable.facts.dates import NO_DATE, is_date
 from supportable.files.yaml_checks import Problems, known_keys, near, required_scalar
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Pack
 
 SCHEMA = "https://docs.oasis-open.org/openeox/v1.0/schema/core.json"
@@ -30,10 +30,10 @@ _MOMENT = re.compile(
 )
 
 
-def is_openeox(tree: Node) -> bool:
+def is_openeox(tree: YamlNode) -> bool:
     """Whether a tree says that it is an OpenEoX Core document."""
-    schema = tree.get("$schema") if isinstance(tree, Table) else None
-    return isinstance(schema, Scalar) and "/openeox/" in schema.text
+    schema = tree.get("$schema") if isinstance(tree, YamlMapping) else None
+    return isinstance(schema, YamlScalar) and "/openeox/" in schema.text
 
 
 def file_name(product: str, row: ReleaseRow) -> str:
@@ -53,9 +53,9 @@ def document_of(row: ReleaseRow, updated: str) -> str:
     return json.dumps(values, indent=2, sort_keys=True) + "\n"
 
 
-def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | None:
+def parse_document(tree: YamlNode, stem: str, problems: Problems) -> LifeCycle | None:
     """Parse a document into a life cycle with one release. `stem` is the file name without its extension."""
-    assert isinstance(tree, Table)
+    assert isinstance(tree, YamlMapping)
     known_keys(tree, _KEYS, problems)
     schema = required_scalar(tree, "$schema", problems)
     if schema is not None and schema.text not in (SCHEMA, EARLIER_SCHEMA):
@@ -85,7 +85,7 @@ def parse_document(tree: Node, stem: str, problems: Problems) -> LifeCycle | Non
     return life_cycle._replace(rows=(ReleaseRow(cycle, *identifiers, until, extended_until),))
 
 
-def _check_order(tree: Table, problems: Problems) -> bool:
+def _check_order(tree: YamlMapping, problems: Problems) -> bool:
     """Check that the end of life is a document's latest timestamp, and general availability its earliest. Return whether they are."""
     moments = {}
     for key in _KEYS:
@@ -103,9 +103,9 @@ def _check_order(tree: Table, problems: Problems) -> bool:
     return not out_of_order
 
 
-def _parse_moment(node: Node | None) -> datetime | None:
+def _parse_moment(node: YamlNode | None) -> datetime | None:
     """Parse a timestamp, so that different time zones can be compared."""
-    timestamp = _MOMENT.fullmatch(node.text) if isinstance(node, Scalar) else None
+    timestamp = _MOMENT.fullmatch(node.text) if isinstance(node, YamlScalar) else None
     if timestamp is None or not is_date(timestamp[1]):
         return None
     day, time, fraction, zone = timestamp.groups(default=".0")
@@ -113,7 +113,7 @@ def _parse_moment(node: Node | None) -> datetime | None:
     return datetime.fromisoformat(f"{day}T{time}.{microseconds}{zone.replace('Z', '+00:00')}")
 
 
-def _read_day(tree: Table, key: str, problems: Problems) -> str | None:
+def _read_day(tree: YamlMapping, key: str, problems: Problems) -> str | None:
     """Return a timestamp's date in its own time zone, or `NO_DATE` for `tba`."""
     node = required_scalar(tree, key, problems)
     if node is None:

@@ -20,7 +20,7 @@ from supportable.authoring.importing.life_cycles import NO_END_GIVEN, SkippedCyc
 from supportable.authoring.importing.own_products import identifier_of, is_built_in, is_too_general, on_one_line
 from supportable.facts.dates import NO_DATE
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Scalar, Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar, as_list
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.parsing.parse_values import text_or_empty
 from supportable.program_dates.labels import make_cycle
@@ -118,15 +118,15 @@ def _list_names(product_file: ProductFile, title: str) -> list[str]:
 
 def _list_words(product_file: ProductFile, key: str) -> list[str]:
     """Return the items of a list. A product file has its tags in one text."""
-    nodes = as_list(product_file.tree.get(key)) if isinstance(product_file.tree, Table) else []
-    return [word for node in nodes if isinstance(node, Scalar) for word in node.text.split()]
+    nodes = as_list(product_file.tree.get(key)) if isinstance(product_file.tree, YamlMapping) else []
+    return [word for node in nodes if isinstance(node, YamlScalar) for word in node.text.split()]
 
 
 def _list_identifiers(product_file: ProductFile) -> Iterator[str]:
     """Yield the product's CPE names and package URLs. A file has `{purl: ...}`, and the API `{type: purl, id: ...}`."""
-    nodes = as_list(product_file.tree.get("identifiers")) if isinstance(product_file.tree, Table) else []
+    nodes = as_list(product_file.tree.get("identifiers")) if isinstance(product_file.tree, YamlMapping) else []
     for node in nodes:
-        cells = cells_of(node) if isinstance(node, Table) else {}
+        cells = cells_of(node) if isinstance(node, YamlMapping) else {}
         identifier = cells.get("id", "") if "type" in cells else next(iter(cells.values()), "")
         # Repology lists what distributions ship, mostly under the name of the package.
         is_packaged = "repology" in (cells.get("type"), *cells)

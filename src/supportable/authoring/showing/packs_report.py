@@ -20,7 +20,7 @@ from supportable.authoring.showing.clause_dates import clause_status, row_dates,
 from supportable.authoring.testing.examples import tables_read
 from supportable.facts.conditions import Matrix
 from supportable.facts.fields import collect_hint
-from supportable.files.yaml_nodes import Items, Node, Scalar
+from supportable.files.yaml_nodes import YamlList, YamlNode, YamlScalar
 from supportable.pages.words import source_age_in_words, wrap_lines
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.condition_words import condition_lines
@@ -129,11 +129,11 @@ def matrix_lines(matrix: Matrix, width: int, dates: tuple[str, str]) -> list[str
 
 
 def _to_inline_yaml(node: object) -> str:
-    if isinstance(node, Scalar):
+    if isinstance(node, YamlScalar):
         return node.text
-    if isinstance(node, Items):
+    if isinstance(node, YamlList):
         return "[" + ", ".join(_to_inline_yaml(item) for item in node.items) + "]"
-    pairs: list[tuple[Scalar, Node]] = getattr(node, "pairs", [])
+    pairs: list[tuple[YamlScalar, YamlNode]] = getattr(node, "pairs", [])
     return "{" + ", ".join(f"{key.text}: {_to_inline_yaml(value)}" for key, value in pairs) + "}"
 
 

@@ -18,7 +18,7 @@ from supportable.evidence.readers import open_reader
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment
 from supportable.files.yaml_checks import Problems, date_of, known_keys, near, one_of, place_of
-from supportable.files.yaml_nodes import Node, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.parsing.parse_values import flag_of, mapping_of, tables_of, text_of, texts_of
 
@@ -38,14 +38,14 @@ class DocumentCase(NamedTuple):
     place: Place
 
 
-def parse_document_cases(tree: Node, problems: Problems, *, document: str, pack: Pack) -> tuple[DocumentCase, ...]:
+def parse_document_cases(tree: YamlNode, problems: Problems, *, document: str, pack: Pack) -> tuple[DocumentCase, ...]:
     """Parse the cases of one document, adding any errors to `problems`."""
     documents = [known.id for known in pack.documents]
     if document not in documents:
         hint = near(document, documents, "name the file after a document in `pack.yaml`")
         problems.add(f"the pack has no document `{document}`", Place(tree.place.file), hint)
         return ()
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         problems.add("a file of cases must be a mapping", tree.place, "write `cases:` and one `- {section, facts, status}` per case")
         return ()
     known_keys(tree, ("read", "day", "given", "cases"), problems)
@@ -54,9 +54,9 @@ def parse_document_cases(tree: Node, problems: Problems, *, document: str, pack:
     return tuple(_parse_case(entry, document, shared_facts, day, problems) for entry in tables_of(tree, "cases", problems))
 
 
-def _parse_case(entry: Table, document: str, shared_facts: Table | None, day: str, problems: Problems) -> DocumentCase:
+def _parse_case(entry: YamlMapping, document: str, shared_facts: YamlMapping | None, day: str, problems: Problems) -> DocumentCase:
     known_keys(entry, ("section", "facts", "status", "day", "missed"), problems)
-    facts = mapping_of(entry, "facts", problems) or Table([], entry.place)
+    facts = mapping_of(entry, "facts", problems) or YamlMapping([], entry.place)
     return DocumentCase(
         document=document,
         section=text_of(entry, "section", problems),
@@ -68,26 +68,26 @@ def _parse_case(entry: Table, document: str, shared_facts: Table | None, day: st
     )
 
 
-def _parse_day(table: Table, default_day: str, problems: Problems) -> str:
+def _parse_day(table: YamlMapping, default_day: str, problems: Problems) -> str:
     day_node = table.get("day")
     if day_node is None:
         return default_day
     return date_of(day_node, "`day` is not a date", "write YYYY-MM-DD, for example 2026-01-31", problems)
 
 
-def _parse_statuses(entry: Table, problems: Problems) -> tuple[Status, ...]:
+def _parse_statuses(entry: YamlMapping, problems: Problems) -> tuple[Status, ...]:
     status_texts = texts_of(entry, "status", problems)
     if not any(status_texts):
         problems.add("`status` is missing or empty", place_of(entry, "status"), f"write one or a list of {', '.join(_STATUSES)}")
     return tuple(Status(text) for text in status_texts if one_of(text, _STATUSES, entry, "status", problems))
 
 
-def _parse_deployment(shared_facts: Table | None, facts: Table, problems: Problems) -> Deployment:
+def _parse_deployment(shared_facts: YamlMapping | None, facts: YamlMapping, problems: Problems) -> Deployment:
     """Read a case's facts as a deployment file. Each of its keys replaces the same key of `shared_facts`."""
     given_pairs = shared_facts.pairs if shared_facts else []
     inherited_pairs = [(key, value) for key, value in given_pairs if facts.get(key.text) is None]
     mistakes: list[ErrorDetail] = []
-    observations = list(open_reader("deployment_file").observe(Table([*inherited_pairs, *facts.pairs], facts.place), mistakes))
+    observations = list(open_reader("deployment_file").observe(YamlMapping([*inherited_pairs, *facts.pairs], facts.place), mistakes))
     # A mistake in the shared facts would otherwise be reported for each case.
     problems.extend(mistake for mistake in mistakes if mistake not in problems)
     return assemble("case", [] if mistakes else observations)

@@ -16,7 +16,7 @@ from supportable.facts.conditions import Is, Matrix, Order, Present, Row
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.clauses import Clause, Example, matrices_read
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.pack_runs import outcome_of
@@ -136,7 +136,7 @@ def example_deployment(example: Example) -> Deployment:
     """Return the deployment that an example of a clause stands for; raise `DeploymentFileError` with its mistakes."""
     problems: list[ErrorDetail] = []
     tree = example.deployment
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         raise DeploymentFileError([ErrorDetail("an example is a deployment", example.place, "write `{workload: {...}, cluster: {...}}`")])
     observations = list(open_reader("deployment_file").observe(tree, problems, in_pack=True))
     if problems:

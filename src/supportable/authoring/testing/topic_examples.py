@@ -17,7 +17,7 @@ from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known, Value
 from supportable.facts.fields import FIELDS, LISTINGS, topics_in
-from supportable.files.yaml_nodes import Items, Node, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Clause, Example, Pack, TopicRule, fields_read
 from supportable.policy.engine.topics import all_topic_clauses, with_unused
 
@@ -82,21 +82,21 @@ def examples_of_rule(rule: TopicRule) -> list[Example]:
 
 def over(base: Example, example: Example) -> Example:
     """Return an example, with missing facts and dates taken from `base`."""
-    if not isinstance(base.deployment, Table) or not isinstance(example.deployment, Table):
+    if not isinstance(base.deployment, YamlMapping) or not isinstance(example.deployment, YamlMapping):
         return example
     facts = _merge_yaml(base.deployment, example.deployment)
     return example._replace(deployment=facts, as_of=example.as_of or base.as_of, known=example.known or base.known)
 
 
-def _merge_yaml(base: Node | None, overrides: Node, key: str = "") -> Node:
+def _merge_yaml(base: YamlNode | None, overrides: YamlNode, key: str = "") -> YamlNode:
     """Merge mappings key by key, and listings such as `nodes` item by item. The last item of `base` is reused for any further ones."""
-    if isinstance(base, Table) and isinstance(overrides, Table):
+    if isinstance(base, YamlMapping) and isinstance(overrides, YamlMapping):
         inherited = [(name, node) for name, node in base.pairs if overrides.get(name.text) is None]
         overridden = [(name, _merge_yaml(base.get(name.text), node, name.text)) for name, node in overrides.pairs]
         return overrides._replace(pairs=[*inherited, *overridden])
     if key not in LISTINGS:
         return overrides
-    if isinstance(base, Items) and isinstance(overrides, Items) and base.items:
+    if isinstance(base, YamlList) and isinstance(overrides, YamlList) and base.items:
         last = len(base.items) - 1
         return overrides._replace(items=[_merge_yaml(base.items[min(number, last)], item) for number, item in enumerate(overrides.items)])
     return overrides

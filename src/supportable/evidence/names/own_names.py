@@ -10,7 +10,7 @@ from collections.abc import Iterable, Iterator
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fields import FIELDS
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 Named = tuple[str, str]
 """The kind of a name, and the name."""
@@ -120,12 +120,12 @@ def with_other_names(deployment: Deployment, names: Iterable[Named]) -> Deployme
     return deployment._replace(other_names=tuple(dict.fromkeys(entry for entry in names if entry[1].casefold() not in folded)))
 
 
-def names_in_file(node: Node, key: str = "", *, is_product: bool = False) -> Iterator[Named]:
+def names_in_file(node: YamlNode, key: str = "", *, is_product: bool = False) -> Iterator[Named]:
     """Yield the names in a deployment file, also under the keys that state no fact."""
-    if isinstance(node, Table):
+    if isinstance(node, YamlMapping):
         for child_key, child in node.pairs:
             yield from names_in_file(child, child_key.text, is_product=is_product or key in _PRODUCT_KEYS)
-    elif isinstance(node, Items):
+    elif isinstance(node, YamlList):
         for item in node.items:
             yield from names_in_file(item, key, is_product=is_product)
     else:
@@ -133,7 +133,7 @@ def names_in_file(node: Node, key: str = "", *, is_product: bool = False) -> Ite
         yield from paths or _names_in_value(node, key, is_product=is_product)
 
 
-def _names_in_value(value: Scalar, key: str, *, is_product: bool) -> Iterator[Named]:
+def _names_in_value(value: YamlScalar, key: str, *, is_product: bool) -> Iterator[Named]:
     ending = _ending_of(key, _KIND_BY_FILE_KEY_ENDING)
     if not ending or (is_product and _KIND_BY_FILE_KEY_ENDING[ending] == "deployment"):
         return

@@ -10,7 +10,7 @@ from supportable.evidence.names import understand
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, date_of, known_keys, near, required_scalar
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.plan.model.cost_model import LOOK, PRICE_KEYS, UNUSUAL, Model, Move, Price, Rule, Work
 from supportable.policy.parsing.parse_entries import is_field
 from supportable.policy.parsing.parse_moves import MOVE_KEYS, field_list, parse_move, parse_rule_condition, parse_value_list, yes_of
@@ -32,9 +32,9 @@ EMPTY = Model(
 _FIELDS_HINT = "All fields: `supportable facts --fields`"
 
 
-def parse_changing(tree: Node, base: Model, problems: Problems) -> Model:
+def parse_changing(tree: YamlNode, base: Model, problems: Problems) -> Model:
     """Return the base model `base`, overridden by the entries of a tree."""
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         problems.add("a cost model must be a mapping", tree.place, "start with `model: NAME`; see `docs/reference/cost-model.md`")
         return base
     known_keys(tree, _TOP_KEYS, problems)
@@ -63,7 +63,9 @@ def parse_changing(tree: Node, base: Model, problems: Problems) -> Model:
     )
 
 
-def _parse_moves_and_given(tree: Table, base: Model, work: dict[str, Work], problems: Problems) -> tuple[dict[str, Move], dict[str, str]]:
+def _parse_moves_and_given(
+    tree: YamlMapping, base: Model, work: dict[str, Work], problems: Problems
+) -> tuple[dict[str, Move], dict[str, str]]:
     """Return how each field is changed, and why the `given` fields cannot be. If a file lists a field as both, it is given."""
     moves, given = dict(base.moves), dict(base.given)
     for key, node in _section_entries(tree, "fields", problems):
@@ -76,7 +78,7 @@ def _parse_moves_and_given(tree: Table, base: Model, work: dict[str, Work], prob
     for key, node in _section_entries(tree, "given", problems):
         if not is_field(key.text, key.place, problems):
             continue
-        reason = node.text if isinstance(node, Scalar) else ""
+        reason = node.text if isinstance(node, YamlScalar) else ""
         given[key.text] = reason
         moves.pop(key.text, None)
         if not reason.strip():
@@ -84,7 +86,7 @@ def _parse_moves_and_given(tree: Table, base: Model, work: dict[str, Work], prob
     return moves, given
 
 
-def _parse_release_dates(tree: Table, base: Model, problems: Problems) -> dict[str, dict[Value, str]]:
+def _parse_release_dates(tree: YamlMapping, base: Model, problems: Problems) -> dict[str, dict[Value, str]]:
     """Return the release dates on top of the base model's, for every ordered field that has the release."""
     dates_by_field = {field: dict(days) for field, days in base.released.items()}
     ordered_fields = [field for field in FIELDS.values() if field.ordered]
@@ -101,7 +103,7 @@ def _parse_release_dates(tree: Table, base: Model, problems: Problems) -> dict[s
     return dates_by_field
 
 
-def _parse_usual_values(tree: Table, problems: Problems) -> dict[str, tuple[Value | Absence, ...]]:
+def _parse_usual_values(tree: YamlMapping, problems: Problems) -> dict[str, tuple[Value | Absence, ...]]:
     usual = {}
     for key, node in _section_entries(tree, "usual", problems):
         if is_field(key.text, key.place, problems):
@@ -109,10 +111,10 @@ def _parse_usual_values(tree: Table, problems: Problems) -> dict[str, tuple[Valu
     return usual
 
 
-def _parse_rules(tree: Table, problems: Problems) -> list[Rule]:
+def _parse_rules(tree: YamlMapping, problems: Problems) -> list[Rule]:
     rules = []
     for key, node in _section_entries(tree, "rules", problems):
-        if not isinstance(node, Table):
+        if not isinstance(node, YamlMapping):
             problems.add(f"the rule `{key.text}` must be a mapping", node.place, "write `{if: ..., then: ..., why: ...}`")
             continue
         known_keys(node, _RULE_KEYS, problems)
@@ -132,15 +134,15 @@ def _parse_rules(tree: Table, problems: Problems) -> list[Rule]:
     return rules
 
 
-def _parse_work(tree: Table, problems: Problems) -> dict[str, Work]:
+def _parse_work(tree: YamlMapping, problems: Problems) -> dict[str, Work]:
     work = {}
     for key, node in _section_entries(tree, "work", problems):
-        if not isinstance(node, Table):
+        if not isinstance(node, YamlMapping):
             problems.add(f"the work `{key.text}` must be a mapping", node.place, "write `{says: ..., effort: 1}`")
             continue
         known_keys(node, _WORK_KEYS, problems)
         says, further = required_scalar(node, "says", problems), node.get("further")
-        price_table = Table([(part, value) for part, value in node.pairs if part.text in PRICE_KEYS], node.place)
+        price_table = YamlMapping([(part, value) for part, value in node.pairs if part.text in PRICE_KEYS], node.place)
         work[key.text] = Work(
             name=key.text,
             says=says.text if says else "",
@@ -154,14 +156,14 @@ def _parse_work(tree: Table, problems: Problems) -> dict[str, Work]:
     return work
 
 
-def _parse_price(node: Node, problems: Problems) -> Price:
-    if not isinstance(node, Table):
+def _parse_price(node: YamlNode, problems: Problems) -> Price:
+    if not isinstance(node, YamlMapping):
         problems.add("a price must be a mapping", node.place, f"write `{{{', '.join(f'{field}: 1' for field in PRICE_KEYS)}}}`")
         return Price()
     known_keys(node, PRICE_KEYS, problems)
     points = {}
     for key, value in node.pairs:
-        text = value.text if isinstance(value, Scalar) else ""
+        text = value.text if isinstance(value, YamlScalar) else ""
         is_short_number = text.isascii() and text.isdigit() and len(text) < 8
         if not is_short_number or int(text) > POINTS_MAX:
             problems.add(f"`{key.text}` is not a valid number of points", value.place, f"write a whole number from 0 to {POINTS_MAX}")
@@ -170,8 +172,8 @@ def _parse_price(node: Node, problems: Problems) -> Price:
     return Price(*(points.get(name, 0) for name in PRICE_KEYS))
 
 
-def _parse_field_move(key: Scalar, node: Node, work: dict[str, Work], problems: Problems) -> Move | None:
-    if not isinstance(node, Table):
+def _parse_field_move(key: YamlScalar, node: YamlNode, work: dict[str, Work], problems: Problems) -> Move | None:
+    if not isinstance(node, YamlMapping):
         problems.add(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None
     known_keys(node, MOVE_KEYS, problems)
@@ -179,31 +181,31 @@ def _parse_field_move(key: Scalar, node: Node, work: dict[str, Work], problems: 
     return parse_move(key, node._replace(pairs=pairs), work, problems)
 
 
-def _section_entries(tree: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:
+def _section_entries(tree: YamlMapping, key: str, problems: Problems) -> list[tuple[YamlScalar, YamlNode]]:
     """Return the entries of an optional section. Report it if it is not a mapping."""
     node = tree.get(key)
     if node is None:
         return []
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         problems.add(f"`{key}` must be a mapping", node.place, "write one `NAME: ...` per line below it")
         return []
     return node.pairs
 
 
-def _with_identifiers(node: Node, field: str | None = None) -> Node:
+def _with_identifiers(node: YamlNode, field: str | None = None) -> YamlNode:
     """Return the tree with identifiers such as `rhel-9` in place of names such as `RHEL 9`. `field` is the one that its values belong to.
 
     Unrecognised text is left for the parser to report.
     """
     match node:
-        case Table(pairs, place):
-            return Table([(key, _with_identifiers(value, key.text if key.text in FIELDS else field)) for key, value in pairs], place)
-        case Items(items, place):
-            return Items([_with_identifiers(item, field) for item in items], place)
-        case Scalar(text, place) if field is not None and FIELDS[field].values and text not in (*FIELDS[field].values, "none"):
+        case YamlMapping(pairs, place):
+            return YamlMapping([(key, _with_identifiers(value, key.text if key.text in FIELDS else field)) for key, value in pairs], place)
+        case YamlList(items, place):
+            return YamlList([_with_identifiers(item, field) for item in items], place)
+        case YamlScalar(text, place) if field is not None and FIELDS[field].values and text not in (*FIELDS[field].values, "none"):
             value = understand(text, field=field).fields.get(field)
             if value is None:
                 return node
-            return Scalar("none" if value is ABSENT else str(value), place, node.quoted)
+            return YamlScalar("none" if value is ABSENT else str(value), place, node.quoted)
         case _:
             return node

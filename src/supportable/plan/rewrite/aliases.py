@@ -13,7 +13,7 @@ from supportable.evidence.readers.written.deployment_file import with_usual_keys
 from supportable.evidence.readers.written.deployment_node_lists import choose_list, split_nodes
 from supportable.facts.field_names import NODES
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.plan.rewrite.deployment import LocatedFile, full_name, locate, opened
 from supportable.plan.rewrite.edits import replaced
 from supportable.plan.rewrite.offsets import BREAK, Edit, Span, comments, edited, line_start, margin, newline
@@ -48,19 +48,19 @@ def _respell_keys(text: str, file: str) -> str:
     return edited(text, list(rewriter.respell(located.root, "")))
 
 
-def _read_tree(text: str, file: str) -> Table:
+def _read_tree(text: str, file: str) -> YamlMapping:
     tree, problems = read_marked(text, file)
     if problems:
         raise DeploymentFileError(problems)
-    assert isinstance(tree, Table), "a deployment file is a mapping, and stays one"
+    assert isinstance(tree, YamlMapping), "a deployment file is a mapping, and stays one"
     return tree
 
 
-def _list_values(node: Node) -> Iterator[Scalar]:
-    if isinstance(node, Scalar):
+def _list_values(node: YamlNode) -> Iterator[YamlScalar]:
+    if isinstance(node, YamlScalar):
         yield node
         return
-    for inner in node.items if isinstance(node, Items) else [value for _, value in node.pairs]:
+    for inner in node.items if isinstance(node, YamlList) else [value for _, value in node.pairs]:
         yield from _list_values(inner)
 
 
@@ -111,7 +111,7 @@ class _KeyRewriter:
             yield Edit(start, line_end.end(), "") if line_end else Edit(key.start, value.end, "")
 
 
-def _respell_node_pair(located: LocatedFile, key: Span, value: Span, nodes: Node) -> list[Edit]:
+def _respell_node_pair(located: LocatedFile, key: Span, value: Span, nodes: YamlNode) -> list[Edit]:
     """Return the edits for the pair that gives the nodes. What it says of all nodes follows it, and its comments precede it."""
     lists, shared = split_nodes(nodes)
     if not lists or (lists == [nodes] and not shared):
@@ -127,21 +127,21 @@ def _respell_node_pair(located: LocatedFile, key: Span, value: Span, nodes: Node
     return [Edit(key.start, value.end, next_line.join(lines))]
 
 
-def _spell_nodes(nodes: Node, *, json: bool) -> Made:
+def _spell_nodes(nodes: YamlNode, *, json: bool) -> Made:
     """Format a list of mappings with an item for each, and anything else as one value."""
-    if isinstance(nodes, Items) and all(isinstance(item, Table) for item in nodes.items):
+    if isinstance(nodes, YamlList) and all(isinstance(item, YamlMapping) for item in nodes.items):
         return [_spell(item, json=json) for item in nodes.items]
     return _spell(nodes, json=json)
 
 
-def _spell(node: Node, *, json: bool) -> Made:
-    if isinstance(node, Scalar):
+def _spell(node: YamlNode, *, json: bool) -> Made:
+    if isinstance(node, YamlScalar):
         return literal(node.text, plain=not node.quoted, json=json)
-    if isinstance(node, Items):
+    if isinstance(node, YamlList):
         return in_flow([_spell(item, json=json) for item in node.items], json)
     return {_spell_key(key, json=json): _spell(inner, json=json) for key, inner in node.pairs}
 
 
-def _spell_key(key: Scalar, *, json: bool) -> str:
+def _spell_key(key: YamlScalar, *, json: bool) -> str:
     """Format a key, which in notes may be any text. JSON's quotes are added with the value."""
     return quoted(key.text)[1:-1] if json else literal(key.text, plain=True)

@@ -16,7 +16,7 @@ from supportable.facts.conditions import All, Always, Any, Condition, Is, Matrix
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, UNKNOWN
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.engine.clauses import Example, Pack, TopicRule, matrices_read
 from supportable.policy.engine.topics import with_all_topics
 
@@ -138,5 +138,5 @@ def _make_example(rule: TopicRule, cell: Cell, kind: str, *, beyond: bool) -> Ex
     facts = {cell.key.field: str(cell.key.values[0])}
     if cell.limit is not None:
         facts[rule.uses[0]] = str(cell.limit + 1 if beyond else cell.limit)
-    pairs = [(Scalar(field, rule.place), Scalar(value, rule.place)) for field, value in facts.items()]
-    return Example(kind, Table(list(pairs), rule.place), rule.place)
+    pairs = [(YamlScalar(field, rule.place), YamlScalar(value, rule.place)) for field, value in facts.items()]
+    return Example(kind, YamlMapping(list(pairs), rule.place), rule.place)

@@ -12,7 +12,7 @@ from supportable.facts.conditions import All, Always, Condition
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import UNKNOWN
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
-from supportable.files.yaml_nodes import Node, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import (
     CONFIDENCES,
     KINDS,
@@ -143,10 +143,14 @@ CLAUSE_FILE: Keys = {
 
 
 def parse_pack(
-    head: Node, clause_files: Iterable[Node], matrix_files: Iterable[Node], problems: Problems, releases: Sequence[DatedRelease] = ()
+    head: YamlNode,
+    clause_files: Iterable[YamlNode],
+    matrix_files: Iterable[YamlNode],
+    problems: Problems,
+    releases: Sequence[DatedRelease] = (),
 ) -> Pack | None:
     """Return the pack, adding any errors to `problems`. It must not be used if there are any. `releases` are those that it dates."""
-    if not isinstance(head, Table):
+    if not isinstance(head, YamlMapping):
         problems.add("a pack file must be a mapping", head.place, "start with `pack: NAME`")
         return None
     known_keys(head, HEAD, problems)
@@ -180,16 +184,18 @@ def parse_pack(
     )
 
 
-def _is_life_cycle(head: Table, problems: Problems) -> bool:
+def _is_life_cycle(head: YamlMapping, problems: Problems) -> bool:
     if head.get("life_cycle") is None:
         # Packs that were written before the key existed say so in their subject.
         return "life cycle" in text_or_empty(head, "subject").casefold()
     return flag_of(head, "life_cycle", problems)
 
 
-def _parse_clause_file(file: Node, documents: dict[str, Document], tables: Tables, problems: Problems) -> tuple[list[Clause], list[NoRule]]:
+def _parse_clause_file(
+    file: YamlNode, documents: dict[str, Document], tables: Tables, problems: Problems
+) -> tuple[list[Clause], list[NoRule]]:
     """Return the clauses of one document, and its sentences that contain no rule."""
-    if not isinstance(file, Table):
+    if not isinstance(file, YamlMapping):
         problems.add("a clause file must be a mapping", file.place, "start with `document: NAME`")
         return [], []
     known_keys(file, CLAUSE_FILE, problems)
@@ -210,7 +216,7 @@ def _parse_clause_file(file: Node, documents: dict[str, Document], tables: Table
     return clauses, no_rules
 
 
-def _parse_clause(entry: Table, document: str, confidence: str, document_scope: Condition | None, problems: Problems) -> Clause:
+def _parse_clause(entry: YamlMapping, document: str, confidence: str, document_scope: Condition | None, problems: Problems) -> Clause:
     known_keys(entry, CLAUSE, problems)
     kind = choice_of(entry, "kind", KINDS, problems)
     for key in NEEDED_BY_KIND.get(kind, ()):
@@ -267,7 +273,7 @@ def _parse_clause(entry: Table, document: str, confidence: str, document_scope: 
     )
 
 
-def _parse_applies(entry: Table, document_scope: Condition | None, problems: Problems) -> Condition:
+def _parse_applies(entry: YamlMapping, document_scope: Condition | None, problems: Problems) -> Condition:
     """Return the condition under which a clause applies: that of its whole document, and its own."""
     own_scope = _parse_optional_condition(entry, "applies", problems)
     scopes = tuple(scope for scope in (document_scope, own_scope) if scope is not None)
@@ -276,12 +282,12 @@ def _parse_applies(entry: Table, document_scope: Condition | None, problems: Pro
     return scopes[0] if len(scopes) == 1 else All(scopes)
 
 
-def _parse_optional_condition(table: Table, key: str, problems: Problems) -> Condition | None:
+def _parse_optional_condition(table: YamlMapping, key: str, problems: Problems) -> Condition | None:
     node = table.get(key)
     return None if node is None else parse_condition(node, problems)
 
 
-def short_quotation(entry: Table, key: str, words: str, problems: Problems) -> str:
+def short_quotation(entry: YamlMapping, key: str, words: str, problems: Problems) -> str:
     """Return a quotation, reporting it if it is too long."""
     length = len(words.split())
     if length > WORDS_MAX:
@@ -290,7 +296,7 @@ def short_quotation(entry: Table, key: str, words: str, problems: Problems) -> s
     return words
 
 
-def _parse_cannot_work(entry: Table, document: str, problems: Problems) -> Citation | None:
+def _parse_cannot_work(entry: YamlMapping, document: str, problems: Problems) -> Citation | None:
     """Parse `cannot_work: {document, section, words}`; the document defaults to the clause's own."""
     passage = mapping_of(entry, "cannot_work", problems)
     if passage is None:
@@ -300,12 +306,12 @@ def _parse_cannot_work(entry: Table, document: str, problems: Problems) -> Citat
     return Citation(optional_text(passage, "document") or document, text_of(passage, "section", problems), words)
 
 
-def _parse_offer(entry: Table, problems: Problems) -> Offer | None:
+def _parse_offer(entry: YamlMapping, problems: Problems) -> Offer | None:
     """Parse an offer of extended support: `offer: {name: ..., lifts: [CLAUSE], bought: CONDITION}`."""
     offer = entry.get("offer")
     if offer is None:
         return None
-    if not isinstance(offer, Table):
+    if not isinstance(offer, YamlMapping):
         problems.add("`offer` must be a mapping", offer.place, "write `offer: {name: ..., lifts: [CLAUSE], bought: {FIELD: VALUE}}`")
         return None
     known_keys(offer, _OFFER, problems)
@@ -318,7 +324,7 @@ def _parse_offer(entry: Table, problems: Problems) -> Offer | None:
     return Offer(name, lifts, condition, included=text_or_empty(offer, "included"), covers="" if covers == "unknown" else covers)
 
 
-def template_of(entry: Table, key: str, problems: Problems, *, also: tuple[str, ...] = ()) -> str:
+def template_of(entry: YamlMapping, key: str, problems: Problems, *, also: tuple[str, ...] = ()) -> str:
     """Return a sentence template, reporting unknown placeholders. `also` are those that the caller fills in, with their braces."""
     text = text_or_empty(entry, key)
     for placeholder in unknown_placeholders(text):
@@ -329,6 +335,6 @@ def template_of(entry: Table, key: str, problems: Problems, *, also: tuple[str, 
     return text
 
 
-def _parse_yields_to(entry: Table, problems: Problems) -> YieldsTo:
+def _parse_yields_to(entry: YamlMapping, problems: Problems) -> YieldsTo:
     rule = choice_of(entry, "rule", _PRECEDENCE_RULES, problems)
     return YieldsTo(text_of(entry, "clause", problems), rule, text_of(entry, "why", problems))

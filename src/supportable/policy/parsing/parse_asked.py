@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from supportable.files.yaml_checks import Problems, known_keys, near
-from supportable.files.yaml_nodes import Node, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.parsing.parse_values import texts_of
 from supportable.policy.parsing.shapes import ANY_TEXTS, Keys, by_name
@@ -11,10 +11,10 @@ from supportable.policy.parsing.shapes import ANY_TEXTS, Keys, by_name
 ASKED_FILE: Keys = {"asked": by_name(ANY_TEXTS)}
 
 
-def add_example_questions(file: Node, pack: Pack, problems: Problems) -> Pack:
+def add_example_questions(file: YamlNode, pack: Pack, problems: Problems) -> Pack:
     """Return the pack with the file's questions after those that each clause has itself."""
-    entries = file.get("asked") if isinstance(file, Table) else None
-    if not isinstance(file, Table) or not isinstance(entries, Table):
+    entries = file.get("asked") if isinstance(file, YamlMapping) else None
+    if not isinstance(file, YamlMapping) or not isinstance(entries, YamlMapping):
         hint = "write `asked:`, and below it `CLAUSE: [QUESTION, ...]`"
         problems.add("`asked` must be a mapping from clauses to their questions", file.place, hint)
         return pack

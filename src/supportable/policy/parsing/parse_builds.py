@@ -26,7 +26,7 @@ from supportable.facts.derived import Rule
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_entries import names_of, table_entries
 from supportable.policy.parsing.parse_values import check_day, tables_of, text_of, text_or_empty
 from supportable.policy.parsing.shapes import DAY, TEXT, Keys, entries, required
@@ -43,7 +43,7 @@ _REASONS_BY_BUILD_FIELD = {NODE_BUILD: _NODE_BUILD_REASONS, VERSION: _BUILD_REAS
 """The fields that hold a build. The older of the first two counts. The directory's build lags behind them, so it comes last."""
 
 
-def parse_builds(file: Table, problems: Problems) -> list[ReleaseBuilds]:
+def parse_builds(file: YamlMapping, problems: Problems) -> list[ReleaseBuilds]:
     """Return the entries of `builds`."""
     parsed = [_parse_release(entry, problems) for entry in table_entries(file, BUILDS, RELEASE_BUILDS, problems)]
     releases: list[ReleaseBuilds] = []
@@ -58,7 +58,7 @@ def parse_builds(file: Table, problems: Problems) -> list[ReleaseBuilds]:
     return releases
 
 
-def parse_rules_of_builds(file: Table) -> Iterator[Rule]:
+def parse_rules_of_builds(file: YamlMapping) -> Iterator[Rule]:
     """Yield the rules that derive the release, the updates and a preview from a build. `parse_builds` reports mistakes."""
     for release in parse_builds(file, Problems()):
         is_product = (WORKLOAD_PRODUCT, Is(WORKLOAD_PRODUCT, (release.product,)))
@@ -71,7 +71,7 @@ def parse_rules_of_builds(file: Table) -> Iterator[Rule]:
                 yield _make_rule(target, (is_release, in_range), reasons)._replace(lookup=BuildLookup(release.release, field))
 
 
-def parse_newest_builds(file: Table) -> Iterator[Versions]:
+def parse_newest_builds(file: YamlMapping) -> Iterator[Versions]:
     """Yield an entry of `current_builds` for each release: its last service pack or, if it has none, its newest cumulative update."""
     for release in parse_builds(file, Problems()):
         first = release.first_with_newest(release.levels[0])
@@ -102,7 +102,7 @@ def _match_range(field: str, start: Numbers, end: Numbers) -> tuple[str, Conditi
     return field, All((Order(field, "at_least", dotted(start)), Order(field, "below", dotted(end))))
 
 
-def _parse_release(entry: Table, problems: Problems) -> ReleaseBuilds | None:
+def _parse_release(entry: YamlMapping, problems: Problems) -> ReleaseBuilds | None:
     problems_before = len(problems)
     product, release, as_of = (text_of(entry, key, problems) for key in ("product", "release", "as_of"))
     names_of(entry, "product", WORKLOAD_PRODUCT, problems)
@@ -117,7 +117,7 @@ def _parse_release(entry: Table, problems: Problems) -> ReleaseBuilds | None:
     return ReleaseBuilds(product, release, as_of, tuple(builds), levels or (CUMULATIVE_UPDATE,), start, end)
 
 
-def _parse_build(row: Table, problems: Problems) -> Build:
+def _parse_build(row: YamlMapping, problems: Problems) -> Build:
     known_keys(row, _BUILD, problems)
     text = text_of(row, "build", problems)
     if text and not numbers_of(text):

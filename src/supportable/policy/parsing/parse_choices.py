@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.facts.fact import ABSENT
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import facts_of, families_of, field_of, names_of, number_of, table_entries
 from supportable.policy.parsing.parse_values import text_of, text_or_empty
@@ -25,7 +25,7 @@ CHOICES: Keys = {
 }
 
 
-def parse_choices(entry: Table, problems: Problems) -> Choices:
+def parse_choices(entry: YamlMapping, problems: Problems) -> Choices:
     """Return one entry of `choices`."""
     field = field_of(entry, problems)
     if sum(entry.get(key) is not None for key in _OPTION_LIST_KEYS) > 1:
@@ -41,7 +41,7 @@ def parse_choices(entry: Table, problems: Problems) -> Choices:
     )
 
 
-def parse_option(option: Table, problems: Problems) -> Choice:
+def parse_option(option: YamlMapping, problems: Problems) -> Choice:
     """Return a text with the facts that it states."""
     facts = facts_of(option, "facts", problems)
     return Choice(text_of(option, "text", problems), {field: "none" if value is ABSENT else value for field, value in facts.items()})

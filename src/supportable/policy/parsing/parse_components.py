@@ -10,7 +10,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import table
 from supportable.files.yaml_checks import Problems, one_of, place_of
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.clauses import VENDORS
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import facts_of, number_of
@@ -50,7 +50,7 @@ THIRD_PARTY_PRODUCT: Keys = {
 }
 
 
-def parse_component_kind(entry: Table, problems: Problems) -> ComponentKind:
+def parse_component_kind(entry: YamlMapping, problems: Problems) -> ComponentKind:
     """Return one entry of `component_kinds`."""
     return ComponentKind(
         id=_parse_id(entry, problems),
@@ -67,7 +67,7 @@ def parse_component_kind(entry: Table, problems: Problems) -> ComponentKind:
     )
 
 
-def parse_third_party_product(entry: Table, problems: Problems) -> Product:
+def parse_third_party_product(entry: YamlMapping, problems: Problems) -> Product:
     """Return one entry of `third_party_products`."""
     name, noun, maker, issuer = (text_or_empty(entry, key) for key in ("name", "noun", "maker", "issuer"))
     aliases, kinds, shipped_by = (tuple(texts_of(entry, key, problems)) for key in ("aliases", "kinds", "shipped_by"))
@@ -81,7 +81,7 @@ def parse_third_party_product(entry: Table, problems: Problems) -> Product:
     return product._replace(source=text_or_empty(entry, "source"))
 
 
-def check_product_kinds(files: Iterable[Table], problems: Problems) -> None:
+def check_product_kinds(files: Iterable[YamlMapping], problems: Problems) -> None:
     """Report products of a kind that neither these files nor the loaded packs define."""
     files = list(files)
     new_kinds = (optional_text(entry, "id") for file in files for entry in tables_of(file, "component_kinds", Problems(), optional=True))
@@ -91,18 +91,18 @@ def check_product_kinds(files: Iterable[Table], problems: Problems) -> None:
             one_of(kind, known_kinds, entry, "kinds", problems)
 
 
-def _parse_id(entry: Table, problems: Problems) -> str:
+def _parse_id(entry: YamlMapping, problems: Problems) -> str:
     text = text_of(entry, "id", problems)
     if text != slug(text):
         problems.add("an `id` must be lower-case words joined by hyphens", place_of(entry, "id"), f"write `{slug(text)}`")
     return text
 
 
-def _parse_optional_scope(entry: Table, key: str, problems: Problems) -> Condition | None:
+def _parse_optional_scope(entry: YamlMapping, key: str, problems: Problems) -> Condition | None:
     return None if entry.get(key) is None else parse_scope(entry, key, problems)
 
 
-def _parse_facts(entry: Table, key: str, problems: Problems) -> FieldValues:
+def _parse_facts(entry: YamlMapping, key: str, problems: Problems) -> FieldValues:
     facts = {} if entry.get(key) is None else facts_of(entry, key, problems)
     for name in (name for name in facts if FIELDS[name].listing not in (None, "nodes")):
         problems.add(f"`{name}` is not allowed in `{key}`", place_of(entry, key), "use topics, or fields of the deployment and its nodes")

@@ -28,20 +28,20 @@ from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import topic_test
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.files.yaml_checks import Problems, near
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table, as_list
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar, as_list
 
 NEVER: Condition = Always(FALSE)
 IF_EMPTY = {"holds": TRUE, "fails": FALSE, "unknown": UNKNOWN}
 
 
-def parse_condition(node: Node, problems: Problems) -> Condition:
+def parse_condition(node: YamlNode, problems: Problems) -> Condition:
     """Parse a condition. An invalid one is reported and becomes `never`."""
-    if isinstance(node, Scalar):
+    if isinstance(node, YamlScalar):
         if node.text in ("always", "never"):
             return Always(TRUE if node.text == "always" else FALSE)
         problems.add(f"`{node.text}` is not a condition", node.place, "write `{field: value}`, `always` or `never`")
         return NEVER
-    if isinstance(node, Items):
+    if isinstance(node, YamlList):
         problems.add("a list is not a condition", node.place, "write `all: [...]` or `any: [...]`")
         return NEVER
     if not node.pairs:
@@ -50,7 +50,7 @@ def parse_condition(node: Node, problems: Problems) -> Condition:
     return _join(All, [_parse_pair(key, value, problems) for key, value in node.pairs])
 
 
-def _parse_pair(key: Scalar, node: Node, problems: Problems) -> Condition:
+def _parse_pair(key: YamlScalar, node: YamlNode, problems: Problems) -> Condition:
     parse = _FORMS.get(key.text)
     if parse is not None:
         return parse(node, problems)
@@ -60,11 +60,11 @@ def _parse_pair(key: Scalar, node: Node, problems: Problems) -> Condition:
     return NEVER
 
 
-def parse_test(field: str, node: Node, problems: Problems) -> Condition:
+def parse_test(field: str, node: YamlNode, problems: Problems) -> Condition:
     """Return the condition on one field: a value, a list of values, or a mapping of operators."""
-    if isinstance(node, Scalar):
+    if isinstance(node, YamlScalar):
         return Is(field, _parse_values(field, [node], problems))
-    if isinstance(node, Items):
+    if isinstance(node, YamlList):
         return Is(field, _parse_values(field, node.items, problems))
     parts: list[Condition] = []
     for key, value in node.pairs:
@@ -80,7 +80,7 @@ def parse_test(field: str, node: Node, problems: Problems) -> Condition:
             parts.append(Not(Is(field, _parse_values(field, as_list(value), problems))))
         elif key.text == "family":
             parts.append(_parse_families(field, value, problems))
-        elif key.text == "present" and isinstance(value, Scalar) and value.text in ("true", "false"):
+        elif key.text == "present" and isinstance(value, YamlScalar) and value.text in ("true", "false"):
             parts.append(Present(field) if value.text == "true" else Not(Present(field)))
         else:
             problems.add(
@@ -99,12 +99,12 @@ def _join(join: type[All | Any], parts: Sequence[Condition]) -> Condition:
 _OPERATOR_WORDS = ("is", "is_not", "one_of", "none_of", *OPERATORS, "present", "family")
 
 
-def _parse_families(field: str, node: Node, problems: Problems) -> Condition:
+def _parse_families(field: str, node: YamlNode, problems: Problems) -> Condition:
     """Return "is any release of one of these families"."""
     parts: list[Condition] = []
     known = FIELDS[field].family_names
     for name in as_list(node):
-        text = name.text if isinstance(name, Scalar) else ""
+        text = name.text if isinstance(name, YamlScalar) else ""
         if FIELDS[field].family(text):
             parts.append(Order(field, "at_least", FIELDS[field].family(text)[0]))
         else:
@@ -112,13 +112,13 @@ def _parse_families(field: str, node: Node, problems: Problems) -> Condition:
     return _join(Any, parts)
 
 
-def parse_scope(entry: Table, key: str, problems: Problems) -> Condition:
+def parse_scope(entry: YamlMapping, key: str, problems: Problems) -> Condition:
     """Return the condition under `key`, which is evaluated for one node at a time. Without the key, it always holds."""
     node = entry.get(key)
     return Always(TRUE) if node is None else parse_node_condition(node, key, problems)
 
 
-def parse_node_condition(node: Node, key: str, problems: Problems) -> Condition:
+def parse_node_condition(node: YamlNode, key: str, problems: Problems) -> Condition:
     """Return a condition that stands under `key`, and is evaluated for one node at a time."""
     condition = parse_condition(node, problems)
     if any(isinstance(part, (Every, Some, Same, Count, InMatrix)) for part in walk(condition)):
@@ -126,11 +126,11 @@ def parse_node_condition(node: Node, key: str, problems: Problems) -> Condition:
     return condition
 
 
-def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
+def parse_topics(node: YamlNode | None, problems: Problems) -> tuple[str, ...]:
     """Return the fields for a topic name or a list of them."""
     topics = []
     for name in as_list(node):
-        text = name.text if isinstance(name, Scalar) else ""
+        text = name.text if isinstance(name, YamlScalar) else ""
         if TOPIC_PREFIX + text in TOPICS:
             topics.append(TOPIC_PREFIX + text)
         else:
@@ -139,10 +139,10 @@ def parse_topics(node: Node | None, problems: Problems) -> tuple[str, ...]:
     return tuple(topics)
 
 
-def _parse_values(field: str, nodes: list[Node], problems: Problems) -> tuple[Value | Absence, ...]:
+def _parse_values(field: str, nodes: list[YamlNode], problems: Problems) -> tuple[Value | Absence, ...]:
     values: list[Value | Absence] = []
     for node in nodes:
-        if not isinstance(node, Scalar):
+        if not isinstance(node, YamlScalar):
             problems.add(f"`{field}` must be compared with plain values", node.place)
             continue
         try:
@@ -153,20 +153,20 @@ def _parse_values(field: str, nodes: list[Node], problems: Problems) -> tuple[Va
     return tuple(values)
 
 
-def _parse_all_or_any(join: type[All | Any], node: Node, problems: Problems) -> Condition:
-    if not isinstance(node, Items) or not node.items:
+def _parse_all_or_any(join: type[All | Any], node: YamlNode, problems: Problems) -> Condition:
+    if not isinstance(node, YamlList) or not node.items:
         problems.add("`all` and `any` take a list of conditions", node.place, "write `all: [{field: value}, ...]`")
         return NEVER
     return join(tuple(parse_condition(part, problems) for part in node.items))
 
 
-def _parse_every_or_some(node: Node, problems: Problems, word: str) -> Condition:
+def _parse_every_or_some(node: YamlNode, problems: Problems, word: str) -> Condition:
     if_empty = UNKNOWN
-    pairs = node.pairs if isinstance(node, Table) else []
+    pairs = node.pairs if isinstance(node, YamlMapping) else []
     other_pairs = []
     for key, value in pairs:
         if key.text == "if_empty" and word == "every":
-            if not isinstance(value, Scalar) or value.text not in IF_EMPTY:
+            if not isinstance(value, YamlScalar) or value.text not in IF_EMPTY:
                 problems.add("`if_empty` must be `holds`, `fails` or `unknown`", value.place)
             else:
                 if_empty = IF_EMPTY[value.text]
@@ -181,9 +181,9 @@ def _parse_every_or_some(node: Node, problems: Problems, word: str) -> Condition
     return Every(listing.text, condition, if_empty) if word == "every" else Some(listing.text, condition)
 
 
-def _parse_same(node: Node, problems: Problems) -> Condition:
-    if not isinstance(node, Scalar) or node.text not in FIELDS or FIELDS[node.text].listing is None:
-        text = node.text if isinstance(node, Scalar) else ""
+def _parse_same(node: YamlNode, problems: Problems) -> Condition:
+    if not isinstance(node, YamlScalar) or node.text not in FIELDS or FIELDS[node.text].listing is None:
+        text = node.text if isinstance(node, YamlScalar) else ""
         hint = near(text, [name for name in FIELDS if FIELDS[name].listing], "for example `same: nodes.os.release`")
         problems.add("`same` takes a field of a listing", node.place, hint)
         return NEVER
@@ -197,14 +197,14 @@ _COUNT_HINT = (
 )
 
 
-def _parse_count(node: Node, problems: Problems) -> Condition:
+def _parse_count(node: YamlNode, problems: Problems) -> Condition:
     problems_before = len(problems)
     parts: list[Condition] = []
-    for listing, test in node.pairs if isinstance(node, Table) else []:
-        if listing.text in LISTINGS and isinstance(test, Scalar) and test.text in PARITIES:
+    for listing, test in node.pairs if isinstance(node, YamlMapping) else []:
+        if listing.text in LISTINGS and isinstance(test, YamlScalar) and test.text in PARITIES:
             parts.append(Count(listing.text, test.text, 0))
-        for operator, bound in test.pairs if isinstance(test, Table) else []:
-            if listing.text in LISTINGS and operator.text in OPERATORS and isinstance(bound, Scalar) and bound.text.isdigit():
+        for operator, bound in test.pairs if isinstance(test, YamlMapping) else []:
+            if listing.text in LISTINGS and operator.text in OPERATORS and isinstance(bound, YamlScalar) and bound.text.isdigit():
                 parts.append(Count(listing.text, operator.text, int(bound.text)))
             else:
                 problems.add(_COUNT_MESSAGE, operator.place, _COUNT_HINT)
@@ -213,14 +213,14 @@ def _parse_count(node: Node, problems: Problems) -> Condition:
     return _join(All, parts)
 
 
-def _parse_in_matrix(node: Node, problems: Problems) -> Condition:
-    if not isinstance(node, Scalar):
+def _parse_in_matrix(node: YamlNode, problems: Problems) -> Condition:
+    if not isinstance(node, YamlScalar):
         problems.add("`in_matrix` takes the name of a matrix", node.place)
         return NEVER
     return InMatrix(node.text)
 
 
-_FORMS: dict[str, Callable[[Node, Problems], Condition]] = {
+_FORMS: dict[str, Callable[[YamlNode, Problems], Condition]] = {
     "all": partial(_parse_all_or_any, All),
     "any": partial(_parse_all_or_any, Any),
     "not": lambda node, problems: Not(parse_condition(node, problems)),

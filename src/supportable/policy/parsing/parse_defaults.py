@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.files.yaml_checks import Problems, known_keys, place_of, required_scalar
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.parsing.parse_choices import OPTION, parse_option
 from supportable.policy.parsing.parse_conditions import parse_scope, parse_topics
@@ -41,7 +41,7 @@ TRAP: Keys = {"says": required(TEXT), "when": CONDITION, "nodes": NUMBER, "settl
 NODE_COUNT: Keys = {"when": CONDITION, "nodes": required(NUMBER), "one_for_each": TEXT}
 
 
-def parse_default(entry: Table, problems: Problems) -> Default:
+def parse_default(entry: YamlMapping, problems: Problems) -> Default:
     """Return one entry of `defaults`."""
     question, if_so = text_or_empty(entry, "question"), text_or_empty(entry, "if_so")
     if if_so and not question:
@@ -70,7 +70,7 @@ def parse_default(entry: Table, problems: Problems) -> Default:
     )
 
 
-def _parse_warning(entry: Table, problems: Problems) -> Fix | None:
+def _parse_warning(entry: YamlMapping, problems: Problems) -> Fix | None:
     warning = mapping_of(entry, "warning", problems)
     if warning is None:
         return None
@@ -78,10 +78,10 @@ def _parse_warning(entry: Table, problems: Problems) -> Fix | None:
     return parse_fix(warning, problems)
 
 
-def _parse_assumed_values(entry: Table, problems: Problems) -> Iterator[tuple[str, Usual]]:
+def _parse_assumed_values(entry: YamlMapping, problems: Problems) -> Iterator[tuple[str, Usual]]:
     for key, node in pairs_of(entry, "assume", problems):
         if key.text in LISTINGS:
-            if key.text == "nodes" or not isinstance(node, Scalar) or node.text != "none":
+            if key.text == "nodes" or not isinstance(node, YamlScalar) or node.text != "none":
                 problems.add(f"this cannot be assumed for `{key.text}`", node.place, "a listing other than `nodes` can be assumed `none`")
             yield key.text, (ABSENT,)
         elif is_field(key.text, key.place, problems):
@@ -90,15 +90,15 @@ def _parse_assumed_values(entry: Table, problems: Problems) -> Iterator[tuple[st
             yield key.text, _parse_usual_values(key.text, node, problems)
 
 
-def _parse_usual_values(field: str, node: Node, problems: Problems) -> Usual:
-    if isinstance(node, Table):
+def _parse_usual_values(field: str, node: YamlNode, problems: Problems) -> Usual:
+    if isinstance(node, YamlMapping):
         return _parse_range(field, node, problems)
-    if isinstance(node, Scalar) and node.text == AS_REQUIRED.value:
+    if isinstance(node, YamlScalar) and node.text == AS_REQUIRED.value:
         return AS_REQUIRED
-    return tuple(value_of(field, item, problems) for item in (node.items if isinstance(node, Items) and node.items else [node]))
+    return tuple(value_of(field, item, problems) for item in (node.items if isinstance(node, YamlList) and node.items else [node]))
 
 
-def _parse_range(field: str, node: Table, problems: Problems) -> Usual:
+def _parse_range(field: str, node: YamlMapping, problems: Problems) -> Usual:
     known_keys(node, ("from", "to"), problems)
     first, last = (number_of(node, key, problems) if required_scalar(node, key, problems) else 0 for key in ("from", "to"))
     if FIELDS[field].kind != "integer" or abs(last - first) > RANGE_MAX:
@@ -108,7 +108,7 @@ def _parse_range(field: str, node: Table, problems: Problems) -> Usual:
     return tuple(range(first, last + step, step))
 
 
-def parse_ordinary_topics(entry: Table, problems: Problems) -> OrdinaryTopics:
+def parse_ordinary_topics(entry: YamlMapping, problems: Problems) -> OrdinaryTopics:
     """Return one entry of `ordinary_topics`."""
     if entry.get("uses") is None:
         problems.add("`uses` is missing", entry.place, "write `uses: [TOPIC]`")
@@ -116,7 +116,7 @@ def parse_ordinary_topics(entry: Table, problems: Problems) -> OrdinaryTopics:
     return OrdinaryTopics(topics, parse_scope(entry, "when", problems))
 
 
-def parse_trap(entry: Table, problems: Problems) -> Trap:
+def parse_trap(entry: YamlMapping, problems: Problems) -> Trap:
     """Return one entry of `traps`."""
     fields = texts_of(entry, "settled_by", problems)
     fault = None
@@ -135,7 +135,7 @@ def parse_trap(entry: Table, problems: Problems) -> Trap:
     )
 
 
-def parse_fewest_nodes(entry: Table, problems: Problems) -> NodeCount:
+def parse_fewest_nodes(entry: YamlMapping, problems: Problems) -> NodeCount:
     """Return one entry of `fewest_nodes`."""
     field = field_of(entry, problems, "one_for_each") if entry.get("one_for_each") else ""
     if field and (FIELDS[field].kind != "integer" or FIELDS[field].listing):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from supportable.facts.dates import UNDATED, Dates, is_date
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.engine.clauses import CONFIDENCES
 from supportable.policy.engine.documents import Document, LabNeed
 from supportable.policy.parsing.parse_conditions import parse_scope
@@ -56,13 +56,13 @@ DOCUMENT: Keys = {
 }
 
 
-def parse_document(entry: Table, problems: Problems) -> Document:
+def parse_document(entry: YamlMapping, problems: Problems) -> Document:
     """Return one entry of `documents`."""
     known_keys(entry, DOCUMENT, problems)
     effective = parse_effective(entry, problems)
     for key in ("published", "not_before", "retrieved", "replaced"):
         node = entry.get(key)
-        if isinstance(node, Scalar) and not _is_day_month_or_year(node.text):
+        if isinstance(node, YamlScalar) and not _is_day_month_or_year(node.text):
             problems.add(f"`{node.text}` is not a date", node.place, "write YYYY-MM-DD, YYYY-MM or YYYY")
     current_on = text_or_empty(entry, "current_on")
     first_day = f"{current_on}-01-01"[:10]
@@ -91,7 +91,7 @@ def parse_document(entry: Table, problems: Problems) -> Document:
     )
 
 
-def _parse_lab_need(entry: Table, problems: Problems) -> LabNeed:
+def _parse_lab_need(entry: YamlMapping, problems: Problems) -> LabNeed:
     known_keys(entry, _LAB_NEED, problems)
     if entry.get("shown_by") is None:
         problems.add("`shown_by` is missing", entry.place, "write the condition: `shown_by: {FIELD: VALUE}`")
@@ -99,12 +99,12 @@ def _parse_lab_need(entry: Table, problems: Problems) -> LabNeed:
     return LabNeed(text_of(entry, "with", problems), parse_scope(entry, "shown_by", problems), components)
 
 
-def parse_effective(entry: Table, problems: Problems) -> Dates:
+def parse_effective(entry: YamlMapping, problems: Problems) -> Dates:
     """Return the period of `effective: {from, until}`."""
     period = entry.get("effective")
     if period is None:
         return UNDATED
-    if not isinstance(period, Table):
+    if not isinstance(period, YamlMapping):
         problems.add(
             "`effective` must be a mapping", period.place, "write `effective: {from: 2026-01-01, until: 2026-12-31}`, or one of them"
         )

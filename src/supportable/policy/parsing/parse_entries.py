@@ -8,22 +8,22 @@ from supportable.errors import Place
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
-from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 from supportable.policy.parsing.parse_values import tables_of, text_of, texts_of
 from supportable.policy.parsing.shapes import Keys
 
 
-def table_entries(file: Table, key: str, keys: Keys, problems: Problems) -> Iterator[Table]:
+def table_entries(file: YamlMapping, key: str, keys: Keys, problems: Problems) -> Iterator[YamlMapping]:
     """Yield the entries of a table, which may have these keys."""
     for entry in tables_of(file, key, problems, optional=True):
         known_keys(entry, keys, problems)
         yield entry
 
 
-def number_of(entry: Table, key: str, problems: Problems, default: int = 0) -> int:
+def number_of(entry: YamlMapping, key: str, problems: Problems, default: int = 0) -> int:
     """Return the whole number under a key."""
     node = entry.get(key)
-    if isinstance(node, Scalar) and node.text.isascii() and node.text.isdecimal() and len(node.text) < 10:
+    if isinstance(node, YamlScalar) and node.text.isascii() and node.text.isdecimal() and len(node.text) < 10:
         return int(node.text)
     if node is not None:
         problems.add(f"`{key}` must be a whole number", node.place)
@@ -37,20 +37,20 @@ def is_field(name: str, place: Place, problems: Problems) -> bool:
     return name in FIELDS
 
 
-def field_of(entry: Table, problems: Problems, key: str = "field") -> str:
+def field_of(entry: YamlMapping, problems: Problems, key: str = "field") -> str:
     """Return the field under a required key, or an empty string if it is invalid."""
     name = text_of(entry, key, problems)
     return name if is_field(name, place_of(entry, key), problems) else ""
 
 
-def fields_of(entry: Table, key: str, problems: Problems) -> tuple[str, ...]:
+def fields_of(entry: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the fields that a key lists."""
     return tuple(name for name in texts_of(entry, key, problems) if is_field(name, place_of(entry, key), problems))
 
 
-def value_of(field: str, node: Node, problems: Problems) -> Value | Absence:
+def value_of(field: str, node: YamlNode, problems: Problems) -> Value | Absence:
     """Return one value of a field."""
-    if not isinstance(node, Scalar):
+    if not isinstance(node, YamlScalar):
         problems.add(f"`{field}` takes one plain value here", node.place)
         return ABSENT
     try:
@@ -61,7 +61,7 @@ def value_of(field: str, node: Node, problems: Problems) -> Value | Absence:
         return ABSENT
 
 
-def names_of(entry: Table, key: str, field: str, problems: Problems) -> tuple[str, ...]:
+def names_of(entry: YamlMapping, key: str, field: str, problems: Problems) -> tuple[str, ...]:
     """Return the values of a field that a key lists, as they are written."""
     node = entry.get(key)
     if field:
@@ -70,31 +70,31 @@ def names_of(entry: Table, key: str, field: str, problems: Problems) -> tuple[st
     return tuple(texts_of(entry, key, problems))
 
 
-def families_of(entry: Table, field: str, problems: Problems) -> tuple[str, ...]:
+def families_of(entry: YamlMapping, field: str, problems: Problems) -> tuple[str, ...]:
     """Return the families of a field that the key `families` lists."""
     names = texts_of(entry, "families", problems) if field else []
     return tuple(one_of(FIELDS[field].family_called(name), FIELDS[field].family_names, entry, "families", problems) for name in names)
 
 
-def pairs_of(entry: Table, key: str, problems: Problems) -> list[tuple[Scalar, Node]]:
+def pairs_of(entry: YamlMapping, key: str, problems: Problems) -> list[tuple[YamlScalar, YamlNode]]:
     """Return the pairs of a required mapping from fields to values."""
     node = entry.get(key)
-    if not isinstance(node, Table) or not node.pairs:
+    if not isinstance(node, YamlMapping) or not node.pairs:
         problems.add(f"`{key}` must be a mapping of fields to values", place_of(entry, key), f"write `{key}: {{nodes.virtual: false}}`")
         return []
     return node.pairs
 
 
-def facts_of(entry: Table, key: str, problems: Problems) -> dict[str, Value | Absence]:
+def facts_of(entry: YamlMapping, key: str, problems: Problems) -> dict[str, Value | Absence]:
     """Return a mapping of fields to one value each."""
     pairs = pairs_of(entry, key, problems)
     return {name.text: value_of(name.text, node, problems) for name, node in pairs if is_field(name.text, name.place, problems)}
 
 
-def check_placeholders(entry: Table, key: str, allowed: tuple[str, ...], problems: Problems) -> None:
+def check_placeholders(entry: YamlMapping, key: str, allowed: tuple[str, ...], problems: Problems) -> None:
     """Report a text that has other placeholders than these, or a stray brace."""
     node = entry.get(key)
-    rest = node.text if isinstance(node, Scalar) else ""
+    rest = node.text if isinstance(node, YamlScalar) else ""
     for name in allowed:
         rest = rest.replace(f"{{{name}}}", "")
     if "{" in rest or "}" in rest:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from supportable.facts.dates import is_date
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Items, Node, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Example
 from supportable.policy.parsing.parse_values import optional_text
 from supportable.policy.parsing.shapes import EXAMPLE, Keys, several
@@ -17,27 +17,27 @@ from supportable.policy.parsing.shapes import EXAMPLE, Keys, several
 EXAMPLES: Keys = dict.fromkeys(("holds", "fails", "unknown", "not-applicable"), several(EXAMPLE))
 
 
-def examples_of(entry: Table, problems: Problems) -> tuple[Example, ...]:
+def examples_of(entry: YamlMapping, problems: Problems) -> tuple[Example, ...]:
     """Return the examples of a clause."""
     by_kind = entry.get("examples")
     if by_kind is None:
         return ()
-    if not isinstance(by_kind, Table):
+    if not isinstance(by_kind, YamlMapping):
         problems.add("`examples` must be a mapping", by_kind.place, "write `holds:`, `fails:` and `unknown:`, each a list of deployments")
         return ()
     known_keys(by_kind, EXAMPLES, problems)
     examples: list[Example] = []
     for kind, node in by_kind.pairs:
-        if not isinstance(node, Items):
+        if not isinstance(node, YamlList):
             problems.add(f"`{kind.text}` must be a list of deployments", node.place, "write `- {field: value, ...}`")
             continue
         examples.extend(example_of(kind.text, item, problems) for item in node.items)
     return tuple(examples)
 
 
-def example_of(kind: str, node: Node, problems: Problems) -> Example:
+def example_of(kind: str, node: YamlNode, problems: Problems) -> Example:
     """Parse one example. `as_of` and `known` are keys next to its facts."""
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         return Example(kind, node, node.place)
     days = {key: optional_text(node, key) for key in ("as_of", "known")}
     for key, day in days.items():

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_values import mapping_of, mapping_or_empty, optional_text, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import PAIRS, TEXT, TEXTS, Keys, mapping, required
 from supportable.policy.tables.exports import ROLES, Export, HostSheet
@@ -32,7 +32,7 @@ EXPORT: Keys = {
 }
 
 
-def parse_export(entry: Table, problems: Problems) -> Export:
+def parse_export(entry: YamlMapping, problems: Problems) -> Export:
     """Return one entry of `exports`."""
     headers = mapping_or_empty(entry, "headers", problems)
     aliases = mapping_or_empty(entry, "aliases", problems)
@@ -64,7 +64,7 @@ def parse_export(entry: Table, problems: Problems) -> Export:
     )
 
 
-def _parse_pattern(entry: Table, key: str, groups: int, problems: Problems) -> re.Pattern[str] | None:
+def _parse_pattern(entry: YamlMapping, key: str, groups: int, problems: Problems) -> re.Pattern[str] | None:
     text = optional_text(entry, key)
     try:
         pattern = re.compile(text) if text else None
@@ -76,7 +76,7 @@ def _parse_pattern(entry: Table, key: str, groups: int, problems: Problems) -> r
     return pattern
 
 
-def _parse_host_sheets(entry: Table, problems: Problems) -> tuple[HostSheet, ...]:
+def _parse_host_sheets(entry: YamlMapping, problems: Problems) -> tuple[HostSheet, ...]:
     hosts = mapping_of(entry, "hosts", problems)
     if hosts is None:
         return ()

@@ -13,7 +13,7 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, Field, ListingKind
 from supportable.facts.ways import ASK
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.parsing.parse_collect import COLLECT, parse_collect
 from supportable.policy.parsing.parse_moves import CHANGE
 from supportable.policy.parsing.parse_names import OWN_VALUE, VALUE_NAMES, entries_of, identifier
@@ -60,7 +60,7 @@ FIELD: Keys = {
 }
 
 
-def parse_field(key: Scalar, entry: Table, problems: Problems) -> Field:
+def parse_field(key: YamlScalar, entry: YamlMapping, problems: Problems) -> Field:
     """Return one entry of `fields`."""
     known_keys(entry, FIELD, problems)
     if not _FIELD_NAME.fullmatch(key.text) or key.text == "nodes.name":
@@ -113,13 +113,13 @@ def parse_field(key: Scalar, entry: Table, problems: Problems) -> Field:
     )
 
 
-def _parse_value_ids(table: Table, key: str, problems: Problems) -> tuple[str, ...]:
+def _parse_value_ids(table: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
     if key != "values":
         return tuple(identifier(text, table, key, problems) for text in texts_of(table, key, problems))
     return tuple(identifier(text_of(value, "id", problems), value, "id", problems) for value in entries_of(table, key, "id", problems))
 
 
-def check_other_fields(field: Field, entry: Table, problems: Problems) -> None:
+def check_other_fields(field: Field, entry: YamlMapping, problems: Problems) -> None:
     """Report an invalid `like`, `from` or `or_else`. Call this once the catalogue has the values of all packs."""
     for other in field.or_else:
         if other not in FIELDS:
@@ -138,7 +138,7 @@ def check_other_fields(field: Field, entry: Table, problems: Problems) -> None:
         problems.add(f"`{first_release}` is not a release of that field", place_of(entry, "from"), hint)
 
 
-def parse_listings(file: Table, problems: Problems) -> Iterator[tuple[str, ListingKind]]:
+def parse_listings(file: YamlMapping, problems: Problems) -> Iterator[tuple[str, ListingKind]]:
     """Yield the texts of each entry of `listings`."""
     for key, entry in mappings_of(file, "listings", problems):
         known_keys(entry, LISTING, problems)
@@ -147,13 +147,13 @@ def parse_listings(file: Table, problems: Problems) -> Iterator[tuple[str, Listi
             yield key.text, ListingKind(*texts)
 
 
-def parse_order(file: Table, problems: Problems) -> dict[str, list[str]]:
+def parse_order(file: YamlMapping, problems: Problems) -> dict[str, list[str]]:
     """Return the lists under `order`: the names of fields under `fields`, and its values or families under the name of a field."""
     order = mapping_or_empty(file, "order", problems)
     return {key.text: texts_of(order, key.text, problems) for key, _ in order.pairs}
 
 
-def parse_topic(key: Scalar, entry: Table, problems: Problems) -> Field:
+def parse_topic(key: YamlScalar, entry: YamlMapping, problems: Problems) -> Field:
     """Return one entry of `topics` as a field; its words are read with the phrases."""
     if not re.fullmatch(r"[a-z0-9]+(?:-[a-z0-9]+)*", key.text):
         problems.add(f"`{key.text}` is not a valid topic name", key.place, "use lower-case letters, digits and `-`")
@@ -169,7 +169,7 @@ def parse_topic(key: Scalar, entry: Table, problems: Problems) -> Field:
     return topic._replace(runs_on=_parse_runs_on(entry, problems))
 
 
-def _parse_runs_on(entry: Table, problems: Problems) -> str:
+def _parse_runs_on(entry: YamlMapping, problems: Problems) -> str:
     machine = text_or_empty(entry, "runs_on")
     if machine and text_or_empty(entry, "like") not in (WORKLOAD_RELEASE, OS_RELEASE):
         problems.add(

@@ -6,7 +6,7 @@ A *cause* is one reason why a field may have the wrong value, with its own messa
 from __future__ import annotations
 
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix, FixesFor, Impact
 from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.parsing.parse_conditions import parse_scope
@@ -32,13 +32,13 @@ BESIDE_FIX: Keys = {
 CAUSE: Keys = {"field": required(TEXT), "when": required(CONDITION), "failed": required(TEXT), **FIX, **BESIDE_FIX}
 
 
-def parse_impact(entry: Table, problems: Problems) -> Impact | None:
+def parse_impact(entry: YamlMapping, problems: Problems) -> Impact | None:
     """Return an entry's `impact`, or `None` if it states none."""
     word = optional_choice(entry, "impact", _IMPACTS, problems)
     return Impact(word) if word else None
 
 
-def parse_effects(entry: Table, problems: Problems, inherited: Effects = NOT_STATED) -> Effects:
+def parse_effects(entry: YamlMapping, problems: Problems, inherited: Effects = NOT_STATED) -> Effects:
     """Return the effects of an entry's fix. What it does not state is `inherited`."""
     present_keys = [key for key in _EFFECTS if entry.get(key) is not None]
     if present_keys and entry.get("fix") is None and entry.get("move") is None:
@@ -57,12 +57,12 @@ def parse_effects(entry: Table, problems: Problems, inherited: Effects = NOT_STA
     return effects
 
 
-def parse_fix(entry: Table, problems: Problems, inherited: Effects = NOT_STATED) -> Fix:
+def parse_fix(entry: YamlMapping, problems: Problems, inherited: Effects = NOT_STATED) -> Fix:
     """Return a fix without placeholders."""
     return Fix(text_of(entry, "fix", problems), parse_effects(entry, problems, inherited))
 
 
-def parse_fixes_for(entry: Table, general: Effects, problems: Problems) -> FixesFor:
+def parse_fixes_for(entry: YamlMapping, general: Effects, problems: Problems) -> FixesFor:
     """Return a rule's `fix_for`. `general` are the effects of its own fix."""
     fixes = []
     for variant in table_entries(entry, "fix_for", _FIX_FOR, problems):
@@ -81,7 +81,7 @@ def _begin_with_move(fix: Fix, move: str | None) -> Fix:
     return fix._replace(text=move if fix.text == "none" else f"{move} {fix.text}")
 
 
-def parse_cause(entry: Table, problems: Problems) -> Cause:
+def parse_cause(entry: YamlMapping, problems: Problems) -> Cause:
     """Return one entry of `causes`."""
     if entry.get("when") is None:
         problems.add("`when` is missing", entry.place, "write the condition that shows this cause")

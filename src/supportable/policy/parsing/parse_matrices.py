@@ -14,7 +14,7 @@ from supportable.facts.dates import NO_DATE, UNDATED, Dates, add_days, is_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import UNKNOWN
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Citation
 from supportable.policy.parsing.parse_conditions import IF_EMPTY
 from supportable.policy.parsing.parse_entries import number_of
@@ -85,14 +85,14 @@ class Tables(NamedTuple):
     life_cycles: Mapping[str, bool]
 
 
-def parse_matrices(files: Iterable[Node], releases: Sequence[DatedRelease], problems: Problems) -> Tables:
+def parse_matrices(files: Iterable[YamlNode], releases: Sequence[DatedRelease], problems: Problems) -> Tables:
     """Return the tables in these files. `releases` are those that the pack's own vocabulary dates."""
     matrices: list[Matrix] = []
     citations: list[tuple[str, Citation]] = []
     sentences: list[tuple[str, str, str]] = []
     life_cycles: dict[str, bool] = {}
     for file in files:
-        if not isinstance(file, Table):
+        if not isinstance(file, YamlMapping):
             problems.add("a matrix file must be a mapping", file.place, "start with `matrix: NAME`")
             continue
         known_keys(file, MATRIX, problems)
@@ -113,7 +113,7 @@ def parse_matrices(files: Iterable[Node], releases: Sequence[DatedRelease], prob
     return Tables(tuple(matrices), tuple(citations), tuple(sentences), life_cycles)
 
 
-def _generate_monthly_rows(file: Table, columns: Sequence[str], problems: Problems) -> list[Row]:
+def _generate_monthly_rows(file: YamlMapping, columns: Sequence[str], problems: Problems) -> list[Row]:
     """Return a row for each release that is named YYMM. It lasts from that month to the end of the month that is `months` later."""
     entry = mapping_of(file, "monthly_rows", problems)
     if entry is None:
@@ -139,13 +139,13 @@ def _first_day(year: int, month: int) -> str:
     return f"{2000 + year + more_years}-{index + 1:02}-01"
 
 
-def _parse_row(entry: Table, columns: list[str], problems: Problems) -> tuple[Row, list[str]]:
+def _parse_row(entry: YamlMapping, columns: list[str], problems: Problems) -> tuple[Row, list[str]]:
     """Return a row, and the hashes of the sentences that it encodes."""
     known_keys(entry, (*columns, *ROW), problems)
     cells: list[Is | Order | Present | None] = []
     for column in columns:
         node = entry.get(column)
-        is_any = isinstance(node, Scalar) and node.text == "any"
+        is_any = isinstance(node, YamlScalar) and node.text == "any"
         # The type check reports a column that is no field.
         if node is None or is_any or column not in FIELDS:
             cells.append(None)
@@ -160,7 +160,7 @@ def _parse_row(entry: Table, columns: list[str], problems: Problems) -> tuple[Ro
     return row, texts_of(entry, "sentences", problems)
 
 
-def dates_of(entry: Table, problems: Problems) -> Dates:
+def dates_of(entry: YamlMapping, problems: Problems) -> Dates:
     """Parse the dates of an entry. Each is a whole day, and a period must not end before it begins."""
     days: list[str | None] = []
     for key in _DATE_KEYS:

@@ -15,7 +15,7 @@ from supportable.facts.conditions import Condition, InMatrix, Is, walk
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.files.yaml_checks import Problems, known_keys, near, required_scalar
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.parsing.parse_conditions import parse_condition, parse_test
 from supportable.policy.parsing.parse_entries import is_field
 from supportable.policy.parsing.parse_values import mapping_of, mapping_or_empty, mappings_of, tables_of, text_of
@@ -36,7 +36,7 @@ _GIVEN: Keys = {"given": TEXT, "usual": ANY_TEXTS}
 CHANGE: Keys = {**MOVE_KEYS, **_GIVEN}
 
 
-def parse_changes(file: Table, problems: Problems) -> list[FieldChange]:
+def parse_changes(file: YamlMapping, problems: Problems) -> list[FieldChange]:
     """Return the `change` of each field and topic of a vocabulary file that has one."""
     changes = []
     topics = [(name._replace(text=TOPIC_PREFIX + name.text), topic) for name, topic in mappings_of(file, "topics", Problems())]
@@ -55,7 +55,7 @@ def parse_changes(file: Table, problems: Problems) -> list[FieldChange]:
     return changes
 
 
-def parse_compatibility(file: Table, problems: Problems) -> list[Rule]:
+def parse_compatibility(file: YamlMapping, problems: Problems) -> list[Rule]:
     """Return the entries of `impossible` that have `unless`."""
     rules = []
     for entry in tables_of(file, "impossible", Problems(), optional=True):
@@ -67,7 +67,7 @@ def parse_compatibility(file: Table, problems: Problems) -> list[Rule]:
     return rules
 
 
-def parse_rule_condition(rule: str, node: Node, problems: Problems) -> Condition:
+def parse_rule_condition(rule: str, node: YamlNode, problems: Problems) -> Condition:
     """Return a condition of a compatibility rule."""
     condition = parse_condition(node, problems)
     if any(isinstance(part, InMatrix) for part in walk(condition)):
@@ -77,7 +77,7 @@ def parse_rule_condition(rule: str, node: Node, problems: Problems) -> Condition
     return condition
 
 
-def parse_move(field: Scalar, entry: Table, kinds: Collection[str], problems: Problems) -> Move:
+def parse_move(field: YamlScalar, entry: YamlMapping, kinds: Collection[str], problems: Problems) -> Move:
     """Return how a field is changed, by one of these kinds of work."""
     kind = required_scalar(entry, "work", problems)
     if kind is not None and kind.text not in kinds:
@@ -93,14 +93,14 @@ def parse_move(field: Scalar, entry: Table, kinds: Collection[str], problems: Pr
         later=later,
         to=targets,
         resets=field_list(entry, "resets", problems),
-        does=does.text if isinstance(does, Scalar) else "",
+        does=does.text if isinstance(does, YamlScalar) else "",
         records=_parse_recorded_change(entry, problems),
         after=field_list(entry, "after", problems),
         successors=_parse_successors(field.text, entry, problems),
     )
 
 
-def _parse_successors(field: str, entry: Table, problems: Problems) -> tuple[tuple[str, str], ...]:
+def _parse_successors(field: str, entry: YamlMapping, problems: Problems) -> tuple[tuple[str, str], ...]:
     """Parse which family of releases may follow another, as in `successors: {centos: rhel}`."""
     mapping = mapping_or_empty(entry, "successors", problems)
     families = FIELDS[field].family_names
@@ -112,44 +112,44 @@ def _parse_successors(field: str, entry: Table, problems: Problems) -> tuple[tup
     return successors
 
 
-def parse_value_list(field: str, node: Node, what: str, problems: Problems) -> tuple[Value | Absence, ...]:
+def parse_value_list(field: str, node: YamlNode, what: str, problems: Problems) -> tuple[Value | Absence, ...]:
     """Return one value of a field, or several. `what` names the key in a message."""
-    if isinstance(node, Table):
+    if isinstance(node, YamlMapping):
         problems.add(f"{what} must be a value or a list of values", node.place, "write `[VALUE, VALUE]`")
         return ()
     test = parse_test(field, node, problems)
     return test.values if isinstance(test, Is) else ()
 
 
-def yes_of(node: Table, key: str, hint: str, problems: Problems) -> bool:
+def yes_of(node: YamlMapping, key: str, hint: str, problems: Problems) -> bool:
     """Return whether a key is `true`; a missing key is false."""
     flag = node.get(key)
     if flag is None:
         return False
-    if not (isinstance(flag, Scalar) and flag.text in ("true", "false")):
+    if not (isinstance(flag, YamlScalar) and flag.text in ("true", "false")):
         problems.add(f"`{key}` must be true or false", flag.place, hint)
         return False
     return flag.text == "true"
 
 
-def _parse_recorded_change(node: Table, problems: Problems) -> str:
+def _parse_recorded_change(node: YamlMapping, problems: Problems) -> str:
     change, kinds = node.get("records"), FIELDS["changes.change"].values
     if change is None:
         return ""
-    if isinstance(change, Scalar) and change.text in kinds:
+    if isinstance(change, YamlScalar) and change.text in kinds:
         return change.text
-    text = change.text if isinstance(change, Scalar) else ""
+    text = change.text if isinstance(change, YamlScalar) else ""
     problems.add(f"unknown change `{text}`", change.place, near(text, kinds, f"changes: {', '.join(kinds)}"))
     return ""
 
 
-def field_list(node: Table, key: str, problems: Problems) -> tuple[str, ...]:
+def field_list(node: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the fields that a key lists."""
     listed = node.get(key)
     if listed is None:
         return ()
-    if not isinstance(listed, Items):
+    if not isinstance(listed, YamlList):
         problems.add(f"`{key}` must be a list of fields", listed.place, f"write `{key}: [FIELD, FIELD]`")
         return ()
-    names = [item for item in listed.items if isinstance(item, Scalar)]
+    names = [item for item in listed.items if isinstance(item, YamlScalar)]
     return tuple(name.text for name in names if is_field(name.text, name.place, problems))

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import ISSUER, SERIES, Family, Name
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
-from supportable.files.yaml_nodes import Items, Scalar, Table, as_list
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar, as_list
 from supportable.policy.parsing.parse_values import (
     flag_of,
     mapping_of,
@@ -87,10 +87,10 @@ class Values(NamedTuple):
 
     family: Family
     names: list[Name]
-    entry: Table
+    entry: YamlMapping
 
 
-def parse_issuer(file: Table, issuer: str, problems: Problems) -> list[Name]:
+def parse_issuer(file: YamlMapping, issuer: str, problems: Problems) -> list[Name]:
     """Return the name of the pack's issuer, if the file gives one."""
     entry = mapping_of(file, "issuer", problems)
     if entry is None:
@@ -99,7 +99,7 @@ def parse_issuer(file: Table, issuer: str, problems: Problems) -> list[Name]:
     return [_parse_name(ISSUER, issuer, entry, problems)]
 
 
-def parse_values(file: Table, problems: Problems) -> Iterator[Values]:
+def parse_values(file: YamlMapping, problems: Problems) -> Iterator[Values]:
     """Yield each entry of `values`."""
     values = mapping_or_empty(file, "values", problems)
     for key, _ in values.pairs:
@@ -122,7 +122,7 @@ def _without_names(keys: Keys) -> list[str]:
     return [key for key in keys if key not in (*_NAME_KEYS, *_NUMBER_KEYS, *_SERIES_KEYS)]
 
 
-def _has_only_dates(family: Table) -> bool:
+def _has_only_dates(family: YamlMapping) -> bool:
     """Whether an entry dates the releases of a family that is defined elsewhere."""
     if family.get("document") is None:
         return False
@@ -130,19 +130,19 @@ def _has_only_dates(family: Table) -> bool:
     return not any(entry.get(key) for entry in entries for key in _NAME_KEYS)
 
 
-def release_id(family: Table, release: Table) -> str:
+def release_id(family: YamlMapping, release: YamlMapping) -> str:
     """Return the value that the entry for a release stands for."""
     return optional_text(release, "id") or prefix_of(family) + text_or_empty(release, "release")
 
 
-def prefix_of(family: Table) -> str:
+def prefix_of(family: YamlMapping) -> str:
     """Return what the ids of a family's releases begin with."""
     if family.get("prefix") is None:
         return f"{optional_text(family, 'family')}-"
     return text_or_empty(family, "prefix")
 
 
-def parse_own_names(field: str, entry: Table, problems: Problems) -> Iterator[Name]:
+def parse_own_names(field: str, entry: YamlMapping, problems: Problems) -> Iterator[Name]:
     """Yield the names that the entry of a field gives to its own values, and to `none`, `true` and `false`."""
     # Errors in the list itself were reported when the field was parsed.
     for value in entries_of(entry, "values", "id", Problems()):
@@ -156,17 +156,20 @@ def parse_own_names(field: str, entry: Table, problems: Problems) -> Iterator[Na
         yield _parse_name(field, key.text, name_entry, problems)
 
 
-def entries_of(table: Table, key: str, shorthand_key: str, problems: Problems) -> list[Table]:
+def entries_of(table: YamlMapping, key: str, shorthand_key: str, problems: Problems) -> list[YamlMapping]:
     """Return the mappings of a list. A plain string is short for a mapping with that string under the key `shorthand_key`."""
     node = table.get(key)
     items = as_list(node)
-    if any(isinstance(item, Items) for item in items):
+    if any(isinstance(item, YamlList) for item in items):
         problems.add(f"an entry of `{key}` must be a text or a mapping", place_of(table, key))
-    valid_items = (item for item in items if not isinstance(item, Items))
-    return [item if isinstance(item, Table) else Table([(Scalar(shorthand_key, item.place), item)], item.place) for item in valid_items]
+    valid_items = (item for item in items if not isinstance(item, YamlList))
+    return [
+        item if isinstance(item, YamlMapping) else YamlMapping([(YamlScalar(shorthand_key, item.place), item)], item.place)
+        for item in valid_items
+    ]
 
 
-def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
+def identifier(text: str, entry: YamlMapping, key: str, problems: Problems) -> str:
     """Return a text, reporting it if it is not a valid identifier."""
     if text in _RESERVED or (text and not _IDENTIFIER.fullmatch(text)):
         hint = f"use lower-case letters, digits, `-` and `.`, and not {', '.join(_RESERVED)}"
@@ -174,7 +177,7 @@ def identifier(text: str, entry: Table, key: str, problems: Problems) -> str:
     return text
 
 
-def _parse_single_value(field: str, entry: Table, problems: Problems) -> Values:
+def _parse_single_value(field: str, entry: YamlMapping, problems: Problems) -> Values:
     known_keys(entry, VALUE, problems)
     value = identifier(text_of(entry, "id", problems), entry, "id", problems)
     family = Family(field, value if FIELDS[field].ordered else "", (value,), text_or_empty(entry, "built_on"))
@@ -182,7 +185,7 @@ def _parse_single_value(field: str, entry: Table, problems: Problems) -> Values:
     return Values(family, [_parse_name(field, value, entry, problems)] if is_named else [], entry)
 
 
-def _parse_family(field: str, entry: Table, problems: Problems) -> Values:
+def _parse_family(field: str, entry: YamlMapping, problems: Problems) -> Values:
     """Return a series of releases, from the oldest on."""
     known_keys(entry, FAMILY, problems)
     family = identifier(text_of(entry, "family", problems), entry, "family", problems)
@@ -218,7 +221,7 @@ def _parse_family(field: str, entry: Table, problems: Problems) -> Values:
     return Values(Family(field, family_name, tuple(values)), names, entry)
 
 
-def _parse_series(field: str, family: str, prefix: str, entry: Table, problems: Problems) -> Name:
+def _parse_series(field: str, family: str, prefix: str, entry: YamlMapping, problems: Problems) -> Name:
     name = _parse_name(field, prefix + SERIES, entry, problems)
     implies = [(_PRODUCT, family)] if field == _PRODUCT_RELEASE else []
     for key, (kind, mark) in _NUMBER_KEYS.items():
@@ -238,7 +241,7 @@ def _parse_series(field: str, family: str, prefix: str, entry: Table, problems: 
     )
 
 
-def _parse_name(field: str, value: str, entry: Table, problems: Problems, series: Name | None = None) -> Name:
+def _parse_name(field: str, value: str, entry: YamlMapping, problems: Problems, series: Name | None = None) -> Name:
     """Return the names in an entry. A release without a `name` has those of its series."""
     if series is not None and entry.get("name") is None:
         short, full = series.of_release(value)
@@ -253,7 +256,7 @@ def _parse_name(field: str, value: str, entry: Table, problems: Problems, series
     return Name(field, value, short, full, aliases, implies, formerly, numbers, secondary=flag_of(entry, "secondary", problems))
 
 
-def check_references(field: str, entry: Table, problems: Problems) -> None:
+def check_references(field: str, entry: YamlMapping, problems: Problems) -> None:
     """Report undefined references in a value's entry. Call this once the catalogue has the values of all packs."""
     family, built_on = optional_text(entry, "family"), optional_text(entry, "built_on")
     if family and field == _PRODUCT_RELEASE and family not in FIELDS[_PRODUCT].values:
@@ -262,12 +265,12 @@ def check_references(field: str, entry: Table, problems: Problems) -> None:
         hint = near(built_on, FIELDS[field].values, "`built_on` names another value of the same field")
         problems.add(f"`{built_on}` is not another value of `{field}`", place_of(entry, "built_on"), hint)
     implied = entry.get("implies")
-    if not isinstance(implied, Table):
+    if not isinstance(implied, YamlMapping):
         return
     for key, node in implied.pairs:
         if key.text not in FIELDS:
             problems.add(f"unknown field `{key.text}`", key.place, near(key.text, FIELDS, "All fields: `supportable facts --fields`"))
-        elif isinstance(node, Scalar):
+        elif isinstance(node, YamlScalar):
             try:
                 FIELDS[key.text].parse(node.text)
             except ValueError as error:

@@ -14,7 +14,7 @@ from supportable.facts.scopes import ALWAYS
 from supportable.files.cache import dumps
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys, near, one_of, place_of
-from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 from supportable.language.phrases import (
     AMOUNTS,
     CLUSTER,
@@ -70,7 +70,7 @@ PART: Keys = {
 _KEYS_BY_TABLE = {"topics": TOPIC, "parts": PART, "phrases": PHRASE, "implied": IMPLIED, "pairs": PAIR}
 
 
-def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
+def parse_phrases(file: YamlMapping, problems: Problems) -> list[Indexed]:
     """Return the phrases that name a file's topics, and its `phrases`, each with the words under which it is indexed."""
     reader = _PhraseReader(file, problems)
     phrases = []
@@ -86,7 +86,7 @@ def parse_phrases(file: Table, problems: Problems) -> list[Indexed]:
     return [(_index_keys(phrase.say), dumps(phrase)) for phrase in phrases]
 
 
-def _make_topic_phrase(topic: str, phrase: Phrase, entry: Table) -> Phrase:
+def _make_topic_phrase(topic: str, phrase: Phrase, entry: YamlMapping) -> Phrase:
     """Return the phrase, changed to state the topic but not the facts that are derived from it later.
 
     If one of those facts is about the cluster, the phrase still counts as a sign that there is a cluster.
@@ -99,7 +99,7 @@ def _make_topic_phrase(topic: str, phrase: Phrase, entry: Table) -> Phrase:
     return phrase._replace(sets=(*_mark_as_used([topic], sets), *sets))
 
 
-def parse_parts(file: Table, problems: Problems) -> list[Indexed]:
+def parse_parts(file: YamlMapping, problems: Problems) -> list[Indexed]:
     """Parse `parts`: the names of ordinary parts of a data centre, and keys whose values are only descriptions."""
     parts = []
     for part in _read_entries(file, "parts", problems):
@@ -110,7 +110,7 @@ def parse_parts(file: Table, problems: Problems) -> list[Indexed]:
     return parts
 
 
-def parse_synonyms(file: Table, problems: Problems) -> list[tuple[str, ...]]:
+def parse_synonyms(file: YamlMapping, problems: Problems) -> list[tuple[str, ...]]:
     """Return each term together with its synonyms."""
     synonyms = mapping_or_empty(file, "synonyms", problems)
     groups = [(key.text, *texts_of(synonyms, key.text, problems)) for key, _ in synonyms.pairs]
@@ -120,12 +120,12 @@ def parse_synonyms(file: Table, problems: Problems) -> list[tuple[str, ...]]:
     return groups
 
 
-def parse_by_near(key: str, file: Table, problems: Problems) -> list[Indexed]:
+def parse_by_near(key: str, file: YamlMapping, problems: Problems) -> list[Indexed]:
     """Parse `implied`, the facts that a question implies without stating them, or `pairs`, which interpret two values of one field."""
     return [(_index_keys(phrase.near[:1]), dumps(phrase)) for phrase in _read_entries(file, key, problems)]
 
 
-def _read_entries(file: Table, key: str, problems: Problems) -> list[Phrase]:
+def _read_entries(file: YamlMapping, key: str, problems: Problems) -> list[Phrase]:
     entries = tables_of(file, key, problems, optional=True)
     if not entries:
         return []
@@ -162,20 +162,20 @@ def _mark_as_used(topics: list[str] | tuple[str, ...], sets: Settings | None) ->
 @cache
 def _common_terms() -> Mapping[str, Template]:
     tree, _ = read_marked((BASE / "vocabulary" / "terms.yaml").read_text("utf-8"), "terms.yaml")
-    return _PhraseReader(tree, Problems(), common={}).terms if isinstance(tree, Table) else {}
+    return _PhraseReader(tree, Problems(), common={}).terms if isinstance(tree, YamlMapping) else {}
 
 
 class _PhraseReader:
     """Reads the phrases of one file. Its `terms` are named pieces of templates, and its `context` is a condition for all entries."""
 
-    def __init__(self, file: Table, problems: Problems, common: Mapping[str, Template] | None = None) -> None:
+    def __init__(self, file: YamlMapping, problems: Problems, common: Mapping[str, Template] | None = None) -> None:
         self.problems = problems
         self.terms = dict(_common_terms() if common is None else common)
         self.context = parse_scope(file, "context", problems)
         for name, node in mapping_or_empty(file, "terms", problems).pairs:
             self.terms[name.text] = next(self._parse_templates(node), ())
 
-    def phrase(self, entry: Table, kind: str) -> Phrase:
+    def phrase(self, entry: YamlMapping, kind: str) -> Phrase:
         problems = self.problems
         known_keys(entry, _KEYS_BY_TABLE[kind], problems)
         when = parse_scope(entry, "when", problems)
@@ -216,10 +216,10 @@ class _PhraseReader:
             key_for=one_of(text_or_empty(entry, "key_for"), KEY_KINDS, entry, "key_for", problems),
         )
 
-    def _parse_templates(self, node: Node | None) -> Iterator[Template]:
+    def _parse_templates(self, node: YamlNode | None) -> Iterator[Template]:
         for item in as_list(node):
             try:
-                if not isinstance(item, Scalar):
+                if not isinstance(item, YamlScalar):
                     raise TemplateError("it is not a string; put it in quotes")
                 template = parse_template(item.text, self.terms)
                 for slot in slots_of(template):
@@ -229,27 +229,27 @@ class _PhraseReader:
             else:
                 yield template
 
-    def _parse_field(self, node: Node) -> str:
+    def _parse_field(self, node: YamlNode) -> str:
         name = _text(node)
         if name not in FIELDS:
             self.problems.add(f"unknown field `{name}`", node.place, near(name, (*FIELDS, *TOPICS), "a topic is written `uses.TOPIC`"))
         return name
 
-    def _parse_field_pairs(self, entry: Table, key: str) -> Iterator[tuple[str, Node]]:
+    def _parse_field_pairs(self, entry: YamlMapping, key: str) -> Iterator[tuple[str, YamlNode]]:
         for name, node in mapping_or_empty(entry, key, self.problems).pairs:
             if (name.text in COUNTS and key in ("sets", "implies")) or self._parse_field(name) in FIELDS:
                 yield name.text, node
 
-    def _parse_settings(self, entry: Table, key: str) -> Settings | None:
+    def _parse_settings(self, entry: YamlMapping, key: str) -> Settings | None:
         if entry.get(key) is None:
             return None
         return tuple((field, self._parse_value(field, node)) for field, node in self._parse_field_pairs(entry, key))
 
-    def _parse_differences(self, entry: Table) -> Iterator[tuple[str, tuple[Setting, ...]]]:
+    def _parse_differences(self, entry: YamlMapping) -> Iterator[tuple[str, tuple[Setting, ...]]]:
         for field, node in self._parse_field_pairs(entry, "differ"):
             yield field, tuple(self._parse_value(field, item) for item in as_list(node))
 
-    def _parse_value(self, field: str, node: Node) -> Setting:
+    def _parse_value(self, field: str, node: YamlNode) -> Setting:
         text = _text(node)
         if "$" in text or field in COUNTS:
             return self._parse_formula(text, node)
@@ -259,7 +259,7 @@ class _PhraseReader:
             self.problems.add(str(error), node.place, near(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}"))
             return text
 
-    def _parse_formula(self, text: str, node: Node) -> Formula:
+    def _parse_formula(self, text: str, node: YamlNode) -> Formula:
         terms = []
         for term in text.split("+"):
             factors = [factor.strip() for factor in term.split("*")]
@@ -271,7 +271,7 @@ class _PhraseReader:
             terms.append(tuple(parsed))
         return Formula(tuple(terms))
 
-    def _parse_family(self, entry: Table) -> tuple[str, str] | None:
+    def _parse_family(self, entry: YamlMapping) -> tuple[str, str] | None:
         family = text_if_present(entry, "release_of", self.problems)
         if not family:
             return None
@@ -282,7 +282,7 @@ class _PhraseReader:
         self.problems.add(f"unknown family `{family}`", place_of(entry, "release_of"), f"families: {', '.join(known)}")
         return None
 
-    def _parse_tries(self, entry: Table) -> Iterator[tuple[str, tuple[str, ...]]]:
+    def _parse_tries(self, entry: YamlMapping) -> Iterator[tuple[str, tuple[str, ...]]]:
         """Yield a field with the values to try: the releases of a family, or one value."""
         for field, node in self._parse_field_pairs(entry, "tries"):
             for item in as_list(node):
@@ -298,5 +298,5 @@ def _check_slot(slot: str) -> None:
         raise TemplateError(f"`{value}` is not a value or family of `{field}`")
 
 
-def _text(node: Node) -> str:
-    return node.text if isinstance(node, Scalar) else ""
+def _text(node: YamlNode) -> str:
+    return node.text if isinstance(node, YamlScalar) else ""

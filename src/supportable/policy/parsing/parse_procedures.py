@@ -14,7 +14,7 @@ from supportable.facts.fact import Absence
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, place_of
-from supportable.files.yaml_nodes import Items, Table, as_list
+from supportable.files.yaml_nodes import YamlList, YamlMapping, as_list
 from supportable.policy.parsing.parse_conditions import parse_node_condition, parse_scope
 from supportable.policy.parsing.parse_entries import check_placeholders, facts_of, field_of, fields_of, number_of, table_entries, value_of
 from supportable.policy.parsing.parse_fixes import IMPACT, parse_impact
@@ -89,12 +89,12 @@ NUMBERED_RELEASES: Keys = {
 }
 
 
-def _parse_source(entry: Table, problems: Problems) -> Source:
+def _parse_source(entry: YamlMapping, problems: Problems) -> Source:
     name, address = text_of(entry, "source", problems), text_or_empty(entry, "address")
     return Source(name, address, vendor=not flag_of(entry, "no_vendor_document", problems))
 
 
-def _parse_steps(entry: Table, key: str, problems: Problems, part: Part | None, *, waits_among: Part) -> tuple[Instruction, ...]:
+def _parse_steps(entry: YamlMapping, key: str, problems: Problems, part: Part | None, *, waits_among: Part) -> tuple[Instruction, ...]:
     """Return the `steps` of an entry in the order of their parts, or else the text under `key` as one step of this `part`."""
     if entry.get("steps") is None and entry.get(key) is not None:
         return (Instruction(text_of(entry, key, problems), part),)
@@ -107,7 +107,7 @@ def _parse_steps(entry: Table, key: str, problems: Problems, part: Part | None, 
     return tuple(sorted(steps, key=lambda step: positions[step.part]))
 
 
-def _parse_step(item: Table, problems: Problems) -> Instruction | None:
+def _parse_step(item: YamlMapping, problems: Problems) -> Instruction | None:
     parts = [part for part in Part if item.get(part) is not None]
     if len(parts) != 1:
         names = ", ".join(f"`{part}`" for part in Part)
@@ -121,7 +121,7 @@ def _parse_step(item: Table, problems: Problems) -> Instruction | None:
     return Instruction(says, parts[0], when, if_unknown, if_resumed) if says else None
 
 
-def parse_procedure(entry: Table, problems: Problems) -> Procedure:
+def parse_procedure(entry: YamlMapping, problems: Problems) -> Procedure:
     """Return one entry of `procedures`."""
     check_placeholders(entry, "title", ("value", "nodes", "each"), problems)
     steps = _parse_steps(entry, "how", problems, Part.DO, waits_among=Part.DO)
@@ -148,7 +148,7 @@ def parse_procedure(entry: Table, problems: Problems) -> Procedure:
     )
 
 
-def parse_upgrade_path(entry: Table, problems: Problems) -> UpgradePath:
+def parse_upgrade_path(entry: YamlMapping, problems: Problems) -> UpgradePath:
     """Return one entry of `upgrade_paths`."""
     return UpgradePath(
         field=field_of(entry, problems),
@@ -163,11 +163,11 @@ def parse_upgrade_path(entry: Table, problems: Problems) -> UpgradePath:
     )
 
 
-def parse_procedure_notes(file: Table, problems: Problems) -> list[Note]:
+def parse_procedure_notes(file: YamlMapping, problems: Problems) -> list[Note]:
     """Return the entries of `procedure_notes`, one for each of their fields."""
     notes = []
     for entry in table_entries(file, "procedure_notes", PROCEDURE_NOTE, problems):
-        fields = fields_of(entry, "field", problems) if isinstance(entry.get("field"), Items) else (field_of(entry, problems),)
+        fields = fields_of(entry, "field", problems) if isinstance(entry.get("field"), YamlList) else (field_of(entry, problems),)
         comes_first = entry.get("kind") is not None or entry.get("requires") is not None
         steps = _parse_steps(entry, "says", problems, Part.BEFORE if comes_first else None, waits_among=Part.THEN)
         note = Note(
@@ -190,7 +190,7 @@ def parse_procedure_notes(file: Table, problems: Problems) -> list[Note]:
     return notes
 
 
-def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedReleases]:
+def parse_numbered_releases(file: YamlMapping, problems: Problems) -> list[NumberedReleases]:
     """Return the entries of `numbered_releases`."""
     numbered = []
     for entry in table_entries(file, "numbered_releases", NUMBERED_RELEASES, problems):
@@ -216,7 +216,7 @@ def parse_numbered_releases(file: Table, problems: Problems) -> list[NumberedRel
     return numbered
 
 
-def _parse_release(row: Table, field: str, name: str, problems: Problems) -> Release | None:
+def _parse_release(row: YamlMapping, field: str, name: str, problems: Problems) -> Release | None:
     node, release_date = row.get("release"), text_or_empty(row, "out")
     if node is None:
         problems.add("`release` is missing", row.place, 'write `{release: "8.0", out: "2022-10-11"}`')
@@ -229,7 +229,7 @@ def _parse_release(row: Table, field: str, name: str, problems: Problems) -> Rel
     return Release(value, optional_text(row, "name") or name.replace("{release}", str(value)), release_date, ships_with)
 
 
-def parse_new_system_settings(file: Table, problems: Problems) -> list[Setting]:
+def parse_new_system_settings(file: YamlMapping, problems: Problems) -> list[Setting]:
     """Return a setting for each field that an entry of `new_system_settings` sets."""
     settings = []
     for entry in table_entries(file, "new_system_settings", NEW_SYSTEM_SETTING, problems):

@@ -7,7 +7,7 @@ from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.system_roles import SystemRole
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.templates import placeholders_of, unknown_placeholders
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import families_of, field_of, fields_of, names_of, number_of, table_entries, value_of
@@ -48,7 +48,7 @@ ENDING: Keys = {"says": required(TEXT), "clauses": TEXTS}
 PLATFORM_VALUE: Keys = {"field": required(TEXT), "values": required(TEXTS), "when": CONDITION, "name": TEXT, "replaced_by": TEXT}
 
 
-def parse_candidates(entry: Table, problems: Problems) -> Candidates:
+def parse_candidates(entry: YamlMapping, problems: Problems) -> Candidates:
     """Return one entry of `candidates`."""
     field = field_of(entry, problems)
     values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
@@ -57,7 +57,7 @@ def parse_candidates(entry: Table, problems: Problems) -> Candidates:
     return Candidates(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems))
 
 
-def parse_cluster_service(entry: Table, problems: Problems) -> ClusterService:
+def parse_cluster_service(entry: YamlMapping, problems: Problems) -> ClusterService:
     """Return one entry of `cluster_services`."""
     return ClusterService(
         id=choice_of(entry, "id", FIELDS["cluster.service"].values, problems),
@@ -66,26 +66,26 @@ def parse_cluster_service(entry: Table, problems: Problems) -> ClusterService:
     )
 
 
-def parse_other_system(entry: Table, problems: Problems) -> OtherSystem:
+def parse_other_system(entry: YamlMapping, problems: Problems) -> OtherSystem:
     """Return one entry of `other_systems`; without `words` the name is looked for."""
     name = text_of(entry, "name", problems)
     words = tuple(filter(None, texts_of(entry, "words", problems))) or (name,)
     return OtherSystem(name, words, flag_of(entry, "dated", problems), text_or_empty(entry, "collect"))
 
 
-def parse_release_field(entry: Table, problems: Problems) -> ReleaseField:
+def parse_release_field(entry: YamlMapping, problems: Problems) -> ReleaseField:
     """Return one entry of `release_fields`."""
     return ReleaseField(field_of(entry, problems), text_of(entry, "name", problems))
 
 
-def parse_system_role(entry: Table, problems: Problems) -> SystemRole:
+def parse_system_role(entry: YamlMapping, problems: Problems) -> SystemRole:
     """Return one entry of `system_roles`."""
     names = (text_of(entry, "name", problems), *texts_of(entry, "aliases", problems))
     versions, families = tuple(texts_of(entry, "versions", problems)), families_of(entry, OS_RELEASE, problems)
     return SystemRole(tuple(map(str.casefold, names)), versions, families)
 
 
-def parse_layer(entry: Table, problems: Problems) -> LayerField:
+def parse_layer(entry: YamlMapping, problems: Problems) -> LayerField:
     """Return one entry of `layers`."""
     layer = choice_of(entry, "layer", LAYERS, problems)
     field, name = field_of(entry, problems), text_of(entry, "name", problems)
@@ -95,7 +95,7 @@ def parse_layer(entry: Table, problems: Problems) -> LayerField:
     return LayerField(layer, field, name, fields, text_or_empty(entry, "other"))
 
 
-def parse_maker(entry: Table, problems: Problems) -> Maker:
+def parse_maker(entry: YamlMapping, problems: Problems) -> Maker:
     """Return one entry of `makers`."""
     issuer, with_system = text_or_empty(entry, "issuer"), flag_of(entry, "with_system", problems)
     name = text_or_empty(entry, "name")
@@ -104,7 +104,7 @@ def parse_maker(entry: Table, problems: Problems) -> Maker:
     return Maker(field_of(entry, problems), parse_scope(entry, "when", problems), issuer, with_system, name)
 
 
-def parse_minor_releases(entry: Table, problems: Problems) -> MinorReleases:
+def parse_minor_releases(entry: YamlMapping, problems: Problems) -> MinorReleases:
     """Return one entry of `minor_releases`."""
     return MinorReleases(
         family=choice_of(entry, "family", FIELDS["nodes.os.release"].family_names, problems),
@@ -118,12 +118,12 @@ def parse_minor_releases(entry: Table, problems: Problems) -> MinorReleases:
     )
 
 
-def _parse_included_offers(entry: Table, problems: Problems) -> dict[str, str]:
+def _parse_included_offers(entry: YamlMapping, problems: Problems) -> dict[str, str]:
     pairs = mapping_or_empty(entry, "editions", problems).pairs
     return {str(value_of("nodes.os.edition", key, problems)): str(value_of(OS_EXTENDED_SUPPORT, node, problems)) for key, node in pairs}
 
 
-def parse_impossible(file: Table, problems: Problems) -> list[Condition]:
+def parse_impossible(file: YamlMapping, problems: Problems) -> list[Condition]:
     """Return the conditions of `impossible` that have no exception. `parse_compatibility` reads the other entries."""
     conditions = []
     for entry in table_entries(file, "impossible", IMPOSSIBLE, problems):
@@ -134,7 +134,7 @@ def parse_impossible(file: Table, problems: Problems) -> list[Condition]:
     return conditions
 
 
-def parse_ending(entry: Table, problems: Problems) -> Ending:
+def parse_ending(entry: YamlMapping, problems: Problems) -> Ending:
     """Return one entry of `endings`."""
     ending = Ending(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems)))
     for placeholder in unknown_placeholders(ending.says):
@@ -142,7 +142,7 @@ def parse_ending(entry: Table, problems: Problems) -> Ending:
     return ending
 
 
-def parse_platform_values(file: Table, problems: Problems) -> list[PlatformValue]:
+def parse_platform_values(file: YamlMapping, problems: Problems) -> list[PlatformValue]:
     """Return one record for each value that an entry of `platform_values` lists."""
     records = []
     for entry in table_entries(file, "platform_values", PLATFORM_VALUE, problems):

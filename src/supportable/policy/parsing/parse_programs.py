@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from supportable.facts.dates import is_date
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Node, Scalar, Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
 from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_values import check_day, flag_of, mapping_of, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import DAY, FLAG, TEXT, TEXTS, Keys, by_name, either, mapping, required
@@ -37,13 +37,13 @@ PROGRAM: Keys = {
 }
 
 
-def parse_programs(file: Table, problems: Problems) -> list[OwnDates]:
+def parse_programs(file: YamlMapping, problems: Problems) -> list[OwnDates]:
     """Return the entries of `programs`, and the products of a user's list."""
     entries = [_parse_program(entry, problems) for entry in table_entries(file, "programs", PROGRAM, problems)]
     return [*entries, *_read_listed_families(file)]
 
 
-def _parse_program(entry: Table, problems: Problems) -> OwnDates:
+def _parse_program(entry: YamlMapping, problems: Problems) -> OwnDates:
     names, ordinary_names, vendor_words, packages = (tuple(texts_of(entry, key, problems)) for key in _NAME_LISTS)
     product = Product(text_of(entry, "id", problems), text_of(entry, "title", problems), OWN_VENDOR, names, ordinary_names, vendor_words)
     product = product._replace(packages=packages, is_appliance=flag_of(entry, "appliance", problems))
@@ -55,8 +55,8 @@ def _parse_program(entry: Table, problems: Problems) -> OwnDates:
     return OwnDates(product, tuple(_parse_cycle(name.text, node, problems)._replace(own_file=source) for name, node in cycles_entry.pairs))
 
 
-def _parse_cycle(name: str, node: Node, problems: Problems) -> Cycle:
-    if not isinstance(node, Table):
+def _parse_cycle(name: str, node: YamlNode, problems: Problems) -> Cycle:
+    if not isinstance(node, YamlMapping):
         return make_cycle(name, _parse_end(node, problems))
     known_keys(node, _CYCLE, problems)
     return make_cycle(name, _parse_end(node.get("end") or node, problems))._replace(
@@ -66,23 +66,23 @@ def _parse_cycle(name: str, node: Node, problems: Problems) -> Cycle:
     )
 
 
-def _parse_end(node: Node, problems: Problems) -> str:
-    text = node.text if isinstance(node, Scalar) else ""
+def _parse_end(node: YamlNode, problems: Problems) -> str:
+    text = node.text if isinstance(node, YamlScalar) else ""
     if text not in _ENDS and not is_date(text):
         problems.add("a cycle needs its end", node.place, "write YYYY-MM-DD, `open` if none is announced, or `ended`")
     return _ENDS.get(text, text)
 
 
-def _parse_day(entry: Table, key: str, problems: Problems) -> str:
+def _parse_day(entry: YamlMapping, key: str, problems: Problems) -> str:
     day = text_or_empty(entry, key)
     check_day(day, entry, key, problems, hint="write YYYY-MM-DD")
     return day
 
 
-def _read_listed_families(file: Table) -> Iterator[OwnDates]:
+def _read_listed_families(file: YamlMapping) -> Iterator[OwnDates]:
     """Yield the products that `policy import-dates` wrote as values. Their mistakes are reported with the other values."""
     values = file.get("values")
-    if not isinstance(values, Table):
+    if not isinstance(values, YamlMapping):
         return
     products = {text_or_empty(entry, "id"): entry for entry in _list_mappings(values, WORKLOAD_PRODUCT)}
     for family in _list_mappings(values, WORKLOAD_RELEASE):
@@ -97,18 +97,18 @@ def _read_listed_families(file: Table) -> Iterator[OwnDates]:
         yield OwnDates(product, tuple(cycle._replace(own_file=source) for cycle in cycles if cycle))
 
 
-def _read_listed_release(release: Table, title: str) -> Cycle | None:
+def _read_listed_release(release: YamlMapping, title: str) -> Cycle | None:
     """Return the cycle of an entry; `None` if it was written by hand in another form."""
     name, ends = text_or_empty(release, "name").removeprefix(title).strip(), release.get("ends")
     if not name or release.get("with") is not None:
         return None
     if ends is None:
         return make_cycle(name, ENDED)
-    end = ends.get("support") if isinstance(ends, Table) else None
-    if not isinstance(end, Scalar):
+    end = ends.get("support") if isinstance(ends, YamlMapping) else None
+    if not isinstance(end, YamlScalar):
         return None
     return make_cycle(name, end.text if is_date(end.text) else "")
 
 
-def _list_mappings(table: Table, key: str) -> list[Table]:
-    return [node for node in as_list(table.get(key)) if isinstance(node, Table)]
+def _list_mappings(table: YamlMapping, key: str) -> list[YamlMapping]:
+    return [node for node in as_list(table.get(key)) if isinstance(node, YamlMapping)]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from supportable.facts.conditions import Any
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, near, place_of
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.templates import PLACEHOLDERS, unknown_placeholders
 from supportable.policy.parsing.parse_conditions import NEVER, parse_scope
 from supportable.policy.parsing.parse_entries import check_placeholders, field_of, fields_of, number_of, value_of
@@ -33,7 +33,7 @@ FIELD_QUESTION: Keys = {"field": required(TEXT), "when": CONDITION, "text": requ
 NOT_COVERED: Keys = {"field": required(TEXT), "value": TEXT, "text": required(TEXT)}
 
 
-def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involvement]:
+def parse_involved(file: YamlMapping, issuer: str, problems: Problems) -> list[Involvement]:
     """Return the condition under which the pack's issuer is involved, if the file has one."""
     if file.get("involved") is None:
         return []
@@ -43,7 +43,7 @@ def parse_involved(file: Table, issuer: str, problems: Problems) -> list[Involve
     return [Involvement(issuer, when.parts if isinstance(when, Any) else (when,))]
 
 
-def parse_question(entry: Table, problems: Problems) -> RequiredQuestion:
+def parse_question(entry: YamlMapping, problems: Problems) -> RequiredQuestion:
     """Return one entry of `questions`."""
     for key in ("text", "fine", "ends"):
         for name in unknown_placeholders(text_or_empty(entry, key)):
@@ -70,14 +70,14 @@ def parse_question(entry: Table, problems: Problems) -> RequiredQuestion:
     )
 
 
-def _parse_confirming_field(entry: Table, problems: Problems) -> str:
+def _parse_confirming_field(entry: YamlMapping, problems: Problems) -> str:
     fields = fields_of(entry, "confirmed_by", problems)
     if len(fields) > 1 or any(FIELDS[field].kind != "boolean" for field in fields):
         problems.add("`confirmed_by` must be one yes/no field", place_of(entry, "confirmed_by"), "see `supportable facts --fields`")
     return fields[0] if fields else ""
 
 
-def parse_field_question(entry: Table, problems: Problems) -> FieldQuestion:
+def parse_field_question(entry: YamlMapping, problems: Problems) -> FieldQuestion:
     """Return one entry of `node_differences`, `ask_first` or `ask_last`."""
     return FieldQuestion(
         field=field_of(entry, problems),
@@ -87,7 +87,7 @@ def parse_field_question(entry: Table, problems: Problems) -> FieldQuestion:
     )
 
 
-def parse_not_covered(entry: Table, problems: Problems) -> NotCovered:
+def parse_not_covered(entry: YamlMapping, problems: Problems) -> NotCovered:
     """Return one entry of `not_covered`."""
     field, node = field_of(entry, problems), entry.get("value")
     check_placeholders(entry, "text", ("value",), problems)

@@ -18,7 +18,7 @@ from supportable.facts.fact import Absence
 from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import Family
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.parsing.parse_conditions import parse_test
 from supportable.policy.parsing.parse_entries import is_field, value_of
 from supportable.policy.parsing.parse_names import END, entries_of, release_id
@@ -53,7 +53,7 @@ ROWS_FROM: Keys = {"document": ANY_TEXTS, "until": required(ANY_TEXTS), "after":
 DATES_FROM: Keys = {"product": required(TEXT), "as_of": required(TEXT), "revision": TEXT}
 
 
-def parse_release_dates(file: Table, problems: Problems) -> list[DatedRelease]:
+def parse_release_dates(file: YamlMapping, problems: Problems) -> list[DatedRelease]:
     """Return the releases of a vocabulary file that have a date."""
     releases = []
     as_of, revision = _parse_dates_from(file, problems)
@@ -83,20 +83,20 @@ def parse_release_dates(file: Table, problems: Problems) -> list[DatedRelease]:
     return releases
 
 
-def _list_planned_ends(entry: Table, problems: Problems) -> tuple[str, ...]:
+def _list_planned_ends(entry: YamlMapping, problems: Problems) -> tuple[str, ...]:
     """Return the names of the ends whose latest date is marked as planned."""
     ends = entry.get("ends")
-    if not isinstance(ends, Table):
+    if not isinstance(ends, YamlMapping):
         return ()
     planned = []
     for name, node in ends.pairs:
         latest = _list_announcements(node)[-1]
-        if isinstance(latest, Table) and flag_of(latest, "planned", problems):
+        if isinstance(latest, YamlMapping) and flag_of(latest, "planned", problems):
             planned.append(name.text)
     return tuple(planned)
 
 
-def _parse_dates_from(file: Table, problems: Problems) -> tuple[str, str]:
+def _parse_dates_from(file: YamlMapping, problems: Problems) -> tuple[str, str]:
     """Return the day on which the dates were last compared with their source, and its revision. Either may be empty."""
     source = mapping_of(file, "dates_from", problems)
     if source is None:
@@ -109,7 +109,7 @@ def _parse_dates_from(file: Table, problems: Problems) -> tuple[str, str]:
     return day, text_or_empty(source, "revision")
 
 
-def later_releases(file: Table, defined: Sequence[Family]) -> list[Family]:
+def later_releases(file: YamlMapping, defined: Sequence[Family]) -> list[Family]:
     """Return the releases that a file adds to a `defined` family just by giving their release date, oldest first.
 
     Such a release must continue the numbering, as acme-11 does after acme-10. In a file with `dates_from`, it may also stand between two
@@ -137,32 +137,32 @@ def later_releases(file: Table, defined: Sequence[Family]) -> list[Family]:
     return sorted(set(later), key=lambda family: (numbers_in(family.values[0]), family))
 
 
-def _named_releases(file: Table) -> Iterator[tuple[str, Table, Table, Scalar]]:
+def _named_releases(file: YamlMapping) -> Iterator[tuple[str, YamlMapping, YamlMapping, YamlScalar]]:
     """Yield the field, family, entry and id of each release under `values`. `parse_names` reports mistakes in their structure."""
     values = mapping_or_empty(file, "values", Problems())
     for field in (key.text for key, _ in values.pairs if key.text in FIELDS):
         for family in entries_of(values, field, "id", Problems()):
             for entry in entries_of(family, "releases", "release", Problems()):
-                yield field, family, entry, Scalar(release_id(family, entry), entry.place)
+                yield field, family, entry, YamlScalar(release_id(family, entry), entry.place)
 
 
-def _numbered_releases(file: Table) -> Iterator[tuple[str, Table, Table, Scalar]]:
+def _numbered_releases(file: YamlMapping) -> Iterator[tuple[str, YamlMapping, YamlMapping, YamlScalar]]:
     """Yield the same for `numbered_releases`, whose mistakes `parse_procedures` reports."""
     for group in tables_of(file, "numbered_releases", Problems(), optional=True):
         field = text_or_empty(group, "field")
         if field not in FIELDS:
             continue
         for entry in tables_of(group, "releases", Problems()):
-            if isinstance(release_node := entry.get("release"), Scalar):
+            if isinstance(release_node := entry.get("release"), YamlScalar):
                 yield field, group, entry, release_node
 
 
-def _parse_with(entry: Table, problems: Problems) -> tuple[Cell, ...]:
+def _parse_with(entry: YamlMapping, problems: Problems) -> tuple[Cell, ...]:
     tests = mapping_or_empty(entry, "with", problems)
     return tuple(parse_cell(key.text, node, problems) for key, node in tests.pairs if is_field(key.text, key.place, problems))
 
 
-def parse_cell(field: str, node: Node, problems: Problems) -> Cell:
+def parse_cell(field: str, node: YamlNode, problems: Problems) -> Cell:
     """Return the single test that a cell of a table holds."""
     test = parse_test(field, node, problems)
     if isinstance(test, Is | Order | Present):
@@ -171,7 +171,7 @@ def parse_cell(field: str, node: Node, problems: Problems) -> Cell:
     return Present(field)
 
 
-def _parse_ends(entry: Table, problems: Problems) -> dict[str, tuple[Dates, ...]]:
+def _parse_ends(entry: YamlMapping, problems: Problems) -> dict[str, tuple[Dates, ...]]:
     """Return the history of each end. A date counts as withdrawn on the day on which the next one was published."""
     ends = {}
     ends_entry = mapping_or_empty(entry, "ends", problems)
@@ -185,32 +185,32 @@ def _parse_ends(entry: Table, problems: Problems) -> dict[str, tuple[Dates, ...]
     return ends
 
 
-def _list_announcements(end: Node) -> list[Node]:
+def _list_announcements(end: YamlNode) -> list[YamlNode]:
     """Return the dates that were announced for one end, oldest first. An empty list counts as one invalid date."""
-    return end.items if isinstance(end, Items) and end.items else [end]
+    return end.items if isinstance(end, YamlList) and end.items else [end]
 
 
-def _parse_end(node: Node, problems: Problems) -> Dates:
-    if isinstance(node, Table):
+def _parse_end(node: YamlNode, problems: Problems) -> Dates:
+    if isinstance(node, YamlMapping):
         known_keys(node, END, problems)
         return Dates(until=_parse_day(node, "until", problems), published=_parse_day(node, "published", problems))
-    if isinstance(node, Scalar) and (node.text == "none" or is_date(node.text)):
+    if isinstance(node, YamlScalar) and (node.text == "none" or is_date(node.text)):
         return Dates(until=None if node.text == "none" else node.text)
     problems.add("this is not an end date", node.place, _END_HINT)
     return Dates()
 
 
-def _parse_day(entry: Table, key: str, problems: Problems) -> str | None:
+def _parse_day(entry: YamlMapping, key: str, problems: Problems) -> str | None:
     node = entry.get(key)
-    if node is None or (isinstance(node, Scalar) and node.text == "none"):
+    if node is None or (isinstance(node, YamlScalar) and node.text == "none"):
         return None
-    if isinstance(node, Scalar) and is_date(node.text):
+    if isinstance(node, YamlScalar) and is_date(node.text):
         return node.text
-    problems.add(f"`{node.text if isinstance(node, Scalar) else key}` is not a date", node.place, "write YYYY-MM-DD")
+    problems.add(f"`{node.text if isinstance(node, YamlScalar) else key}` is not a date", node.place, "write YYYY-MM-DD")
     return None
 
 
-def parse_rows_from(table: Table, columns: Sequence[str], own_releases: Sequence[DatedRelease], problems: Problems) -> list[Row]:
+def parse_rows_from(table: YamlMapping, columns: Sequence[str], own_releases: Sequence[DatedRelease], problems: Problems) -> list[Row]:
     """Return the rows that a table takes from the entries for releases. `own_releases` are the releases of the table's pack."""
     entry = mapping_of(table, "rows_from", problems)
     if entry is None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from supportable.files.yaml_checks import Problems, known_keys, near
-from supportable.files.yaml_nodes import Node, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.parsing.parse_values import texts_of
 from supportable.policy.parsing.shapes import ANY_TEXT, Keys, by_name, several
@@ -16,10 +16,10 @@ _HINT = "write `rewritten:`, and below it one `RULE: [OLD DIGEST, NEW DIGEST]` a
 REWRITTEN_FILE: Keys = {"rewritten": by_name(several(ANY_TEXT))}
 
 
-def parse_rewritten(file: Node, pack: Pack, problems: Problems) -> tuple[tuple[str, tuple[str, ...]], ...]:
+def parse_rewritten(file: YamlNode, pack: Pack, problems: Problems) -> tuple[tuple[str, tuple[str, ...]], ...]:
     """Return the id of each listed rule with its digests."""
-    entries = file.get("rewritten") if isinstance(file, Table) else None
-    if not isinstance(file, Table) or not isinstance(entries, Table):
+    entries = file.get("rewritten") if isinstance(file, YamlMapping) else None
+    if not isinstance(file, YamlMapping) or not isinstance(entries, YamlMapping):
         problems.add("`rewritten` must be a mapping from rules to their digests", file.place, _HINT)
         return ()
     known_keys(file, REWRITTEN_FILE, problems)

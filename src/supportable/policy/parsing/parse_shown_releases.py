@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.shown_releases import ShownBy, ShownRelease
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_names import FAMILY_SHOWN_AS, RELEASE_SHOWN_AS, entries_of, prefix_of, release_id
 from supportable.policy.parsing.parse_values import mapping_or_empty, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import Keys
@@ -16,7 +16,7 @@ from supportable.policy.parsing.shapes import Keys
 BUILD = re.compile(r"[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,6}")
 
 
-def parse_shown_releases(file: Table, problems: Problems) -> list[ShownRelease]:
+def parse_shown_releases(file: YamlMapping, problems: Problems) -> list[ShownRelease]:
     """Return how evidence shows the releases of a vocabulary file. The parser of `values` reports mistakes in their structure."""
     values = mapping_or_empty(file, "values", Problems())
     releases = []
@@ -29,7 +29,7 @@ def parse_shown_releases(file: Table, problems: Problems) -> list[ShownRelease]:
     return releases
 
 
-def _parse_family(family: Table, problems: Problems) -> Iterator[ShownRelease]:
+def _parse_family(family: YamlMapping, problems: Problems) -> Iterator[ShownRelease]:
     for kind, text in _parse_shown_as(family, FAMILY_SHOWN_AS, problems):
         yield ShownRelease(kind, text.lower(), prefix_of(family), text_or_empty(family, "minor_field"))
     for release in entries_of(family, "releases", "release", Problems()):
@@ -39,7 +39,7 @@ def _parse_family(family: Table, problems: Problems) -> Iterator[ShownRelease]:
             yield ShownRelease(kind, text, release_id(family, release))
 
 
-def _parse_shown_as(entry: Table, keys: Keys, problems: Problems) -> list[tuple[ShownBy, str]]:
+def _parse_shown_as(entry: YamlMapping, keys: Keys, problems: Problems) -> list[tuple[ShownBy, str]]:
     shown_as = mapping_or_empty(entry, "shown_as", problems)
     known_keys(shown_as, keys, problems)
     return [(ShownBy(key), text) for key in keys for text in texts_of(shown_as, key, problems)]

@@ -11,7 +11,7 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.signs import KINDS, Sign
 from supportable.files.yaml_checks import Problems, place_of
-from supportable.files.yaml_nodes import Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, as_list
 from supportable.policy.parsing.parse_entries import facts_of, field_of, is_field, names_of, table_entries, value_of
 from supportable.policy.parsing.parse_values import flag_of, mapping_or_empty, optional_text, text_of, text_or_empty, texts_of
 from supportable.policy.parsing.shapes import FLAG, PAIRS, TEXT, TEXTS, Keys, required
@@ -32,7 +32,7 @@ SIGN: Keys = {
 }
 
 
-def parse_signs(file: Table, problems: Problems) -> list[Sign]:
+def parse_signs(file: YamlMapping, problems: Problems) -> list[Sign]:
     """Return a sign for each kind of name that an entry of `signs` has."""
     signs = []
     for entry in table_entries(file, "signs", SIGN, problems):
@@ -61,7 +61,7 @@ def parse_signs(file: Table, problems: Problems) -> list[Sign]:
     return signs
 
 
-def _check_kinds(entry: Table, kinds: list[str], problems: Problems) -> None:
+def _check_kinds(entry: YamlMapping, kinds: list[str], problems: Problems) -> None:
     """Report an entry without names, and keys that do not go with its kinds of name."""
     if not kinds:
         problems.add("a sign needs names", entry.place, f"list them under one of: {', '.join(KINDS)}")
@@ -74,7 +74,7 @@ def _check_kinds(entry: Table, kinds: list[str], problems: Problems) -> None:
         problems.add(message, place_of(entry, "parameters"), "give these names their own entry")
 
 
-def _parse_shows(entry: Table, problems: Problems) -> tuple[tuple[str, Value | Absence], ...]:
+def _parse_shows(entry: YamlMapping, problems: Problems) -> tuple[tuple[str, Value | Absence], ...]:
     if entry.get("shows") is None:
         return ()
     facts = facts_of(entry, "shows", problems)
@@ -85,7 +85,7 @@ def _parse_shows(entry: Table, problems: Problems) -> tuple[tuple[str, Value | A
     return tuple(facts.items())
 
 
-def _parse_version_field(entry: Table, problems: Problems) -> str:
+def _parse_version_field(entry: YamlMapping, problems: Problems) -> str:
     if entry.get("version_in") is None:
         return ""
     field = field_of(entry, problems, "version_in")
@@ -94,7 +94,7 @@ def _parse_version_field(entry: Table, problems: Problems) -> str:
     return field
 
 
-def _parse_release_pattern(entry: Table, problems: Problems) -> str:
+def _parse_release_pattern(entry: YamlMapping, problems: Problems) -> str:
     pattern = optional_text(entry, "release")
     if not pattern:
         return ""
@@ -105,12 +105,12 @@ def _parse_release_pattern(entry: Table, problems: Problems) -> str:
     return pattern
 
 
-def _parse_parameters(entry: Table, problems: Problems) -> tuple[tuple[str, tuple[str, ...]], ...]:
+def _parse_parameters(entry: YamlMapping, problems: Problems) -> tuple[tuple[str, tuple[str, ...]], ...]:
     mapping = mapping_or_empty(entry, "parameters", problems)
     return tuple((name.text, tuple(map(str.casefold, texts_of(mapping, name.text, problems)))) for name, _ in mapping.pairs)
 
 
-def _parse_numbers(entry: Table, problems: Problems) -> tuple[tuple[str, str], ...]:
+def _parse_numbers(entry: YamlMapping, problems: Problems) -> tuple[tuple[str, str], ...]:
     numbers = mapping_or_empty(entry, "numbers", problems)
     fields = [field for field, _ in numbers.pairs if is_field(field.text, field.place, problems)]
     for field in fields:
@@ -119,7 +119,7 @@ def _parse_numbers(entry: Table, problems: Problems) -> tuple[tuple[str, str], .
     return tuple((field.text, text_of(numbers, field.text, problems)) for field in fields)
 
 
-def _parse_when(entry: Table, problems: Problems) -> tuple[tuple[str, tuple[Value | Absence, ...]], ...]:
+def _parse_when(entry: YamlMapping, problems: Problems) -> tuple[tuple[str, tuple[Value | Absence, ...]], ...]:
     conditions = []
     for field, node in mapping_or_empty(entry, "when", problems).pairs:
         if is_field(field.text, field.place, problems):

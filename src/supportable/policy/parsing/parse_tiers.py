@@ -6,7 +6,7 @@ Each tier has a `level` on the scale that all vendors share: `full`, `limited` o
 from __future__ import annotations
 
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 from supportable.policy.engine.clauses import MODALITIES, PARTIES, Basis, Level, Meaning, Tier
 from supportable.policy.parsing.parse_entries import table_entries
@@ -34,7 +34,7 @@ TIER: Keys = {
 }
 
 
-def parse_tier(entry: Table, problems: Problems) -> Tier:
+def parse_tier(entry: YamlMapping, problems: Problems) -> Tier:
     """Return one entry of `tiers`."""
     known_keys(entry, TIER, problems)
     level = choice_of(entry, "level", _LEVELS, problems)
@@ -49,14 +49,14 @@ def parse_tier(entry: Table, problems: Problems) -> Tier:
     )
 
 
-def _parse_basis(tier: Table, level: str, problems: Problems) -> Basis:
+def _parse_basis(tier: YamlMapping, level: str, problems: Problems) -> Basis:
     basis = Basis(optional_choice(tier, "basis", _BASES, problems) or Basis.GRADE)
     if basis is Basis.REQUIREMENT and level != Level.LIMITED.word:
         problems.add("`basis: requirement` needs `level: limited`", place_of(tier, "basis"), "change the level, or remove `basis`")
     return basis
 
 
-def _parse_meaning(entry: Table, problems: Problems) -> Meaning:
+def _parse_meaning(entry: YamlMapping, problems: Problems) -> Meaning:
     """Parse what a tier means for one party: `means: [{party: customer, modality: may, act: ask-for-information}]`."""
     return Meaning(
         party=choice_of(entry, "party", PARTIES, problems),
@@ -66,7 +66,7 @@ def _parse_meaning(entry: Table, problems: Problems) -> Meaning:
     )
 
 
-def parse_case_conditions(entry: Table, key: str, problems: Problems) -> tuple[str, ...]:
+def parse_case_conditions(entry: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the states of a support case that a key lists, such as `case-open`."""
     names = texts_of(entry, key, problems)
     for name in names:

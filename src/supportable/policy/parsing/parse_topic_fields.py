@@ -18,7 +18,7 @@ from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import BY_FIELD, BY_TOPIC, Definition, Own, Setting, Settings
 from supportable.files.yaml_checks import Problems, place_of
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.parsing.parse_entries import is_field, pairs_of, value_of
 from supportable.policy.parsing.parse_values import flag_of, mappings_of, tables_of
 
@@ -27,13 +27,13 @@ _LOWEST_PRIORITY = 10**9
 """The rank of the rules that every other rule overrides, such as those for what a topic only implies."""
 
 
-def parse_definitions(file: Table, problems: Problems) -> list[Definition]:
+def parse_definitions(file: YamlMapping, problems: Problems) -> list[Definition]:
     """Return the definition of each topic of a file that has `means`, `includes` or `sets`."""
     definitions = [_parse_definition(topic, entry, problems) for topic, entry in _list_topics(file)]
     return [definition for definition in definitions if definition.says or definition.includes]
 
 
-def parse_rules_of_topics(file: Table) -> Iterator[Rule]:
+def parse_rules_of_topics(file: YamlMapping) -> Iterator[Rule]:
     """Yield the derived facts of a file's topics: a topic from its fields, the copy of its value, and what it implies."""
     for topic, entry in _list_topics(file):
         # Mistakes are reported with the definitions and the phrases.
@@ -53,13 +53,13 @@ def parse_rules_of_topics(file: Table) -> Iterator[Rule]:
                 yield Rule(field, value, is_used, BY_TOPIC, usual=True, value_of=None, rank=_LOWEST_PRIORITY)
 
 
-def _list_topics(file: Table) -> Iterator[tuple[str, Table]]:
+def _list_topics(file: YamlMapping) -> Iterator[tuple[str, YamlMapping]]:
     return (
         (TOPIC_PREFIX + name.text, entry) for name, entry in mappings_of(file, "topics", Problems()) if TOPIC_PREFIX + name.text in TOPICS
     )
 
 
-def _parse_definition(topic: str, entry: Table, problems: Problems) -> Definition:
+def _parse_definition(topic: str, entry: YamlMapping, problems: Problems) -> Definition:
     has_meaning = entry.get("means") is not None
     means = _parse_case(topic, pairs_of(entry, "means", problems), problems) if has_meaning else ()
     includes = [_parse_case(topic, case.pairs, problems) for case in tables_of(entry, "includes", problems, optional=True)]
@@ -73,7 +73,7 @@ def _parse_definition(topic: str, entry: Table, problems: Problems) -> Definitio
     return Definition(topic, means, sets, tuple(case for case in includes if case), ordinary)
 
 
-def _parse_case(topic: str, pairs: list[tuple[Scalar, Node]], problems: Problems) -> Settings:
+def _parse_case(topic: str, pairs: list[tuple[YamlScalar, YamlNode]], problems: Problems) -> Settings:
     """Return one combination of field values from which the topic follows. It is empty if one of the values is invalid."""
     problems_before = len(problems)
     settings = []
@@ -99,19 +99,19 @@ def _parse_case(topic: str, pairs: list[tuple[Scalar, Node]], problems: Problems
     return tuple(settings)
 
 
-def lasting_values(topic: str, entry: Table, key: str) -> Settings:
+def lasting_values(topic: str, entry: YamlMapping, key: str) -> Settings:
     """Return the values under `sets` or `implies` that follow from the topic alone, however it was stated.
 
     The others, such as a formula, need the words of the phrase that named the topic.
     """
     mapping = entry.get(key)
-    if not isinstance(mapping, Table):
+    if not isinstance(mapping, YamlMapping):
         return ()
     settings = []
     for name, node in mapping.pairs:
         field = name.text
         is_allowed_field = field in FIELDS and field not in TOPICS and FIELDS[field].listing in _ALLOWED_LISTINGS
-        if not is_allowed_field or not isinstance(node, Scalar):
+        if not is_allowed_field or not isinstance(node, YamlScalar):
             continue
         if "$" not in node.text:
             settings.append(Setting(field, value_of(field, node, Problems())))
@@ -120,8 +120,8 @@ def lasting_values(topic: str, entry: Table, key: str) -> Settings:
     return tuple(settings)
 
 
-def _is_own_value(node: Node) -> bool:
-    return isinstance(node, Scalar) and node.text == Own.VALUE.value
+def _is_own_value(node: YamlNode) -> bool:
+    return isinstance(node, YamlScalar) and node.text == Own.VALUE.value
 
 
 def _takes_value(field: str, topic: str) -> bool:

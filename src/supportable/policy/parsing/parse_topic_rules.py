@@ -14,7 +14,7 @@ from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.scopes import ALWAYS, topic_test
 from supportable.facts.truth import FALSE
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Checked, Pack, TopicGroup, TopicRule
 from supportable.policy.engine.matrix_rules import LIMIT, TOPIC, cells_of, rule_for, shape_problem
 from supportable.policy.parsing.parse import short_quotation, template_of
@@ -82,12 +82,12 @@ _GROUP: Keys = {
 TOPIC_FILE: Keys = {"parts": entries(_GROUP)}
 
 
-def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems, *, examples: bool) -> tuple[TopicRule, ...]:
+def parse_topic_rules(files: Iterable[YamlNode], pack: Pack, problems: Problems, *, examples: bool) -> tuple[TopicRule, ...]:
     """Return the rules of all files, with or without their examples."""
     clauses = {clause.id for clause in pack.clauses}
     rules: dict[str, TopicRule] = {}
     for file in files:
-        if not isinstance(file, Table) or file.get("parts") is None:
+        if not isinstance(file, YamlMapping) or file.get("parts") is None:
             problems.add("a topic rule file must be a mapping with `parts`", file.place, "write `parts: [{of: CLAUSE, rules: [...]}]`")
             continue
         known_keys(file, TOPIC_FILE, problems)
@@ -107,12 +107,12 @@ def parse_topic_rules(files: Iterable[Node], pack: Pack, problems: Problems, *, 
     return tuple(rules.values())
 
 
-def _parse_group_examples(group: Table, problems: Problems) -> TopicGroup:
+def _parse_group_examples(group: YamlMapping, problems: Problems) -> TopicGroup:
     example = group.get("example")
     return TopicGroup(group.place, None if example is None else example_of("holds", example, problems), examples_of(group, problems))
 
 
-def _parse_group_rules(group: Table, parent: str, pack: Pack, problems: Problems) -> Iterator[TopicRule]:
+def _parse_group_rules(group: YamlMapping, parent: str, pack: Pack, problems: Problems) -> Iterator[TopicRule]:
     matrix = _find_matrix(group, pack, problems)
     for entry in tables_of(group, "rules", problems):
         known_keys(entry, _RULE, problems)
@@ -128,7 +128,7 @@ def _parse_group_rules(group: Table, parent: str, pack: Pack, problems: Problems
             problems.add("a rule with `columns` or `rows` needs a matrix", entry.place, "add `matrix: NAME` next to `of`")
 
 
-def _parse_checks(entry: Table, rule: TopicRule, problems: Problems) -> Iterator[TopicRule]:
+def _parse_checks(entry: YamlMapping, rule: TopicRule, problems: Problems) -> Iterator[TopicRule]:
     """Yield a rule for each entry of `checked`: a requirement if it has `caps`, or else a statement that applies where it is met."""
     for check in table_entries(entry, "checked", _CHECK, problems):
         name, requires = text_of(check, "id", problems), check.get("requires")
@@ -159,7 +159,7 @@ def _parse_checks(entry: Table, rule: TopicRule, problems: Problems) -> Iterator
         )
 
 
-def _find_matrix(group: Table, pack: Pack, problems: Problems) -> Matrix | None:
+def _find_matrix(group: YamlMapping, pack: Pack, problems: Problems) -> Matrix | None:
     """Return the matrix that a group names, if rules can be made from it."""
     name = optional_text(group, "matrix")
     if name is None:
@@ -174,14 +174,14 @@ def _find_matrix(group: Table, pack: Pack, problems: Problems) -> Matrix | None:
     return matrices[name]
 
 
-def _rules_from_matrix(entry: Table, parent: str, matrix: Matrix, problems: Problems) -> Iterator[TopicRule]:
+def _rules_from_matrix(entry: YamlMapping, parent: str, matrix: Matrix, problems: Problems) -> Iterator[TopicRule]:
     """Yield a rule for each of an entry's `columns`, or one for each cell if it also names `rows`."""
     if not _fits_matrix(entry, matrix, problems):
         return
     rows = texts_of(entry, "rows", problems)
     for name in texts_of(entry, "columns", problems):
         # Without `uses`, the rule is about the topic of its column.
-        uses = [] if entry.get("uses") else [(Scalar("uses", entry.place), Scalar(name, entry.place))]
+        uses = [] if entry.get("uses") else [(YamlScalar("uses", entry.place), YamlScalar(name, entry.place))]
         rule = _parse_rule(entry._replace(pairs=[*entry.pairs, *uses]), parent, problems, placeholders=(TOPIC, LIMIT))
         rule = rule._replace(matrix=matrix.id)
         if not rule.uses:
@@ -194,10 +194,10 @@ def _rules_from_matrix(entry: Table, parent: str, matrix: Matrix, problems: Prob
                 yield rule_for(rule._replace(id=f"{rule.id}-{cell.row}"), TOPIC_PREFIX + name, [cell])
 
 
-def _fits_matrix(entry: Table, matrix: Matrix, problems: Problems) -> bool:
+def _fits_matrix(entry: YamlMapping, matrix: Matrix, problems: Problems) -> bool:
     """Report what keeps an entry from taking its conditions from a matrix, and return whether nothing does."""
     problems_before = len(problems)
-    if not texts_of(entry, "columns", problems) or entry.get("requires") or not isinstance(entry.get("uses"), Scalar | None):
+    if not texts_of(entry, "columns", problems) or entry.get("requires") or not isinstance(entry.get("uses"), YamlScalar | None):
         hint = "give it `columns`, no `requires`, and at most one topic in `uses`"
         problems.add("this rule cannot take its conditions from a matrix", entry.place, hint)
     columns = [column.removeprefix(TOPIC_PREFIX) for column in matrix.columns[1:]]
@@ -208,7 +208,7 @@ def _fits_matrix(entry: Table, matrix: Matrix, problems: Problems) -> bool:
     return len(problems) == problems_before
 
 
-def _parse_rule(entry: Table, parent: str, problems: Problems, placeholders: tuple[str, ...] = ()) -> TopicRule:
+def _parse_rule(entry: YamlMapping, parent: str, problems: Problems, placeholders: tuple[str, ...] = ()) -> TopicRule:
     if entry.get("uses") is None:
         problems.add("a rule about a topic needs `uses`", entry.place, "write `uses: TOPIC`")
     uses, caps = parse_topics(entry.get("uses"), problems), optional_text(entry, "caps")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from supportable.facts.fields import FIELDS
 from supportable.facts.versions import version_key
 from supportable.files.yaml_checks import Problems, known_keys, place_of
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.parsing.parse_builds import parse_newest_builds
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import fields_of, is_field, table_entries
@@ -19,7 +19,7 @@ CURRENT_BUILDS: Keys = {**_VERSIONS, "shows": required(TEXTS)}
 KNOWN_RELEASES: Keys = {**_VERSIONS, "name": required(TEXT), "newest": required(TEXT)}
 
 
-def parse_current_builds(file: Table, problems: Problems) -> list[Versions]:
+def parse_current_builds(file: YamlMapping, problems: Problems) -> list[Versions]:
     """Return the entries of `current_builds`, with those that follow from `builds`."""
     builds = list(parse_newest_builds(file))
     for entry in table_entries(file, "current_builds", CURRENT_BUILDS, problems):
@@ -31,12 +31,12 @@ def parse_current_builds(file: Table, problems: Problems) -> list[Versions]:
     return builds
 
 
-def parse_known_releases(entry: Table, problems: Problems) -> Versions:
+def parse_known_releases(entry: YamlMapping, problems: Problems) -> Versions:
     """Return one entry of `known_releases`."""
     return _parse_versions(entry, problems)._replace(name=text_of(entry, "name", problems), newest=text_of(entry, "newest", problems))
 
 
-def version_fields(entry: Table, key: str, problems: Problems) -> tuple[str, ...]:
+def version_fields(entry: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
     """Return the fields under a key, which must hold versions."""
     names = fields_of(entry, key, problems)
     for name in names:
@@ -45,7 +45,7 @@ def version_fields(entry: Table, key: str, problems: Problems) -> tuple[str, ...
     return names
 
 
-def _parse_versions(entry: Table, problems: Problems) -> Versions:
+def _parse_versions(entry: YamlMapping, problems: Problems) -> Versions:
     if entry.get("fields") is None:
         problems.add("`fields` is missing", entry.place, "list the fields that contain the version")
     return Versions(
@@ -56,7 +56,7 @@ def _parse_versions(entry: Table, problems: Problems) -> Versions:
     )
 
 
-def _parse_range(entry: Table, problems: Problems) -> Range:
+def _parse_range(entry: YamlMapping, problems: Problems) -> Range:
     known_keys(entry, _RANGE, problems)
     bounds = [text_or_empty(entry, key) for key in _RANGE]
     if not any(bounds) or any(bound and version_key(bound) is None for bound in bounds):

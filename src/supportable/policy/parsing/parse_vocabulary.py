@@ -21,7 +21,7 @@ from supportable.facts.vocabulary import RELEASE_DATES, SHIPPED, SHOWN_AS, Name,
 from supportable.files.cache import dumps
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.folders.pack_files import BASE, Files, is_vocabulary, text_of
 from supportable.policy.parsing import (
     parse_components,
@@ -63,7 +63,7 @@ from supportable.policy.parsing.shapes import (
 )
 from supportable.policy.tables.moves import CHANGES, COMPATIBILITY
 
-_Parser = Callable[[Table, Problems], Sequence[object]]
+_Parser = Callable[[YamlMapping, Problems], Sequence[object]]
 _Arguments = ParamSpec("_Arguments")
 _Entry = TypeVar("_Entry")
 
@@ -78,14 +78,14 @@ class _TableFormat(NamedTuple):
 class _EntryList(NamedTuple):
     """A table that is a list with one record for each entry: the parser of an entry, and the keys that it may have."""
 
-    parse_entry: Callable[[Table, Problems], object]
+    parse_entry: Callable[[YamlMapping, Problems], object]
     keys: Keys
 
     @property
     def shape(self) -> Shape:
         return entries(self.keys)
 
-    def parse(self, file: Table, key: str, problems: Problems) -> list[object]:
+    def parse(self, file: YamlMapping, key: str, problems: Problems) -> list[object]:
         return [self.parse_entry(entry, problems) for entry in table_entries(file, key, self.keys, problems)]
 
 
@@ -164,10 +164,10 @@ BASE_KEYS: Keys = {**KEYS, "listings": by_name(mapping(parse_fields.LISTING)), "
 class _VocabularyFiles(NamedTuple):
     pack: str
     issuer: str
-    files: list[Table]
+    files: list[YamlMapping]
 
     def collect(
-        self, parse: Callable[Concatenate[Table, _Arguments], Iterable[_Entry]], *args: _Arguments.args, **kwargs: _Arguments.kwargs
+        self, parse: Callable[Concatenate[YamlMapping, _Arguments], Iterable[_Entry]], *args: _Arguments.args, **kwargs: _Arguments.kwargs
     ) -> Iterator[_Entry]:
         """Call a parser with each file and these further arguments, and yield all entries."""
         for file in self.files:
@@ -247,13 +247,13 @@ def _read_vocabulary_files(files: Files, problems: Problems) -> _VocabularyFiles
     issuer = ""
     tables = []
     for name, data in files:
-        if name.partition("/")[2] == "pack.yaml" and isinstance(head := read_marked(text_of(name, data), name)[0], Table):
+        if name.partition("/")[2] == "pack.yaml" and isinstance(head := read_marked(text_of(name, data), name)[0], YamlMapping):
             pack = optional_text(head, "pack") or pack
             issuer = text_or_empty(head, "issuer")
         elif is_vocabulary(name):
             tree, yaml_problems = read_marked(text_of(name, data), name)
             problems.extend(yaml_problems)
-            if isinstance(tree, Table):
+            if isinstance(tree, YamlMapping):
                 known_keys(tree, BASE_KEYS if pack == BASE.name and not issuer else KEYS, problems)
                 tables.append(tree)
             elif tree is not None:
@@ -298,7 +298,7 @@ def _with_fields(pack: _VocabularyFiles, owners: _Owners, problems: Problems) ->
 
 
 def _parse_new_fields(
-    pack: _VocabularyFiles, key: str, parse: Callable[[Scalar, Table, Problems], Field], owners: _Owners, problems: Problems
+    pack: _VocabularyFiles, key: str, parse: Callable[[YamlScalar, YamlMapping, Problems], Field], owners: _Owners, problems: Problems
 ) -> Iterator[Field]:
     """Yield the entries of `fields` or `topics` whose names are free, and add them to `owners`."""
     loaded_fields = [claim for claim in owners if claim.value is None] if key == "fields" else []
@@ -326,7 +326,7 @@ def _explain_taken_name(field: Field, pack: str, owners: _Owners, loaded_fields:
     return ""
 
 
-def _field_entries(pack: _VocabularyFiles, vocabulary: Vocabulary) -> list[tuple[Field, Table]]:
+def _field_entries(pack: _VocabularyFiles, vocabulary: Vocabulary) -> list[tuple[Field, YamlMapping]]:
     entries = {name.text: entry for name, entry in pack.collect(mappings_of, "fields", Problems())}
     return [(field, entries[field.name]) for field in vocabulary.fields]
 
@@ -361,7 +361,7 @@ def _parse_new_values(pack: _VocabularyFiles, owners: _Owners, problems: Problem
         yield parse_names.Values(family, names, entry)
 
 
-def _collect_platforms(files: Sequence[Table]) -> dict[str, Condition]:
+def _collect_platforms(files: Sequence[YamlMapping]) -> dict[str, Condition]:
     """Return the platforms of the loaded packs and of these files. Their mistakes are reported with the other tables."""
     platforms = dict(table("platforms"))
     for file in files:

@@ -13,7 +13,7 @@ from supportable.facts.conditions import Condition
 from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, known_keys, near, place_of
-from supportable.files.yaml_nodes import Items, Node, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.documents import Document, LookedFor
 from supportable.policy.parsing.parse_conditions import parse_test
@@ -86,9 +86,9 @@ _BRANCH = re.compile(r"[A-Za-z0-9][A-Za-z0-9._/-]*")
 _REPOSITORY = re.compile(r"[A-Za-z0-9._-]+/[A-Za-z0-9._-]+")
 
 
-def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
+def parse_upkeep(tree: YamlNode, pack: Pack, problems: Problems) -> Upkeep:
     """Parse the file, adding any errors to `problems`."""
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         problems.add("`upkeep.yaml` must be a mapping", tree.place, "write `kept_in:` and `looked_for:`")
         return Upkeep()
     known_keys(tree, ("kept_in", "looked_for", "reviewed", "tested", "copies"), problems)
@@ -100,22 +100,22 @@ def parse_upkeep(tree: Node, pack: Pack, problems: Problems) -> Upkeep:
     return Upkeep(kept_in, looked_for, reviewed, tested=frozenset(texts_of(tree, "tested", problems)), copies=frozenset(copies))
 
 
-def _list_entries(tree: Table, key: str, problems: Problems) -> list[Table]:
+def _list_entries(tree: YamlMapping, key: str, problems: Problems) -> list[YamlMapping]:
     node = tree.get(key)
     if node is None:
         return []
-    items = node.items if isinstance(node, Items) else []
-    entries = [item for item in items if isinstance(item, Table)]
-    if not isinstance(node, Items) or len(entries) < len(items):
+    items = node.items if isinstance(node, YamlList) else []
+    entries = [item for item in items if isinstance(item, YamlMapping)]
+    if not isinstance(node, YamlList) or len(entries) < len(items):
         problems.add(f"`{key}` must be a list of mappings", node.place, f"write `{key}:` and one `- ...` per entry")
     return entries
 
 
-def _parse_document_source(entry: Table, pack: Pack, problems: Problems) -> DocumentSource:
+def _parse_document_source(entry: YamlMapping, pack: Pack, problems: Problems) -> DocumentSource:
     known_keys(entry, ("document", "repository", "path", "commit", "branch"), problems)
     document = text_of(entry, "document", problems)
     repository = text_of(entry, "repository", problems)
-    paths = texts_of(entry, "path", problems) if isinstance(entry.get("path"), Items) else []
+    paths = texts_of(entry, "path", problems) if isinstance(entry.get("path"), YamlList) else []
     if not paths:
         paths = [text_of(entry, "path", problems)]
     commit = text_if_present(entry, "commit", problems)
@@ -134,7 +134,7 @@ def _parse_document_source(entry: Table, pack: Pack, problems: Problems) -> Docu
     return DocumentSource(document=document, repository=repository, path=paths[0], commit=commit, branch=branch, parts=tuple(paths[1:]))
 
 
-def _parse_looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor:
+def _parse_looked_for(entry: YamlMapping, pack: Pack, problems: Problems) -> LookedFor:
     """Parse a document that was looked for and not found. `about` says which deployments it would concern."""
     known_keys(entry, ("text", "day", "about", "clauses", "differs", "last_covered"), problems)
     text = text_of(entry, "text", problems)
@@ -153,9 +153,9 @@ def _parse_looked_for(entry: Table, pack: Pack, problems: Problems) -> LookedFor
     return LookedFor(text=text, day=day, about=tuple(tests), clauses=clauses, differs=differs, last_covered=last_covered)
 
 
-def _parse_about(entry: Table, problems: Problems) -> list[tuple[str, Condition]]:
+def _parse_about(entry: YamlMapping, problems: Problems) -> list[tuple[str, Condition]]:
     about = entry.get("about")
-    if not isinstance(about, Table) or not about.pairs:
+    if not isinstance(about, YamlMapping) or not about.pairs:
         problems.add("`about` must be a mapping of fields", place_of(entry, "about"), "write `about: {FIELD: VALUE}`")
         return []
     tests = []
@@ -167,19 +167,19 @@ def _parse_about(entry: Table, problems: Problems) -> list[tuple[str, Condition]
     return tests
 
 
-def _parse_clause_ids(entry: Table, pack: Pack, problems: Problems) -> tuple[str, ...]:
+def _parse_clause_ids(entry: YamlMapping, pack: Pack, problems: Problems) -> tuple[str, ...]:
     node = entry.get("clauses")
     if node is None:
         return ()
-    items = node.items if isinstance(node, Items) else []
-    ids = tuple(item.text for item in items if not isinstance(item, Items | Table))
+    items = node.items if isinstance(node, YamlList) else []
+    ids = tuple(item.text for item in items if not isinstance(item, YamlList | YamlMapping))
     if not ids:
         problems.add("`clauses` must be a list of ids", node.place, "write `clauses: [ID]`, or leave it out")
     _check_names(ids, [clause.id for clause in pack.clauses], (entry, "clauses"), problems)
     return ids
 
 
-def _parse_reviewed(entry: Table, pack: Pack, problems: Problems) -> Reviewed:
+def _parse_reviewed(entry: YamlMapping, pack: Pack, problems: Problems) -> Reviewed:
     known_keys(entry, ("clauses", "values", "why"), problems)
     clauses, values = (tuple(texts_of(entry, key, problems)) for key in ("clauses", "values"))
     if not clauses:
@@ -188,7 +188,7 @@ def _parse_reviewed(entry: Table, pack: Pack, problems: Problems) -> Reviewed:
     return Reviewed(clauses, values, text_of(entry, "why", problems))
 
 
-def _check_names(names: Iterable[str], known: list[str], where: tuple[Table, str], problems: Problems) -> None:
+def _check_names(names: Iterable[str], known: list[str], where: tuple[YamlMapping, str], problems: Problems) -> None:
     for name in names:
         if name not in known:
             problems.add(f"the pack has no `{name}`", place_of(*where), near(name, known, "`supportable policy show` lists them"))

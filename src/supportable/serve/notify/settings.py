@@ -16,7 +16,7 @@ from pathlib import Path
 
 from supportable.files.addresses import origin_of
 from supportable.files.yaml_checks import Problems, one_of, place_of
-from supportable.files.yaml_nodes import Node, Table, as_list
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, as_list
 from supportable.serve import config_values as values
 from supportable.serve.notify.events import KINDS
 
@@ -126,7 +126,7 @@ def is_address(text: str) -> bool:
     return len(text) <= 254 and _ADDRESS.fullmatch(text) is not None
 
 
-def read_notifications(node: Node, problems: Problems) -> Notifications:
+def read_notifications(node: YamlNode, problems: Problems) -> Notifications:
     """Return the settings of the section."""
     times = ("digest_day", "silent_after_hours", "settle_hours", "export_overdue_days")
     section = values.table(node, ("mail", "recipients", "personal_domains", *times, "ca_file"), problems)
@@ -155,12 +155,12 @@ def read_notifications(node: Node, problems: Problems) -> Notifications:
     )
 
 
-def _choice(parent: Table, key: str, choices: tuple[str, ...], problems: Problems) -> str:
+def _choice(parent: YamlMapping, key: str, choices: tuple[str, ...], problems: Problems) -> str:
     """Return one of the choices; the first is the default."""
     return one_of(values.text(parent, key, problems, choices[0]), choices, parent, key, problems) or choices[0]
 
 
-def _number(parent: Table, key: str, problems: Problems, *, default: int, maximum: int, minimum: int = 1) -> int:
+def _number(parent: YamlMapping, key: str, problems: Problems, *, default: int, maximum: int, minimum: int = 1) -> int:
     text = values.text(parent, key, problems, str(default))
     if re.fullmatch(r"[0-9]{1,9}", text) and minimum <= int(text) <= maximum:
         return int(text)
@@ -169,14 +169,14 @@ def _number(parent: Table, key: str, problems: Problems, *, default: int, maximu
     return default
 
 
-def _address(parent: Table, key: str, problems: Problems) -> str:
+def _address(parent: YamlMapping, key: str, problems: Problems) -> str:
     address = values.text(parent, key, problems)
     if address and not is_address(address):
         problems.add(f"`{key}` is not a mail address", place_of(parent, key), "write one address without a name: team@example.com")
     return address
 
 
-def _ca_file(section: Table, problems: Problems) -> str | None:
+def _ca_file(section: YamlMapping, problems: Problems) -> str | None:
     if not (name := values.text(section, "ca_file", problems, "")):
         return None
     place = place_of(section, "ca_file")
@@ -189,7 +189,7 @@ def _ca_file(section: Table, problems: Problems) -> str | None:
     return path
 
 
-def _mail_server(node: Node, problems: Problems) -> MailServer:
+def _mail_server(node: YamlNode, problems: Problems) -> MailServer:
     section = values.table(node, ("host", "port", "security", "from", "user", "password_file", "oauth"), problems)
     host, security = values.text(section, "host", problems), _choice(section, "security", tuple(PORTS), problems)
     if host and not re.fullmatch(rf"{_DOMAIN}|{_IPV6}", host):
@@ -210,7 +210,7 @@ def _mail_server(node: Node, problems: Problems) -> MailServer:
     return MailServer(host, port, security, sender, user, password, oauth)
 
 
-def _oauth_client(node: Node, problems: Problems) -> OAuthClient:
+def _oauth_client(node: YamlNode, problems: Problems) -> OAuthClient:
     section = values.table(node, ("token_url", "client_id", "client_secret_file", "scope"), problems)
     return OAuthClient(
         token_url=values.url(section, "token_url", problems),
@@ -220,7 +220,7 @@ def _oauth_client(node: Node, problems: Problems) -> OAuthClient:
     )
 
 
-def _recipient(node: Node, problems: Problems) -> Recipient:
+def _recipient(node: YamlNode, problems: Problems) -> Recipient:
     entry = values.table(node, (MAIL, WEBHOOK, "format", "secret_file", "owners", "events", "schedule", "accepted_risks"), problems)
     omits_accepted = _choice(entry, "accepted_risks", ("include", "omit"), problems) == "omit"
     kinds = tuple(one_of(kind, KINDS, entry, "events", problems) for kind in values.texts(entry, "events", problems) or KINDS)
@@ -243,7 +243,7 @@ def _recipient(node: Node, problems: Problems) -> Recipient:
     return Recipient(WEBHOOK, target, owners, kinds, weekly, url, _signing_key(entry, form, problems), omits_accepted, form)
 
 
-def _signing_key(entry: Table, form: Format, problems: Problems) -> bytes:
+def _signing_key(entry: YamlMapping, form: Format, problems: Problems) -> bytes:
     if entry.get("secret_file") is None:
         if form == Format.JSON:
             problems.add("`secret_file` is missing", entry.place, "name a file with the signing secret, or add `format: slack` or `teams`")

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 
 from supportable.errors import ErrorDetail
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.serve import clock
 from supportable.serve.access import audit
 from supportable.serve.notify import removals
@@ -114,8 +114,8 @@ def prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, An
 
 def _find_sheet_name(mapping: str) -> str | None:
     tree, _ = read_marked(mapping, "")
-    sheet = tree.get("sheet") if isinstance(tree, Table) else None
-    return sheet.text if isinstance(sheet, Scalar) else None
+    sheet = tree.get("sheet") if isinstance(tree, YamlMapping) else None
+    return sheet.text if isinstance(sheet, YamlScalar) else None
 
 
 def create(call: Call) -> Fleet:

@@ -25,7 +25,7 @@ from supportable.evidence.names.atoms import joined
 from supportable.evidence.names.keys import label
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_nodes import Items, Node, Scalar
+from supportable.files.yaml_nodes import YamlList, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.model import NOT_CLUSTERED
 from supportable.pages.html import sentence
 from supportable.serve.refusals import Refusal
@@ -99,12 +99,12 @@ class _Writer(yaml.SafeDumper):
 _Writer.add_representer(_Quoted, lambda writer, text: writer.represent_scalar("tag:yaml.org,2002:str", str(text), style='"'))
 
 
-def _plain_value(node: Node | None) -> Any:
+def _plain_value(node: YamlNode | None) -> Any:
     if node is None:
         return {}
-    if isinstance(node, Scalar):
+    if isinstance(node, YamlScalar):
         return _Quoted(node.text) if node.quoted else node.text
-    if isinstance(node, Items):
+    if isinstance(node, YamlList):
         return [_plain_value(item) for item in node.items]
     return {_plain_value(key): _plain_value(value) for key, value in node.pairs}
 

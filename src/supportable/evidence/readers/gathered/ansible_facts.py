@@ -33,7 +33,7 @@ from supportable.evidence.readers.parsing.json_files import at, opens_object, re
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_listed
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, UnclearInput
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 
 # `db1 | SUCCESS => ` before the JSON.
 _PREFIX = re.compile(r"\A\s{0,80}[^\n{}\"]{1,300}(?:\|[^\n{}\"]{1,40})=>[ \t]*(?=\{)")
@@ -68,19 +68,19 @@ def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
     yield from _host_facts(at(tree, "ansible_facts") or tree)
 
 
-def _intact_facts(document: Evidence) -> Table:
+def _intact_facts(document: Evidence) -> YamlMapping:
     """Recover the intact facts from truncated JSON. Return none if they may come from several hosts."""
-    pairs: list[tuple[Scalar, Node]] = [
-        (Scalar(name, Place(document.name, number)), Scalar(text, Place(document.name, number), quoted=True))
+    pairs: list[tuple[YamlScalar, YamlNode]] = [
+        (YamlScalar(name, Place(document.name, number)), YamlScalar(text, Place(document.name, number), quoted=True))
         for number, line in enumerate(document.text.split("\n"), 1)
         for name, text in _TEXT_FACT.findall(line)
     ]
     has_second_host = document.text.rfind('"ansible_facts"') > document.text.find('"ansible_')
     has_repeated_fact = len({key.text for key, _ in pairs}) < len(pairs)
-    return Table([] if has_second_host or has_repeated_fact else pairs, Place(document.name))
+    return YamlMapping([] if has_second_host or has_repeated_fact else pairs, Place(document.name))
 
 
-def _host_facts(facts: Node) -> Iterator[Observation | UnclearInput]:
+def _host_facts(facts: YamlNode) -> Iterator[Observation | UnclearInput]:
     name = _read_fact(facts, "ansible_hostname") or _read_fact(facts, "ansible_fqdn", cited_as="ansible_hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
     if name is not None and machine:
@@ -96,7 +96,7 @@ def _host_facts(facts: Node) -> Iterator[Observation | UnclearInput]:
     yield from _hardware_facts(facts, machine)
 
 
-def _linux_facts(facts: Node, machine: str) -> Iterator[Observation]:
+def _linux_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     distribution, version = _read_fact(facts, "ansible_distribution"), _read_fact(facts, "ansible_distribution_version")
     if distribution is not None and version is not None and distribution.text in DISTRIBUTIONS:
         variant = _read_fact(facts, "ansible_distribution_release")
@@ -107,7 +107,7 @@ def _linux_facts(facts: Node, machine: str) -> Iterator[Observation]:
     yield from observe_listed("nodes.os.architecture", ARCHITECTURES, _read_fact(facts, "ansible_architecture"), machine)
 
 
-def _windows_facts(facts: Node, machine: str) -> Iterator[Observation]:
+def _windows_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     # A caption is the full name, such as `Microsoft Windows Server 2019 Standard`.
     names = (_read_fact(facts, name, cited_as="operating system name") for name in ("ansible_os_name", "ansible_distribution"))
     captions = list(filter(None, names))
@@ -130,7 +130,7 @@ def _windows_facts(facts: Node, machine: str) -> Iterator[Observation]:
     yield from _windows_domain(facts, machine)
 
 
-def _windows_domain(facts: Node, machine: str) -> Iterator[Observation]:
+def _windows_domain(facts: YamlNode, machine: str) -> Iterator[Observation]:
     role = _read_fact(facts, "ansible_windows_domain_role")
     if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
         yield role.observe("nodes.domain_role", DOMAIN_ROLE_WORDS[role.text.casefold()], machine)
@@ -145,7 +145,7 @@ def _windows_domain(facts: Node, machine: str) -> Iterator[Observation]:
             yield Observation("nodes.domain", domain_name.casefold(), domain.source, machine)
 
 
-def _hardware_facts(facts: Node, machine: str) -> Iterator[Observation]:
+def _hardware_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     role, kind = _read_fact(facts, "ansible_virtualization_role"), _read_fact(facts, "ansible_virtualization_type")
     if role is not None and role.text == "guest" and kind is not None:
         yield from observed_by_name("evidence/virtualisation", kind.text, kind.source, machine)
@@ -153,7 +153,7 @@ def _hardware_facts(facts: Node, machine: str) -> Iterator[Observation]:
     yield from cloud_of_chassis(_read_fact(facts, "ansible_chassis_asset_tag"), machine)
 
 
-def _read_fact(facts: Node, name: str, *, cited_as: str = "") -> SourcedText | None:
+def _read_fact(facts: YamlNode, name: str, *, cited_as: str = "") -> SourcedText | None:
     return with_source(scalar(facts, name) or scalar(facts, name.removeprefix("ansible_")), cited_as or name)
 
 

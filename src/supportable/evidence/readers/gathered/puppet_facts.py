@@ -29,7 +29,7 @@ from supportable.evidence.readers.parsing.json_files import at, opens_object, re
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_listed
 from supportable.evidence.readers.reader import Evidence, Found, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, UnclearInput
-from supportable.files.yaml_nodes import Node
+from supportable.files.yaml_nodes import YamlNode
 
 _FACT = re.compile(r'"(?:facterversion|aio_agent_version|is_virtual)"\s{0,4}:')
 # EditionID of HKLM\\SOFTWARE\\Microsoft\\Windows NT\\CurrentVersion, which `os.windows.edition_id` repeats.
@@ -52,7 +52,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     return read_document(evidence, _host_facts, again="run `facter --json` again and save its output")
 
 
-def _host_facts(tree: Node, _file: str) -> Iterator[Observation | UnclearInput]:
+def _host_facts(tree: YamlNode, _file: str) -> Iterator[Observation | UnclearInput]:
     facts = at(tree, "values") or tree
     name = _read_fact(facts, "networking.hostname") or _read_fact(facts, "hostname", cited_as="networking.hostname")
     machine = machine_name(name.text) if name is not None else THIS_MACHINE
@@ -77,7 +77,7 @@ def _host_facts(tree: Node, _file: str) -> Iterator[Observation | UnclearInput]:
     yield from _platform_facts(facts, machine)
 
 
-def _windows_facts(facts: Node, machine: str) -> Iterator[Observation]:
+def _windows_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     caption = _read_fact(facts, "os.windows.product_name")
     release = release_in(caption.text) if caption is not None else None
     if caption is not None and release is not None:
@@ -100,7 +100,7 @@ def _windows_facts(facts: Node, machine: str) -> Iterator[Observation]:
         yield Observation("nodes.os.build", version.text, version.source, machine)
 
 
-def _platform_facts(facts: Node, machine: str) -> Iterator[Observation]:
+def _platform_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     virtual = _read_fact(facts, "is_virtual")
     if virtual is not None and virtual.text in ("true", "false"):
         yield Observation("nodes.virtual", virtual.text == "true", virtual.source, machine)
@@ -117,7 +117,7 @@ def _platform_facts(facts: Node, machine: str) -> Iterator[Observation]:
         yield from machine_kind(_read_fact(facts, "dmi.manufacturer"), _read_fact(facts, "dmi.product.name"), machine)
 
 
-def _read_fact(facts: Node, dotted_name: str, *, cited_as: str = "") -> SourcedText | None:
+def _read_fact(facts: YamlNode, dotted_name: str, *, cited_as: str = "") -> SourcedText | None:
     return with_source(scalar(facts, *dotted_name.split(".")), cited_as or dotted_name)
 
 

@@ -34,10 +34,10 @@ from supportable.evidence.readers.parsing.completeness import nodes_named
 from supportable.evidence.readers.parsing.json_files import at, line_of, rows, scalar, text_at
 from supportable.evidence.readers.reader import Found
 from supportable.facts.fact import Observation, Source
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 
-def cluster_facts(payload: Node, file: str) -> Iterator[Found]:
+def cluster_facts(payload: YamlNode, file: str) -> Iterator[Found]:
     """Yield the facts. A node on which the cluster is stopped reports only its name, and a host outside any cluster nothing."""
     configuration = at(payload, "Cib", "Configuration")
     if configuration is None:
@@ -49,7 +49,7 @@ def cluster_facts(payload: Node, file: str) -> Iterator[Found]:
     if properties is not None:
         # Reversed, so that the first value of a name counts.
         options = {option.name: (option.value, option.source) for option in reversed(attributes)}
-        yield from configured(options, Source(file, line_of(properties), "ClusterProperties"), whole=isinstance(properties, Items))
+        yield from configured(options, Source(file, line_of(properties), "ClusterProperties"), whole=isinstance(properties, YamlList))
     nodes = at(configuration, "Nodes")
     for node in rows(nodes):
         attributes += _read_attributes(at(node, "InstanceAttributes"), file, text_at(node, "Uname"))
@@ -64,7 +64,7 @@ def cluster_facts(payload: Node, file: str) -> Iterator[Found]:
     yield from _sbd_facts(at(payload, "SBD", "Config"), file)
 
 
-def _stopped_cluster_facts(payload: Node, file: str) -> Iterator[Observation]:
+def _stopped_cluster_facts(payload: YamlNode, file: str) -> Iterator[Observation]:
     name_node = scalar(payload, "Name")
     if name_node is not None and (name := value("cluster.name", name_node.text)) is not None:
         source = Source(file, line_of(name_node), "Name")
@@ -72,7 +72,7 @@ def _stopped_cluster_facts(payload: Node, file: str) -> Iterator[Observation]:
         yield Observation("cluster.name", name, source)
 
 
-def _read_attributes(pairs: Node | None, file: str, node: str = "") -> list[Attribute]:
+def _read_attributes(pairs: YamlNode | None, file: str, node: str = "") -> list[Attribute]:
     attributes = []
     for pair in rows(pairs):
         name, text = text_at(pair, "Name"), scalar(pair, "Value")
@@ -81,8 +81,8 @@ def _read_attributes(pairs: Node | None, file: str, node: str = "") -> list[Attr
     return attributes
 
 
-def _resource_facts(section: Node | None, members: list[str], file: str) -> Iterator[Found]:
-    if not isinstance(section, Table):
+def _resource_facts(section: YamlNode | None, members: list[str], file: str) -> Iterator[Found]:
+    if not isinstance(section, YamlMapping):
         return
     resources = [_make_resource(primitive, None, file) for primitive in rows(at(section, "Primitives"))]
     for group in rows(at(section, "Groups")):
@@ -98,7 +98,7 @@ def _resource_facts(section: Node | None, members: list[str], file: str) -> Iter
         yield from fencing_facts(resources, source, Detail.DEVICES, members=members)
 
 
-def _make_resource(primitive: Node, parent: Node | None, file: str) -> Resource:
+def _make_resource(primitive: YamlNode, parent: YamlNode | None, file: str) -> Resource:
     """Convert one resource. `parent` is its group or clone, if it has one."""
     agent = ":".join(text_at(primitive, key) for key in ("Class", "Provider", "Type"))
     return Resource(
@@ -112,15 +112,15 @@ def _make_resource(primitive: Node, parent: Node | None, file: str) -> Resource:
     )
 
 
-def _read_settings(resource: Node | None, key: str) -> dict[str, str]:
+def _read_settings(resource: YamlNode | None, key: str) -> dict[str, str]:
     """Return the first value of each name."""
     return {text_at(pair, "Name"): text_at(pair, "Value") for pair in reversed(rows(at(resource, key)))}
 
 
-def _sbd_facts(config: Node | None, file: str) -> Iterator[Found]:
-    if not isinstance(config, Table) or not config.pairs:
+def _sbd_facts(config: YamlNode | None, file: str) -> Iterator[Found]:
+    if not isinstance(config, YamlMapping) or not config.pairs:
         return
-    settings = {name.text: (text.text.strip('"'), line_of(text)) for name, text in config.pairs if isinstance(text, Scalar)}
+    settings = {name.text: (text.text.strip('"'), line_of(text)) for name, text in config.pairs if isinstance(text, YamlScalar)}
     yield from shown_by_settings("sbd", settings, file)
     if "SBD_DEVICE" in settings:
         devices, line = settings["SBD_DEVICE"]

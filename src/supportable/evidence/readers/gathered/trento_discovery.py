@@ -27,7 +27,7 @@ from supportable.evidence.readers.parsing.json_files import at, line_of, opens_o
 from supportable.evidence.readers.parsing.texts import observe_listed
 from supportable.evidence.readers.reader import INSTALLED, Evidence, Found, Hint, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, SourceKind
-from supportable.files.yaml_nodes import Items, Node
+from supportable.files.yaml_nodes import YamlList, YamlNode
 
 _KIND = re.compile(r'"discovery_type"\s{0,4}:\s{0,4}"\w{1,40}_discovery"')
 _SUSE_VERSION = re.compile(r"([0-9]{2})-SP([0-9])")
@@ -46,14 +46,14 @@ def read(evidence: Evidence) -> Iterator[Found]:
     return read_document(evidence, _read_discoveries, again="export the discovery from the agent again")
 
 
-def _read_discoveries(tree: Node, file: str) -> Iterator[Found]:
+def _read_discoveries(tree: YamlNode, file: str) -> Iterator[Found]:
     for discovery in rows(tree):
         payload, facts_of = at(discovery, "payload"), _READER_BY_TYPE.get(text_at(discovery, "discovery_type"))
         if payload is not None and facts_of is not None:
             yield from of_agent(text_at(discovery, "agent_id"), facts_of(payload, file))
 
 
-def _read_host(payload: Node, file: str) -> Iterator[Found]:
+def _read_host(payload: YamlNode, file: str) -> Iterator[Found]:
     name, version = scalar(payload, "hostname"), scalar(payload, "os_version")
     machine = machine_name(text_at(payload, "hostname"))
     if name is not None and machine:
@@ -65,24 +65,24 @@ def _read_host(payload: Node, file: str) -> Iterator[Found]:
             yield Hint(*observation[:6], needs=_IN_CLUSTER)
 
 
-def _read_provider(payload: Node, file: str) -> Iterator[Found]:
+def _read_provider(payload: YamlNode, file: str) -> Iterator[Found]:
     if (name := scalar(payload, "Provider")) is not None:
         source = Source(file, line_of(name), SourceKind.TRENTO_PROVIDER.value)
         yield from observed_by_name("evidence/trento-providers", name.text, source, THIS_MACHINE)
 
 
-def _read_cluster(payload: Node, file: str) -> Iterator[Found]:
+def _read_cluster(payload: YamlNode, file: str) -> Iterator[Found]:
     yield from cluster_facts(payload, file)
     yield from _read_provider(payload, file)
 
 
-def _read_saptune(payload: Node, file: str) -> Iterator[Found]:
+def _read_saptune(payload: YamlNode, file: str) -> Iterator[Found]:
     if (name := scalar(payload, "status", "result", "virtualization")) is not None:
         source = Source(file, line_of(name), SourceKind.TRENTO_SAPTUNE.value)
         yield from observed_by_name("evidence/virtualisation", name.text, source, THIS_MACHINE)
 
 
-def _read_sap_systems(payload: Node, file: str) -> Iterator[Found]:
+def _read_sap_systems(payload: YamlNode, file: str) -> Iterator[Found]:
     """Yield what is installed on the host. The cluster's own resources and attributes outrank it."""
     databases: set[str] = set()
     for system in rows(payload):
@@ -93,12 +93,12 @@ def _read_sap_systems(payload: Node, file: str) -> Iterator[Found]:
         if applications == HANA:
             databases.add(text_at(system, "SID"))
             yield from _replication(system, file)
-    if isinstance(payload, Items):
+    if isinstance(payload, YamlList):
         source = Source(file, line_of(payload), "SAP systems")
         yield Hint("nodes.hana_systems", len(databases), source, THIS_MACHINE, applications=HANA, from_absence=True)
 
 
-def _replication(database: Node, file: str) -> Iterator[Hint]:
+def _replication(database: YamlNode, file: str) -> Iterator[Hint]:
     """Yield the mode in which this host follows its primary."""
     for instance in rows(at(database, "Instances")):
         mode = scalar(instance, "HdbnsutilSRstate", "mode")
@@ -107,7 +107,7 @@ def _replication(database: Node, file: str) -> Iterator[Hint]:
             yield Hint("replication.timing", TIMINGS[mode.text], source, rank=INSTALLED, applications=HANA, needs=_IN_CLUSTER)
 
 
-_READER_BY_TYPE: dict[str, Callable[[Node, str], Iterator[Found]]] = {
+_READER_BY_TYPE: dict[str, Callable[[YamlNode, str], Iterator[Found]]] = {
     "host_discovery": _read_host,
     "subscription_discovery": status_facts,
     "cloud_discovery": _read_provider,

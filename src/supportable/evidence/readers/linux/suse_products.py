@@ -18,7 +18,7 @@ from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.parsing.xml import read_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Found, Hint, Reader
 from supportable.facts.fact import THIS_MACHINE, Observation, Source
-from supportable.files.yaml_nodes import Node
+from supportable.files.yaml_nodes import YamlNode
 
 _OS_PRODUCTS = ("SLES", "SLES_SAP")
 # `[{"identifier":"SLES","version":"15.5", ...`
@@ -59,7 +59,7 @@ def read(evidence: Evidence) -> Iterator[Found]:
     return _read_text(evidence)
 
 
-def status_facts(status: Node, file: str) -> Iterator[Found]:
+def status_facts(status: YamlNode, file: str) -> Iterator[Found]:
     """Yield the facts from the JSON of `SUSEConnect --status`, which lists all products."""
     products = []
     for row in rows(status):

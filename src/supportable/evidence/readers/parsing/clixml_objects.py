@@ -20,7 +20,7 @@ from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.parsing.xml import Element, read_xml
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import Absence, Observation, Source, Value
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _ESCAPES = re.compile(r"(?:_x[0-9A-Fa-f]{4}_)+")
 _PREFIX = re.compile(r"(?:Deserialized\.|Selected\.|CSV:)*")
@@ -249,22 +249,22 @@ def printed_object(file: str, properties: Mapping[str, tuple[str, int]], line: i
     return PowerShellObject(root, _Document(file, {}, {}))
 
 
-def json_object(file: str, node: Node) -> PowerShellObject:
+def json_object(file: str, node: YamlNode) -> PowerShellObject:
     """Return an object that `ConvertTo-Json` wrote."""
     return PowerShellObject(_element_from_json(node, ""), _Document(file, {}, {}))
 
 
-def _element_from_json(node: Node, name: str) -> Element:
+def _element_from_json(node: YamlNode, name: str) -> Element:
     line = node.place.line or 1
-    if isinstance(node, Scalar):
+    if isinstance(node, YamlScalar):
         tag = "S" if node.quoted else _TAGS_OF_JSON_WORDS.get(node.text, "S")
         value = Element(tag, {"N": name}, line)
         value.text = node.text
         return value
-    root, container = Element("Obj", {"N": name}, line), Element("LST" if isinstance(node, Items) else "Props", {}, line)
+    root, container = Element("Obj", {"N": name}, line), Element("LST" if isinstance(node, YamlList) else "Props", {}, line)
     root.children.append(container)
-    if isinstance(node, Items):
+    if isinstance(node, YamlList):
         container.children += [_element_from_json(item, "") for item in node.items]
-    elif isinstance(node, Table):
+    elif isinstance(node, YamlMapping):
         container.children += [_element_from_json(value, key.text) for key, value in node.pairs]
     return root

@@ -18,7 +18,7 @@ from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.evidence.readers.reader import Evidence, Found
 from supportable.facts.fact import Source
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_nodes import DEPTH_MAX, Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import DEPTH_MAX, YamlList, YamlMapping, YamlNode, YamlScalar
 
 # Characters that are line breaks in YAML but not in JSON. They are replaced to keep line numbers correct.
 _BREAKS = re.compile(r"[\r\x85\u2028\u2029]")
@@ -29,7 +29,7 @@ def opens_object(head: str) -> bool:
     return head.lstrip()[:1] in ("{", "[")
 
 
-def read_json(evidence: Evidence, again: str) -> Node:
+def read_json(evidence: Evidence, again: str) -> YamlNode:
     """Return the tree of one document; raise `UnreadableEvidence`, with `again` as its hint."""
     text = _BREAKS.sub(" ", evidence.text)
     tree, problems = read_marked(text, evidence.name)
@@ -44,7 +44,7 @@ def read_json(evidence: Evidence, again: str) -> Node:
     return tree
 
 
-def read_document(evidence: Evidence, read_facts: Callable[[Node, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
+def read_document(evidence: Evidence, read_facts: Callable[[YamlNode, str], Iterable[Found]], *, again: str) -> Iterator[Found]:
     """Yield the facts that the function `read_facts` finds, given the document's tree and the file's name.
 
     If the document is truncated, yield what its start proves, and then raise like `read_json`.
@@ -81,39 +81,39 @@ def _close_brackets(text: str) -> str:
     return text[:end] + closing_at_end
 
 
-def at(node: Node | None, *path: str) -> Node | None:
+def at(node: YamlNode | None, *path: str) -> YamlNode | None:
     """Return the node at this key path, or `None` if a key is missing."""
     for key in path:
-        node = node.get(key) if isinstance(node, Table) else None
+        node = node.get(key) if isinstance(node, YamlMapping) else None
     return node
 
 
-def scalar(node: Node | None, *path: str) -> Scalar | None:
+def scalar(node: YamlNode | None, *path: str) -> YamlScalar | None:
     """Return the scalar at this key path, or `None` for a mapping, a list, `null` or a missing key."""
     value = at(node, *path)
-    if isinstance(value, Scalar) and (value.quoted or value.text != "null"):
+    if isinstance(value, YamlScalar) and (value.quoted or value.text != "null"):
         return value
     return None
 
 
-def text_at(node: Node | None, *path: str) -> str:
+def text_at(node: YamlNode | None, *path: str) -> str:
     """Return the text of the scalar at this key path, which is empty if there is none."""
     value = scalar(node, *path)
     return "" if value is None else value.text
 
 
-def with_source(value: Scalar | None, place: str) -> SourcedText | None:
+def with_source(value: YamlScalar | None, place: str) -> SourcedText | None:
     """Return the text of a scalar with its file and line, cited as `place`."""
     return None if value is None else SourcedText(value.text, Source(value.place.file, line_of(value), place))
 
 
-def rows(node: Node | None) -> list[Table]:
+def rows(node: YamlNode | None) -> list[YamlMapping]:
     """Return the objects of a list, or the one object."""
-    if isinstance(node, Items):
-        return [item for item in node.items if isinstance(item, Table)]
-    return [node] if isinstance(node, Table) else []
+    if isinstance(node, YamlList):
+        return [item for item in node.items if isinstance(item, YamlMapping)]
+    return [node] if isinstance(node, YamlMapping) else []
 
 
-def line_of(node: Node) -> int:
+def line_of(node: YamlNode) -> int:
     """Return the line of a node."""
     return node.place.line or 1

@@ -15,7 +15,7 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.parsing.json_files import opens_object, read_document
 from supportable.evidence.readers.powershell.powershell_kinds import kind_of_properties
 from supportable.evidence.readers.reader import Evidence, Found, Reader
-from supportable.files.yaml_nodes import Items, Node, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode
 
 # Names of properties begin with a capital, which keeps out most JSON of other programs.
 _KEY = re.compile(r'"([A-Z]\w{1,60})"\s{0,4}:')
@@ -35,22 +35,22 @@ def read(evidence: Evidence) -> Iterator[Found]:
     return read_document(evidence, _read_tree, again="export it again, as in `Get-ClusterNode | ConvertTo-Json -Depth 2`")
 
 
-def _read_tree(tree: Node, file: str) -> Iterator[Found]:
+def _read_tree(tree: YamlNode, file: str) -> Iterator[Found]:
     # Imported lazily: most candidate files have another format.
     from supportable.evidence.readers.powershell.powershell_facts import observed_objects
 
     return observed_objects(_list_objects(tree, file))
 
 
-def _list_objects(tree: Node, file: str) -> Iterator[tuple[str, PowerShellObject]]:
+def _list_objects(tree: YamlNode, file: str) -> Iterator[tuple[str, PowerShellObject]]:
     """Yield the objects in a document: the root, list items, and values under its keys."""
-    pending: list[Node] = [tree]
+    pending: list[YamlNode] = [tree]
     for depth in range(3):
         level, pending = pending, []
         for node in level:
-            if isinstance(node, Items):
+            if isinstance(node, YamlList):
                 pending += node.items
-            elif isinstance(node, Table):
+            elif isinstance(node, YamlMapping):
                 kind = kind_of_properties([key.text for key, _ in node.pairs])
                 if kind is not None:
                     yield kind, json_object(file, node)

@@ -51,7 +51,7 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import FIELDS, LOOSE_VERSION, THIRD_PARTY, UNKNOWN_KEY
 from supportable.facts.programs import Program
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _VERSION_FIELD_BY_NAME_FIELD = {
     WORKLOAD_PRODUCT: "workload.version",
@@ -68,13 +68,13 @@ _NUMBERED_NAME = re.compile(r"[A-Za-z][\w-]*(?<!\d)0\d{1,2}")
 class FileRewriter:
     """The rewriting of one file. Call `rewrite` once: its steps add to `problems`, `readings` and `renamed`."""
 
-    def __init__(self, tree: Table) -> None:
+    def __init__(self, tree: YamlMapping) -> None:
         self.tree = tree
         self.problems: list[ErrorDetail] = []
         self.readings: list[ParsedPhrase | Program] = []
         """The programs, and what the answer will say about how lines were read, or that they were not."""
         self.renamed: list[KeyLine] = []
-        self.unknown_software: list[Scalar] = []
+        self.unknown_software: list[YamlScalar] = []
         lines = self._drop_false_node_lists(read_lines(tree.pairs, prefix=""))
         list_lines = [line for line in lines if line.field == NODES]
         self.lines = [line for line in lines if line.field != NODES]
@@ -112,10 +112,10 @@ class FileRewriter:
         lines = list(self._keep_products_with_release(lines))
         lines = self._drop_parts_of_hosts(lines)
         pairs = self._build_pairs(_merge_components(lines), prefix="")
-        pairs += [(Scalar(NODES, nodes.place), self._rewrite_nodes(nodes)) for nodes in self.node_lists]
+        pairs += [(YamlScalar(NODES, nodes.place), self._rewrite_nodes(nodes)) for nodes in self.node_lists]
         return self._summarise(self.tree._replace(pairs=pairs), lines)
 
-    def _summarise(self, tree: Table, top_lines: Sequence[KeyLine]) -> Rewritten:
+    def _summarise(self, tree: YamlMapping, top_lines: Sequence[KeyLine]) -> Rewritten:
         note_lines = [line for line in self.renamed if line.field in NOTES]
         fact_lines = [line for line in self.renamed if line.field not in NOTES]
         unread_keys = [line.key.text for line in note_lines if not _is_empty(line)]
@@ -143,24 +143,24 @@ class FileRewriter:
             return [line for line in lines if not is_part_of_hosts(line)]
         return lines
 
-    def _list_node_items(self) -> Iterator[Table]:
+    def _list_node_items(self) -> Iterator[YamlMapping]:
         for nodes in self.node_lists:
-            items = nodes.get("items") if isinstance(nodes, Table) else nodes
-            if isinstance(items, Items):
-                yield from (item for item in items.items if isinstance(item, Table))
+            items = nodes.get("items") if isinstance(nodes, YamlMapping) else nodes
+            if isinstance(items, YamlList):
+                yield from (item for item in items.items if isinstance(item, YamlMapping))
 
-    def _rewrite_nodes(self, nodes: Node) -> Node:
-        if isinstance(nodes, Table):
+    def _rewrite_nodes(self, nodes: YamlNode) -> YamlNode:
+        if isinstance(nodes, YamlMapping):
             return nodes._replace(pairs=[(key, self._rewrite_nodes(node) if key.text == "items" else node) for key, node in nodes.pairs])
-        if isinstance(nodes, Items):
+        if isinstance(nodes, YamlList):
             return nodes._replace(items=[self._rewrite_node(item) for item in nodes.items])
         return nodes
 
-    def _rewrite_node(self, item: Node) -> Node:
-        if not isinstance(item, Table):
+    def _rewrite_node(self, item: YamlNode) -> YamlNode:
+        if not isinstance(item, YamlMapping):
             return item
         name = item.get("name")
-        node = name.text if isinstance(name, Scalar) else ""
+        node = name.text if isinstance(name, YamlScalar) else ""
         lines = self._set_other_applications_aside(read_lines(item.pairs, IN_NODE), file_lines=self.main_lines, node=node)
         lines = list(self._keep_products_with_release(lines))
         for line in lines:
@@ -248,7 +248,7 @@ class FileRewriter:
         lines = [line for line in lines if not _has_release_elsewhere(line, lines)]
         self.renamed += [line for line in lines if line.is_renamed]
         pairs: list[Pair] = []
-        groups: dict[str, Table] = {}
+        groups: dict[str, YamlMapping] = {}
         for line in lines:
             if line.written and line.field in FIELDS and line.text:
                 reading = _interpret(line)
@@ -259,8 +259,8 @@ class FileRewriter:
                 pairs.append(pair)
                 continue
             if line.prefix not in groups:
-                groups[line.prefix] = Table([], line.key.place)
-                pairs.append((Scalar(line.prefix.removesuffix("."), line.key.place), groups[line.prefix]))
+                groups[line.prefix] = YamlMapping([], line.key.place)
+                pairs.append((YamlScalar(line.prefix.removesuffix("."), line.key.place), groups[line.prefix]))
             groups[line.prefix].pairs.append(pair)
         return pairs
 
@@ -319,7 +319,7 @@ def _says_more_than_a_product(line: KeyLine) -> bool:
 
 
 def _is_empty(line: KeyLine) -> bool:
-    return is_null(line.value) or (isinstance(line.value, Scalar) and not line.text)
+    return is_null(line.value) or (isinstance(line.value, YamlScalar) and not line.text)
 
 
 def _is_guess(line: KeyLine) -> bool:
@@ -391,8 +391,10 @@ def _merge_components(lines: list[KeyLine]) -> list[KeyLine]:
     if not component_lines:
         return lines
     place = component_lines[0].value.place
-    items: list[Node] = []
+    items: list[YamlNode] = []
     for line in component_lines:
-        items += line.value.items if isinstance(line.value, Items) else [line.value]
-    partial_list = Table([(Scalar("partial", place), Scalar("true", place)), (Scalar("items", place), Items(items, place))], place)
+        items += line.value.items if isinstance(line.value, YamlList) else [line.value]
+    partial_list = YamlMapping(
+        [(YamlScalar("partial", place), YamlScalar("true", place)), (YamlScalar("items", place), YamlList(items, place))], place
+    )
     return [*(line for line in lines if line not in component_lines), component_lines[0]._replace(value=partial_list, prefix="")]

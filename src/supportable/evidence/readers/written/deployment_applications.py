@@ -39,7 +39,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import SOFTWARE
 from supportable.facts.programs import Program
-from supportable.files.yaml_nodes import Items, Scalar
+from supportable.files.yaml_nodes import YamlList, YamlScalar
 
 _APPLICATION_NAME_FIELDS = (WORKLOAD_PRODUCT, NODE_WORKLOAD_RELEASE)
 
@@ -49,7 +49,7 @@ class Separated(NamedTuple):
 
     lines: list[KeyLine]
     programs: list[Program]
-    unknown: list[Scalar]
+    unknown: list[YamlScalar]
 
 
 def separate_applications(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine] = (), node: str = "") -> Separated:
@@ -60,7 +60,7 @@ def separate_applications(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine
     program_lines = [*_list_other_releases(known_lines, file_lines), *unknown_lines]
     programs = [Program(line.text, Line(line.value.place, line.key.text).source, node=node) for line in program_lines]
     fact_lines = [] if node else list_stating_facts(unknown_lines, split_lines)
-    names = [Scalar(line.text, line.value.place) for line in unknown_lines if line not in fact_lines]
+    names = [YamlScalar(line.text, line.value.place) for line in unknown_lines if line not in fact_lines]
     kept_lines = [line for line in split_lines if line not in program_lines]
     kept_lines += map(rewrite_as_fact, fact_lines)
     return Separated(kept_lines, programs, names)
@@ -108,8 +108,8 @@ def _split_line(line: KeyLine) -> Iterator[KeyLine]:
     if line.field not in (WORKLOAD_PRODUCT, *COUNTS_OF_APPLICATIONS):
         yield line
         return
-    items = line.value.items if isinstance(line.value, Items) else [line.value]
-    names = [item for item in items if isinstance(item, Scalar)]
+    items = line.value.items if isinstance(line.value, YamlList) else [line.value]
+    names = [item for item in items if isinstance(item, YamlScalar)]
     pieces = [piece for name in names for piece in _split_name(name)]
     is_single_product = line.field == WORKLOAD_PRODUCT and len(pieces) == 1
     if is_single_product or len(names) < len(items) or not _lists_releases(line, pieces):
@@ -119,12 +119,12 @@ def _split_line(line: KeyLine) -> Iterator[KeyLine]:
         yield line._replace(value=piece, written="").rewrite(WORKLOAD_PRODUCT)
 
 
-def _split_name(name: Scalar) -> list[Scalar]:
+def _split_name(name: YamlScalar) -> list[YamlScalar]:
     texts = split_applications(name.text) or split_numbered(name.text) or [name.text.strip()]
     return [name._replace(text=text) for text in texts]
 
 
-def _lists_releases(line: KeyLine, pieces: Sequence[Scalar]) -> bool:
+def _lists_releases(line: KeyLine, pieces: Sequence[YamlScalar]) -> bool:
     releases = [piece for piece in pieces if read_application(piece.text)]
     if line.field in COUNTS_OF_APPLICATIONS:
         # `databases: [sql2014, hr]` has the names of databases.

@@ -16,7 +16,7 @@ from supportable.facts.fact import Observation, ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
 from supportable.facts.fields import THIRD_PARTY, UNKNOWN_KEY
 from supportable.facts.named_components import LOADED, Found, named, of_product
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _KEYS = {"name": "name", "kind": "kind", "product": "product", "maker": "maker", "loaded": "loaded", "type": "kind", "vendor": "maker"}
 _KEY_SIMILARITY_MIN = 0.75
@@ -25,7 +25,7 @@ _FIELDS_WITH_PRODUCTS = ("cluster.service", "workload.topology", "cluster.storag
 """Fields whose values often name other vendors' software, such as the product that replicates the disks."""
 
 
-def record_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str, ...]:
+def record_components(entries: Sequence[YamlNode], facts: WrittenFacts) -> tuple[str, ...]:
     """Record the component of each entry and return the item names."""
     places: dict[str, Place] = {}
     items: dict[str, str] = {}
@@ -54,7 +54,7 @@ def record_components(entries: Sequence[Node], facts: WrittenFacts) -> tuple[str
     return tuple(items.values())
 
 
-def _record_loaded(typed_name: Scalar, item: str, facts: WrittenFacts) -> None:
+def _record_loaded(typed_name: YamlScalar, item: str, facts: WrittenFacts) -> None:
     parsed = read_value(typed_name.text, LOADED, {})
     value = None if parsed.unread else parsed.stated.get(LOADED)
     if isinstance(value, bool):
@@ -91,14 +91,14 @@ def record_products(text: str, field: str, line: Line, facts: WrittenFacts) -> s
     return remaining_text if remaining_text == text or any(map(str.isalnum, remaining_text)) else None
 
 
-def _read_entry(entry: Node, facts: WrittenFacts) -> dict[str, Scalar]:
+def _read_entry(entry: YamlNode, facts: WrittenFacts) -> dict[str, YamlScalar]:
     """Return an entry's values by key, omitting `null` and empty ones."""
     problems = facts.problems
-    if isinstance(entry, Items):
+    if isinstance(entry, YamlList):
         problems.append(ErrorDetail(f"an item of `{THIRD_PARTY}` must be a name or a group of fields", entry.place, _FORM_HINT))
         return {}
     texts = {}
-    for key, node in entry.pairs if isinstance(entry, Table) else [(Scalar("name", entry.place), entry)]:
+    for key, node in entry.pairs if isinstance(entry, YamlMapping) else [(YamlScalar("name", entry.place), entry)]:
         if key.text.casefold() not in _KEYS:
             suggestion = nearest(key.text, _KEYS, _KEY_SIMILARITY_MIN)
             name = f"{THIRD_PARTY}.{key.text}"
@@ -107,14 +107,14 @@ def _read_entry(entry: Node, facts: WrittenFacts) -> dict[str, Scalar]:
                 problems.append(error)
             else:
                 facts.leave_unread(name, Line(key.place, UNKNOWN_KEY), error)
-        elif not isinstance(node, Scalar):
+        elif not isinstance(node, YamlScalar):
             problems.append(ErrorDetail(f"`{THIRD_PARTY}.{key.text}` takes a single value", node.place, "write one item for each product"))
         elif node.text.strip() and (node.quoted or node.text not in ("null", "none")):
             texts[_KEYS[key.text.casefold()]] = node
     return texts
 
 
-def _find_component(texts: dict[str, Scalar], place: Place, facts: WrittenFacts) -> Found | None:
+def _find_component(texts: dict[str, YamlScalar], place: Place, facts: WrittenFacts) -> Found | None:
     """Return the component of an entry, and record how its name was read. An unknown name is no error, but an unknown kind is."""
     text_by_key = {key: scalar.text for key, scalar in texts.items()}
     name = text_by_key.get("product", text_by_key.get("name", ""))
@@ -141,5 +141,5 @@ def _find_component(texts: dict[str, Scalar], place: Place, facts: WrittenFacts)
     if kind is None and (suggestion := near_miss(name)):
         facts.add(ParsedPhrase(name, suggestion.name, (), source))
     if kind is None:
-        facts.unknown_software.append(Scalar(name, place))
+        facts.unknown_software.append(YamlScalar(name, place))
     return typed_component or unknown_component(name, maker)

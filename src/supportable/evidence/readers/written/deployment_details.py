@@ -12,7 +12,7 @@ from typing import NamedTuple
 from supportable.evidence.names.aliases import PRODUCT_KINDS, is_read_whole, words_of
 from supportable.evidence.names.written import read_value
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_EDITION, WORKLOAD_PRODUCT
-from supportable.files.yaml_nodes import Node, Scalar
+from supportable.files.yaml_nodes import YamlNode, YamlScalar
 
 VERSION, UPDATE, EDITION = "version", "update", "edition"
 EDITIONS = ("workload.edition", OS_EDITION)
@@ -26,8 +26,8 @@ class KeyLine(NamedTuple):
     `prefix` is the group that it stands in: "" at the top, or `cluster.`. With `is_renamed`, the field will replace the key.
     """
 
-    key: Scalar
-    value: Node
+    key: YamlScalar
+    value: YamlNode
     prefix: str
     field: str = ""
     is_renamed: bool = False
@@ -47,7 +47,7 @@ class KeyLine(NamedTuple):
     @property
     def text(self) -> str:
         """The value, if it is a single one."""
-        return self.value.text.strip() if isinstance(self.value, Scalar) else ""
+        return self.value.text.strip() if isinstance(self.value, YamlScalar) else ""
 
     @property
     def is_bare_edition(self) -> bool:
@@ -65,7 +65,7 @@ class KeyLine(NamedTuple):
 
     def rewrite(self, field: str, text: str | None = None) -> KeyLine:
         """Return the line for another field, or with another value, which the answer will mention."""
-        value = self.value if text is None else Scalar(text, self.value.place)
+        value = self.value if text is None else YamlScalar(text, self.value.place)
         return self.rename(field)._replace(value=value, written=self.shown, is_head=self.is_head)
 
 

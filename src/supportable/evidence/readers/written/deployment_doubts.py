@@ -23,13 +23,13 @@ from supportable.evidence.readers.written.deployment_keys import is_null
 from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, NameList, Observation, ParsedPhrase, UnclearInput
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, NODES, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, TOPICS, UNCLEAR, UNKNOWN_KEY
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _UNCLEAR_KEYS = {"words", "read", "might", "one_node_might", "leaves_open"}
 _NAME_MAX = 200
 
 
-def record_assumed(node: Node, facts: WrittenFacts) -> None:
+def record_assumed(node: YamlNode, facts: WrittenFacts) -> None:
     """Record facts that nobody has confirmed. Each gives way to a value in the file, and otherwise the headline names it."""
     stated = facts.values()
     for key, values in _read_fields(ASSUMED, node, facts):
@@ -39,7 +39,7 @@ def record_assumed(node: Node, facts: WrittenFacts) -> None:
             facts.add(ParsedPhrase(ASSUMED, text, tuple(values.items()), line.source, implied=True, warning=f"assumed: {text}"))
 
 
-def record_unclear(node: Node, facts: WrittenFacts) -> None:
+def record_unclear(node: YamlNode, facts: WrittenFacts) -> None:
     """Record the items of `unclear`. A value elsewhere in the file settles them. An item has one of these forms:
 
     - `{unknown: TEXT}`, perhaps with a `field`: words that were not recognised, and keep the answer from being a yes.
@@ -47,26 +47,26 @@ def record_unclear(node: Node, facts: WrittenFacts) -> None:
     - `{words: TEXT, ...}` with the fields that were `read`, that they `might` mean (or `one_node_might`), or that get no default
       (`leaves_open`).
     """
-    for entry in node.items if isinstance(node, Items) else [node]:
-        parts = {key.text: value for key, value in entry.pairs} if isinstance(entry, Table) else {}
+    for entry in node.items if isinstance(node, YamlList) else [node]:
+        parts = {key.text: value for key, value in entry.pairs} if isinstance(entry, YamlMapping) else {}
         if _record_unknown(parts, facts):
             continue
         typed = parts.pop("words", None)
-        if isinstance(typed, Scalar) and parts.keys() <= _UNCLEAR_KEYS:
+        if isinstance(typed, YamlScalar) and parts.keys() <= _UNCLEAR_KEYS:
             _record_unclear_text(typed, parts, facts)
         else:
             hint = "write `- {words: TEXT, might: {FIELD: VALUE}}`"
             facts.problems.append(ErrorDetail(f"this is not an item of `{UNCLEAR}`", entry.place, hint))
 
 
-def _record_unknown(parts: dict[str, Node], facts: WrittenFacts) -> bool:
+def _record_unknown(parts: dict[str, YamlNode], facts: WrittenFacts) -> bool:
     """Record an item of the form `{unknown: TEXT}`, and return whether it had that form."""
     unknown, field = parts.get("unknown"), parts.get("field")
-    if not isinstance(unknown, Scalar):
+    if not isinstance(unknown, YamlScalar):
         return False
     if len(parts) == 1:
         key, field_name = UNCLEAR, UNKNOWN_KEY
-    elif len(parts) == 2 and isinstance(field, Scalar) and field.text in FIELDS:
+    elif len(parts) == 2 and isinstance(field, YamlScalar) and field.text in FIELDS:
         key = field_name = field.text
     else:
         return False
@@ -74,7 +74,7 @@ def _record_unknown(parts: dict[str, Node], facts: WrittenFacts) -> bool:
     return True
 
 
-def _record_unclear_text(typed: Scalar, parts: dict[str, Node], facts: WrittenFacts) -> None:
+def _record_unclear_text(typed: YamlScalar, parts: dict[str, YamlNode], facts: WrittenFacts) -> None:
     line = Line(typed.place, UNCLEAR)
     if not parts:
         facts.add(NameList(UNCLEAR, (redact_typed(typed.text),), line.source))
@@ -93,10 +93,10 @@ def _record_unclear_text(typed: Scalar, parts: dict[str, Node], facts: WrittenFa
             facts.add(doubt._replace(item=THIS_MACHINE, remedy="Write what each node runs in place of these words."))
 
 
-def _record_open_fields(node: Node, typed: str, line: Line, facts: WrittenFacts) -> None:
+def _record_open_fields(node: YamlNode, typed: str, line: Line, facts: WrittenFacts) -> None:
     """Record the fields that some input should have shown."""
-    items = node.items if isinstance(node, Items) else [node]
-    fields = tuple(item.text if isinstance(item, Scalar) else "" for item in items)
+    items = node.items if isinstance(node, YamlList) else [node]
+    fields = tuple(item.text if isinstance(item, YamlScalar) else "" for item in items)
     if fields and all(field in FIELDS or field in TOPICS or field == NODES for field in fields):
         facts.add(UnclearInput(fields, NOT_UNDERSTOOD, line.source, typed=typed))
     else:
@@ -104,11 +104,11 @@ def _record_open_fields(node: Node, typed: str, line: Line, facts: WrittenFacts)
         facts.problems.append(ErrorDetail("`leaves_open` must be a list of fields", node.place, hint))
 
 
-def read_accepted(node: Node, entries: Sequence[Entry], problems: list[ErrorDetail]) -> Iterator[NameList]:
+def read_accepted(node: YamlNode, entries: Sequence[Entry], problems: list[ErrorDetail]) -> Iterator[NameList]:
     """Yield the names under `accept_unchecked`: a list, or one text with commas."""
     names = []
-    for item in node.items if isinstance(node, Items) else [node]:
-        if not isinstance(item, Scalar):
+    for item in node.items if isinstance(node, YamlList) else [node]:
+        if not isinstance(item, YamlScalar):
             hint = f"write `{ACCEPT_UNCHECKED}: [NAME, NAME]`, with a key in place of its whole line"
             problems.append(ErrorDetail(f"`{ACCEPT_UNCHECKED}` must be a list of names", item.place, hint))
         elif not is_null(item):
@@ -124,16 +124,16 @@ def read_accepted(node: Node, entries: Sequence[Entry], problems: list[ErrorDeta
         yield NameList(ACCEPT_UNCHECKED, tuple(names), Line(node.place, ACCEPT_UNCHECKED).source)
 
 
-def _read_fields(name: str, node: Node, facts: WrittenFacts) -> Iterator[tuple[Scalar, Facts]]:
+def _read_fields(name: str, node: YamlNode, facts: WrittenFacts) -> Iterator[tuple[YamlScalar, Facts]]:
     """Yield each key of a mapping of full field names, with what its value states."""
     hint = f"write `{name}: {{FIELD: VALUE}}` with a full name from `supportable facts --fields`"
-    if not isinstance(node, Table):
+    if not isinstance(node, YamlMapping):
         facts.problems.append(ErrorDetail(f"`{name}` must be a group of fields", node.place, hint))
         return
     for key, value_node in node.pairs:
         field = key.text
         is_field = (field in FIELDS or field in TOPICS) and FIELDS[field].listing in (None, NODES)
-        value = read_value(value_node.text, field) if is_field and isinstance(value_node, Scalar) else WrittenValue({})
+        value = read_value(value_node.text, field) if is_field and isinstance(value_node, YamlScalar) else WrittenValue({})
         if value.unread or field not in value.stated:
             message = f"`{field}` under `{name}` is not a field with one of its values"
             facts.problems.append(ErrorDetail(message, key.place, hint))

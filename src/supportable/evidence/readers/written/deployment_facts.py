@@ -24,7 +24,7 @@ from supportable.facts.namesakes import Namesakes
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.programs import Program
 from supportable.facts.versions import version_key
-from supportable.files.yaml_nodes import Node, Scalar
+from supportable.files.yaml_nodes import YamlNode, YamlScalar
 
 Entry = Observation | NameList | ParsedPhrase | Program | UnclearInput
 
@@ -64,8 +64,8 @@ class LeftValue(NamedTuple):
 class LeftKey(NamedTuple):
     """A line in the group `prefix` whose key is no field."""
 
-    key: Scalar
-    value: Node
+    key: YamlScalar
+    value: YamlNode
     prefix: str
     item: str | None
 
@@ -77,7 +77,7 @@ class LeftLines(NamedTuple):
     """
 
     values: list[LeftValue]
-    features: list[tuple[Scalar, Node | None]]
+    features: list[tuple[YamlScalar, YamlNode | None]]
     keys: list[LeftKey]
     remarks: list[LeftKey]
 
@@ -88,7 +88,7 @@ class WrittenFacts:
     def __init__(self, problems: list[ErrorDetail], *, is_strict: bool) -> None:
         self.problems = problems
         self.is_strict = is_strict
-        self.unknown_software: list[Scalar] = []
+        self.unknown_software: list[YamlScalar] = []
         # After a syntax problem such as a duplicate key, do not report the resulting conflicts as well.
         self._has_syntax_problems = bool(problems)
         self._entries: list[Entry] = []

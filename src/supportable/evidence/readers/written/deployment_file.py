@@ -33,7 +33,7 @@ from supportable.facts.asides import KeyNotes
 from supportable.facts.fact import NameList, Observation, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.facts.vocabulary import per_catalogue
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.redaction.text import SECRET, names_secret
 
 _MILLISECONDS = re.compile(r"[0-9.,]+ ?ms")
@@ -58,7 +58,7 @@ def infer_unstated(rewritten: Rewritten, entries: Sequence[Entry]) -> list[Obser
     # Imported lazily for fast startup: most files name their cluster software.
     from supportable.evidence.readers.written.deployment_inference import infer
 
-    return list(infer(entries, counts_nodes=isinstance(rewritten.tree.get("nodes"), Scalar)))
+    return list(infer(entries, counts_nodes=isinstance(rewritten.tree.get("nodes"), YamlScalar)))
 
 
 def _rules_out_inference(entry: Entry) -> bool:
@@ -79,7 +79,7 @@ def deployment_name(evidence: Evidence) -> str | None:
 def name_in(rewritten: Rewritten) -> str | None:
     """Return the value of `deployment:`, or `None`."""
     name = rewritten.tree.get("deployment")
-    return name.text if isinstance(name, Scalar) and not is_null(name) else None
+    return name.text if isinstance(name, YamlScalar) and not is_null(name) else None
 
 
 def own_names(evidence: Evidence) -> tuple[Named, ...]:
@@ -102,11 +102,11 @@ def key_notes(evidence: Evidence) -> KeyNotes:
     return KeyNotes(tuple(dict.fromkeys((*_remark_keys(tree), *unread))), rewritten.guesses)
 
 
-def _remark_keys(node: Node | None) -> Iterator[str]:
+def _remark_keys(node: YamlNode | None) -> Iterator[str]:
     """Yield the keys such as `notes` and `comment` that have a value, at any depth."""
-    for item in node.items if isinstance(node, Items) else ():
+    for item in node.items if isinstance(node, YamlList) else ():
         yield from _remark_keys(item)
-    for key, child in node.pairs if isinstance(node, Table) else ():
+    for key, child in node.pairs if isinstance(node, YamlMapping) else ():
         if key.text.casefold() not in REMARKS:
             yield from _remark_keys(child)
         elif not is_null(child):
@@ -123,21 +123,21 @@ def aliases_in(evidence: Evidence) -> dict[str, str]:
 def _parse(evidence: Evidence) -> tuple[Rewritten | None, tuple[ErrorDetail, ...]]:
     """Parse a file once for its name and its observations."""
     tree, problems = _read_tree(evidence)
-    if isinstance(tree, Table):
+    if isinstance(tree, YamlMapping):
         return with_usual_keys(tree), tuple(problems)
     if tree is None:
         return None, tuple(problems)
     return None, (*problems, ErrorDetail("a deployment file must be a mapping", tree.place, "start with `deployment: NAME`"))
 
 
-def _read_tree(evidence: Evidence) -> tuple[Node | None, list[ErrorDetail]]:
+def _read_tree(evidence: Evidence) -> tuple[YamlNode | None, list[ErrorDetail]]:
     # Imported lazily for fast startup: this reader is offered every file, and most evidence is no YAML.
     from supportable.files.strict_yaml import read_marked
 
     return read_marked(evidence.text, evidence.name)
 
 
-def with_usual_keys(tree: Table) -> Rewritten:
+def with_usual_keys(tree: YamlMapping) -> Rewritten:
     """Return a parsed file without its passwords, and with the usual keys in place of their aliases."""
     cleaned = _clean_table(tree)
     names = tuple(names_in_file(cleaned))
@@ -149,7 +149,7 @@ def with_usual_keys(tree: Table) -> Rewritten:
     return FileRewriter(cleaned).rewrite()._replace(names=names)
 
 
-def observe(tree: Table, problems: list[ErrorDetail], *, in_pack: bool = False, is_strict: bool = True) -> Iterator[Entry]:
+def observe(tree: YamlMapping, problems: list[ErrorDetail], *, in_pack: bool = False, is_strict: bool = True) -> Iterator[Entry]:
     """Yield the observations in a parsed deployment file, and append any problems to `problems`.
 
     For a rule's example, `in_pack` gives `none` the meaning that it has in the rule's conditions: absent, also for a yes/no field.
@@ -174,15 +174,15 @@ def _reading_key(reading: ParsedPhrase) -> tuple[object, ...]:
     return reading.source.file, reading.source.line, reading.values
 
 
-def _clean_table(table: Table) -> Table:
+def _clean_table(table: YamlMapping) -> YamlMapping:
     """Remove empty strings and passwords. Once a text is split into words, passwords can no longer be recognised."""
     pairs = [(key, _hide_secret(key, node)) for key, node in table.pairs if not _is_empty_string(node)]
     return table._replace(pairs=[(key._replace(text=redact_typed(key.text)), _clean_node(node)) for key, node in pairs])
 
 
-def _hide_secret(key: Scalar, node: Node) -> Node:
+def _hide_secret(key: YamlScalar, node: YamlNode) -> YamlNode:
     """Hide a value that only its key shows to be secret. `token` is also a key for a timeout."""
-    if not isinstance(node, Scalar) or not names_secret(key.text):
+    if not isinstance(node, YamlScalar) or not names_secret(key.text):
         return node
     # Imported lazily for fast startup: few files have such a key.
     from supportable.evidence.names.single_values import is_truth_word
@@ -193,15 +193,15 @@ def _hide_secret(key: Scalar, node: Node) -> Node:
     return node if redact_typed(line) == line else node._replace(text=SECRET)
 
 
-def _is_empty_string(node: Node) -> bool:
+def _is_empty_string(node: YamlNode) -> bool:
     """Whether a value is `""`, which programs write for an empty cell."""
-    return isinstance(node, Scalar) and node.quoted and not node.text.strip()
+    return isinstance(node, YamlScalar) and node.quoted and not node.text.strip()
 
 
-def _clean_node(node: Node) -> Node:
-    if isinstance(node, Table):
+def _clean_node(node: YamlNode) -> YamlNode:
+    if isinstance(node, YamlMapping):
         return _clean_table(node)
-    if isinstance(node, Items):
+    if isinstance(node, YamlList):
         return node._replace(items=[_clean_node(item) for item in node.items])
     return node._replace(text=redact_typed(node.text))
 

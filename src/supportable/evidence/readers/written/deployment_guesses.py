@@ -15,7 +15,7 @@ from supportable.evidence.readers.written.deployment_keys import NOTES
 from supportable.evidence.readers.written.deployment_lines import read_lines, read_lines_of_nodes
 from supportable.facts.field_names import NODES, SERVICE
 from supportable.files.strict_yaml import read_marked
-from supportable.files.yaml_nodes import Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 
 _CLUSTER_KEYS = ("nodes", "hosts", "cluster")
 _JSON_PAIR = re.compile(r'"(\w[\w .-]{0,40})" ?: ?"?([^"{}\[,\n]{0,300})')
@@ -33,7 +33,7 @@ def is_guessed_file(evidence: Evidence, *, has_data_suffix: bool) -> bool:
     if tree is None and has_data_suffix:
         # Otherwise `--each` would skip a file with a typo.
         tree = _read_loosely(evidence, is_json=is_broken_json)
-    if not isinstance(tree, Table):
+    if not isinstance(tree, YamlMapping):
         return False
     lines = read_lines(tree.pairs, "")
     unknown_lines = [line for line in lines if not (line.field or line.detail) and line.key.text.casefold() not in NOTES]
@@ -50,12 +50,12 @@ def is_guessed_file(evidence: Evidence, *, has_data_suffix: bool) -> bool:
     return has_data_suffix or has_cluster_key or not near_misses.isdisjoint(_CLUSTER_KEYS)
 
 
-def _read_loosely(evidence: Evidence, *, is_json: bool) -> Table:
+def _read_loosely(evidence: Evidence, *, is_json: bool) -> YamlMapping:
     """Return the keys and values of text that cannot be parsed, however they are nested."""
     place = Place(evidence.name)
     pattern = _JSON_PAIR if is_json else _YAML_PAIR
     pairs = pattern.findall(evidence.text)
-    return Table([(Scalar(key, place), Scalar(value.strip(" \t\r\"'[],"), place)) for key, value in pairs], place)
+    return YamlMapping([(YamlScalar(key, place), YamlScalar(value.strip(" \t\r\"'[],"), place)) for key, value in pairs], place)
 
 
 def _names_a_product(line: KeyLine) -> bool:

@@ -13,7 +13,7 @@ from supportable.facts.fact import ParsedPhrase
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, UNCLEAR, field_groups
 from supportable.facts.programs import Program
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 REMARKS = ("note", "notes", "comment", "comments")
 NOTES = (*REMARKS, "description", "labels")
@@ -39,7 +39,7 @@ USUAL_AT_TOP = ("application", "os", "virtual", "cloud")
 class Rewritten(NamedTuple):
     """A file with the usual keys, how its other keys were read, and what was wrong with them."""
 
-    tree: Table
+    tree: YamlMapping
     readings: tuple[ParsedPhrase | Program, ...] = ()
     problems: tuple[ErrorDetail, ...] = ()
     unread_keys: tuple[str, ...] = ()
@@ -50,11 +50,11 @@ class Rewritten(NamedTuple):
     """Each key that was replaced, with the usual one."""
     names: tuple[tuple[str, str], ...] = ()
     """The kind and name of each machine, share and the like."""
-    remarks: tuple[Scalar, ...] = ()
+    remarks: tuple[YamlScalar, ...] = ()
     """The keys such as `memory` that became `notes`. Unlike the author's own notes, they are read."""
-    with_products: tuple[tuple[Scalar, Node], ...] = ()
+    with_products: tuple[tuple[YamlScalar, YamlNode], ...] = ()
     """The lines such as `backup` that became items of `third_party`, and say more than a name."""
-    unknown_software: tuple[Scalar, ...] = ()
+    unknown_software: tuple[YamlScalar, ...] = ()
     """The names of the programs that no pack knows. A rule may still be about having one on the nodes, such as Outlook."""
 
 
@@ -76,12 +76,12 @@ def full_name(prefix: str, key: str) -> str | None:
     return field_called(prefix, key)
 
 
-def is_null(node: Node) -> bool:
+def is_null(node: YamlNode) -> bool:
     """Whether the node is a YAML or JSON `null`, which programs write for missing values."""
-    return isinstance(node, Scalar) and node.text == "null" and not node.quoted
+    return isinstance(node, YamlScalar) and node.text == "null" and not node.quoted
 
 
-def has_usual_keys(table: Table, prefix: str = "") -> bool:
+def has_usual_keys(table: YamlMapping, prefix: str = "") -> bool:
     """Whether a mapping can be read without looking for aliases, as those that programs write can."""
     if prefix == "cluster." and table.get("name") and not table.get("service"):
         # The name may be that of the cluster software.
@@ -91,16 +91,16 @@ def has_usual_keys(table: Table, prefix: str = "") -> bool:
     return all(_is_usual(prefix, key.text, node) for key, node in table.pairs)
 
 
-def _may_name_two_products(table: Table) -> bool:
+def _may_name_two_products(table: YamlMapping) -> bool:
     """Whether the lines on the application are more than a product and one of its own releases."""
     values = [table.get(key) for key in ("application", "workload", WORKLOAD_PRODUCT, WORKLOAD_RELEASE)]
-    if isinstance(group := table.get("workload"), Table):
+    if isinstance(group := table.get("workload"), YamlMapping):
         values += [group.get("product"), group.get("release")]
-    names = [value.text for value in values if isinstance(value, Scalar)]
+    names = [value.text for value in values if isinstance(value, YamlScalar)]
     return any(not name.startswith(names[0]) and name not in FIELDS[WORKLOAD_RELEASE].family(names[0]) for name in names[1:])
 
 
-def _is_usual(prefix: str, key: str, node: Node) -> bool:
+def _is_usual(prefix: str, key: str, node: YamlNode) -> bool:
     name = prefix + key
     if key in NOTES or name in ("uses", PROGRAMS, ASSUMED, UNCLEAR, ACCEPT_UNCHECKED):
         return True
@@ -108,11 +108,11 @@ def _is_usual(prefix: str, key: str, node: Node) -> bool:
         return _are_usual_nodes(node)
     if name in LISTINGS:
         return True
-    if isinstance(node, Table):
+    if isinstance(node, YamlMapping):
         return name in field_groups() and has_usual_keys(node, f"{name}.")
     if name in _APPLICATION_KEYS and _lists_releases(node):
         return False
-    if isinstance(node, Scalar):
+    if isinstance(node, YamlScalar):
         # Under these usual keys, some values need rewriting all the same.
         if name == "workload.version":
             return node.text.replace(".", "").isdecimal()
@@ -127,15 +127,15 @@ def _is_usual(prefix: str, key: str, node: Node) -> bool:
     return name in (*USUAL_AT_TOP, "deployment", "nodes.name") or _is_plain_setting(prefix, key, node)
 
 
-def _lists_releases(node: Node) -> bool:
-    if isinstance(node, Items):
-        return len(node.items) > 1 or any(isinstance(item, Scalar) and read_application(item.text) for item in node.items)
-    return isinstance(node, Scalar) and bool(_SECOND_NUMBERED_NAME.search(node.text) or split_applications(node.text))
+def _lists_releases(node: YamlNode) -> bool:
+    if isinstance(node, YamlList):
+        return len(node.items) > 1 or any(isinstance(item, YamlScalar) and read_application(item.text) for item in node.items)
+    return isinstance(node, YamlScalar) and bool(_SECOND_NUMBERED_NAME.search(node.text) or split_applications(node.text))
 
 
-def _is_plain_setting(prefix: str, key: str, node: Node) -> bool:
+def _is_plain_setting(prefix: str, key: str, node: YamlNode) -> bool:
     """Whether a line sets a switch or a number of its own group by another name, such as `stonith: on`."""
-    if not prefix or not isinstance(node, Scalar):
+    if not prefix or not isinstance(node, YamlScalar):
         return False
     field = FIELDS.get(full_name(prefix, key) or "")
     if field is None or not field.name.startswith(prefix):
@@ -145,9 +145,9 @@ def _is_plain_setting(prefix: str, key: str, node: Node) -> bool:
     return field.kind == "integer" and node.text.isdecimal()
 
 
-def _are_usual_nodes(nodes: Node | None) -> bool:
-    if isinstance(nodes, Table):
+def _are_usual_nodes(nodes: YamlNode | None) -> bool:
+    if isinstance(nodes, YamlMapping):
         return _are_usual_nodes(nodes.get("items"))
-    if isinstance(nodes, Items):
-        return all(has_usual_keys(item, "nodes.") for item in nodes.items if isinstance(item, Table))
+    if isinstance(nodes, YamlList):
+        return all(has_usual_keys(item, "nodes.") for item in nodes.items if isinstance(item, YamlMapping))
     return nodes is not None and nodes.text.isalnum()

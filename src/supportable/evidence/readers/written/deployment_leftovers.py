@@ -35,7 +35,7 @@ from supportable.evidence.readers.written.deployment_words import (
 )
 from supportable.facts.field_names import SERVICE, TOPOLOGY
 from supportable.facts.fields import TOPIC_LIST
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _WITNESS = "cluster.witness.kind"
 _UNKNOWN_KEYS_MAX = 100
@@ -120,13 +120,13 @@ def _record_key(leftover: LeftKey, facts: WrittenFacts) -> bool:
     key, node, prefix, item = leftover
     if prefix == "replication." and key.text in list_keys("nodes."):
         return False
-    return prefix in _CLUSTER_GROUPS and isinstance(node, Scalar) and record_key(key, node, item, facts)
+    return prefix in _CLUSTER_GROUPS and isinstance(node, YamlScalar) and record_key(key, node, item, facts)
 
 
-def _record_use(name: Scalar, value: Node | None, facts: WrittenFacts) -> bool:
+def _record_use(name: YamlScalar, value: YamlNode | None, facts: WrittenFacts) -> bool:
     if value is None:
         return record_feature(name.text, Line(name.place, TOPIC_LIST), facts)
-    return isinstance(value, Scalar) and record_key(name, value, None, facts, is_use=True)
+    return isinstance(value, YamlScalar) and record_key(name, value, None, facts, is_use=True)
 
 
 def _describes_cluster(field: str) -> bool:
@@ -155,7 +155,7 @@ def _report_unread_value(leftover: LeftValue, facts: WrittenFacts) -> None:
             doubt_value(unread.words, line, facts)
 
 
-def sort_as_written(problems: list[ErrorDetail], tree: Table) -> list[ErrorDetail]:
+def sort_as_written(problems: list[ErrorDetail], tree: YamlMapping) -> list[ErrorDetail]:
     """Sort problems by line. Values that a program passed in have no lines, and keep the order of their tree."""
     order = {place: number for number, place in enumerate(_list_places(tree))}
 
@@ -167,12 +167,12 @@ def sort_as_written(problems: list[ErrorDetail], tree: Table) -> list[ErrorDetai
     return sorted(problems, key=position)
 
 
-def _list_places(node: Node) -> Iterator[Place]:
+def _list_places(node: YamlNode) -> Iterator[Place]:
     yield node.place
-    if isinstance(node, Table):
+    if isinstance(node, YamlMapping):
         for key, child in node.pairs:
             yield key.place
             yield from _list_places(child)
-    elif isinstance(node, Items):
+    elif isinstance(node, YamlList):
         for child in node.items:
             yield from _list_places(child)

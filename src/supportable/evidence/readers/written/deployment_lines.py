@@ -38,7 +38,7 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, THIRD_PARTY, UNCLEAR, topic_called
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _HEAD_KEYS = ("type", "product", "engine", "software", "kind", "family", "name", "vendor", "provider")
 """In a mapping, these name the product that the mapping describes."""
@@ -55,7 +55,7 @@ _BETWEEN_NAMES = re.compile(r" ?[+,/&] ?| (?:and |with )?")
 _NAMES_LENGTH_MAX = 60
 
 
-def read_lines(pairs: Sequence[tuple[Scalar, Node]], prefix: str, *, head: Sequence[KeyLine] = ()) -> list[KeyLine]:
+def read_lines(pairs: Sequence[tuple[YamlScalar, YamlNode]], prefix: str, *, head: Sequence[KeyLine] = ()) -> list[KeyLine]:
     """Return the lines of a mapping and of those in it. `head` is the product that it describes, if its keys do not say so."""
     lines = [line for key, value in pairs for line in _read_line(KeyLine(key, value, prefix))]
     node_lines = read_lines_of_nodes(lines) if any(line.is_bare_edition for line in lines) else ()
@@ -64,10 +64,10 @@ def read_lines(pairs: Sequence[tuple[Scalar, Node]], prefix: str, *, head: Seque
 
 def read_lines_of_nodes(lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the lines of the nodes that these lines list."""
-    items: list[Table] = []
+    items: list[YamlMapping] = []
     for line in lines:
-        if line.field == NODES and isinstance(line.value, Items):
-            items += [item for item in line.value.items if isinstance(item, Table)]
+        if line.field == NODES and isinstance(line.value, YamlList):
+            items += [item for item in line.value.items if isinstance(item, YamlMapping)]
     return [line for item in items for line in read_lines(item.pairs, IN_NODE)]
 
 
@@ -85,14 +85,14 @@ def _read_line(line: KeyLine) -> Iterator[KeyLine]:
     elif _has_no_value(line, usual_field):
         # A known alias without a value is harmless: `database: null`.
         yield line.rewrite(DESCRIPTION) if meanings or product_key(key) else line
-    elif isinstance(line.value, Table):
+    elif isinstance(line.value, YamlMapping):
         yield from _read_mapping(line, line.value, usual_field, meanings)
     elif meanings_of(key, "zones"):
         yield _read_zones(line)
-    elif meanings_of(key, "lists") and isinstance(line.value, Items):
+    elif meanings_of(key, "lists") and isinstance(line.value, YamlList):
         # `software: [RHEL 9, Pacemaker, Veeam]`
         yield from (_read_software(line._replace(value=item), is_alone=len(line.value.items) == 1) for item in line.value.items)
-    elif WORKLOAD_PRODUCT in meanings and isinstance(line.value, Items) and len(line.value.items) == 1:
+    elif WORKLOAD_PRODUCT in meanings and isinstance(line.value, YamlList) and len(line.value.items) == 1:
         # `database: [PostgreSQL 16]`
         yield from _read_line(line._replace(value=line.value.items[0]))
     else:
@@ -111,19 +111,19 @@ def _is_never_rewritten(line: KeyLine, usual_field: str | None) -> bool:
 def _lists_nodes(line: KeyLine, usual_field: str | None, meanings: tuple[str, ...]) -> bool:
     if line.prefix == IN_NODE:
         return False
-    lists_replicas = usual_field == "workload.replicas" and isinstance(line.value, Items)
+    lists_replicas = usual_field == "workload.replicas" and isinstance(line.value, YamlList)
     return usual_field == NODES or meanings == (NODES,) or lists_replicas
 
 
 def _has_no_value(line: KeyLine, usual_field: str | None) -> bool:
-    is_empty = isinstance(line.value, Scalar) and not line.text
+    is_empty = isinstance(line.value, YamlScalar) and not line.text
     is_unusual_key = usual_field is None and line.key.text != NAME
     return is_null(line.value) or (is_empty and is_unusual_key)
 
 
 def _read_zones(line: KeyLine) -> KeyLine:
     """Read a number or a list of availability zones."""
-    count = str(len(line.value.items)) if isinstance(line.value, Items) else line.text
+    count = str(len(line.value.items)) if isinstance(line.value, YamlList) else line.text
     if count == "1":
         return line.rewrite(DESCRIPTION)
     if count.isdecimal() and count != "0":
@@ -163,7 +163,7 @@ def _split_names(line: KeyLine, meanings: tuple[str, ...]) -> list[KeyLine]:
     return []
 
 
-def _read_mapping(line: KeyLine, table: Table, usual_field: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
+def _read_mapping(line: KeyLine, table: YamlMapping, usual_field: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
     """Read a line whose value is a mapping. The first case that applies wins."""
     key = line.key.text
     is_ambiguous_os = usual_field == "nodes.os" and len(meanings) > 1
@@ -197,7 +197,7 @@ def _find_product_in_key(key: str, usual_field: str | None, meanings: tuple[str,
     return None if has_other_meaning else product_key(key)
 
 
-def _read_grouping_key(line: KeyLine, table: Table, usual_field: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
+def _read_grouping_key(line: KeyLine, table: YamlMapping, usual_field: str | None, meanings: tuple[str, ...]) -> Iterator[KeyLine]:
     """Read a mapping whose key only gathers other keys, as in `platform: {os: RHEL 9, hypervisor: KVM}`."""
     prefix = "nodes.os." if usual_field and table.get("release") else line.prefix
     # The name of a database or a platform is not that of the deployment.
@@ -206,7 +206,7 @@ def _read_grouping_key(line: KeyLine, table: Table, usual_field: str | None, mea
         yield inner.rename(DESCRIPTION) if inner.field == NAME and describes_a_part else inner
 
 
-def _find_head(table: Table, usual_field: str | None, meanings: tuple[str, ...]) -> tuple[Pair, str] | None:
+def _find_head(table: YamlMapping, usual_field: str | None, meanings: tuple[str, ...]) -> tuple[Pair, str] | None:
     """Return the head of a mapping, the line that names its product, with the field for that name."""
     kinds = [field for field in meanings if field in PRODUCT_KINDS]
     # The vendor of the hardware is a field of its own.
@@ -216,12 +216,12 @@ def _find_head(table: Table, usual_field: str | None, meanings: tuple[str, ...])
             key, value = pair
             if key.text.casefold() != head_key or (key.text == "vendor" and has_vendor_field):
                 continue
-            if isinstance(value, Scalar) and (field := choose_field(value.text, kinds)):
+            if isinstance(value, YamlScalar) and (field := choose_field(value.text, kinds)):
                 return pair, field
     return None
 
 
-def _read_platform(line: KeyLine, table: Table, field: str) -> list[KeyLine]:
+def _read_platform(line: KeyLine, table: YamlMapping, field: str) -> list[KeyLine]:
     """Read a mapping about a hypervisor or a cloud that has no known head, such as `hypervisor: {type: Acme, version: 3}`."""
     if name_pair := _find_platform_name(table):
         _, name = name_pair
@@ -233,20 +233,20 @@ def _read_platform(line: KeyLine, table: Table, field: str) -> list[KeyLine]:
     return lines if is_named else [line.rewrite(VIRTUAL, "yes")._replace(written=""), *lines]
 
 
-def _find_platform_name(table: Table) -> Pair | None:
+def _find_platform_name(table: YamlMapping) -> Pair | None:
     """Return the first line with a key such as `type`, or else a version that has the name of a hypervisor in it."""
     for pair in table.pairs:
         key, value = pair
-        if key.text.casefold() in _HEAD_KEYS and isinstance(value, Scalar) and not is_null(value):
+        if key.text.casefold() in _HEAD_KEYS and isinstance(value, YamlScalar) and not is_null(value):
             return pair
     for pair in table.pairs:
         key, value = pair
-        if meanings_of(key.text, "details") and isinstance(value, Scalar) and choose_field(value.text.strip(), (HYPERVISOR,)):
+        if meanings_of(key.text, "details") and isinstance(value, YamlScalar) and choose_field(value.text.strip(), (HYPERVISOR,)):
             return pair
     return None
 
 
-def _read_product_details(head: KeyLine, pairs: Sequence[tuple[Scalar, Node]]) -> list[KeyLine]:
+def _read_product_details(head: KeyLine, pairs: Sequence[tuple[YamlScalar, YamlNode]]) -> list[KeyLine]:
     """Read the other lines about a product. A `name` among them is that of the instance, and its `vendor` did not make the hardware."""
     names = [_read_instance_name(KeyLine(key, value, head.prefix), head) for key, value in pairs if key.text.casefold() in _NAME_KEYS]
     others = [(key, value) for key, value in pairs if key.text.casefold() not in _NAME_KEYS]
@@ -269,7 +269,7 @@ def _read_hypervisor_version(line: KeyLine) -> KeyLine:
     return line.rewrite(HYPERVISOR if choose_field(line.text, (HYPERVISOR,)) else HYPERVISOR_VERSION)
 
 
-def _read_field_mapping(line: KeyLine, table: Table) -> Iterator[KeyLine]:
+def _read_field_mapping(line: KeyLine, table: YamlMapping) -> Iterator[KeyLine]:
     """Read a mapping for one field, such as `fencing: {enabled: yes, agent: SBD}`."""
     if line.field in ("", THIRD_PARTY, *NOTES) or not table.pairs:
         yield line

@@ -23,7 +23,7 @@ from supportable.facts.fact import ParsedPhrase
 from supportable.facts.field_names import SERVICE
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, TOPIC_LIST, TOPIC_PREFIX, TOPICS, UNKNOWN_KEY, Field
 from supportable.facts.written_dates import is_ambiguous
-from supportable.files.yaml_nodes import Scalar
+from supportable.files.yaml_nodes import YamlScalar
 
 _FIELDS_HINT = (
     "Write what the system has or does as `uses: [WORDS]`, and what is no part of it as a comment. All keys: `supportable facts --fields`"
@@ -38,7 +38,7 @@ _TOPIC_SIMILARITY_MIN = 0.85
 """How similar a name must be to a topic's id to be taken for a typo."""
 
 
-def report_topic(key: Scalar, facts: WrittenFacts, *, in_pack: bool) -> None:
+def report_topic(key: YamlScalar, facts: WrittenFacts, *, in_pack: bool) -> None:
     """Report an item of `uses` that is no known topic, such as `bitlocer`. A topic is something that a system uses, such as BitLocker.
 
     Only a typo is an error, because no list of features is complete. In the example of a vendor's rule (`in_pack`), any such item is.
@@ -68,11 +68,11 @@ def report_key(leftover: LeftKey, facts: WrittenFacts) -> None:
     suggestion = _find_meant_key(key.text, prefix)
     hint = f"did you mean `{suggestion}`? {_FIELDS_HINT}" if suggestion else _FIELDS_HINT
     error = ErrorDetail(f"unknown field `{prefix}{key.text}`", key.place, hint)
-    is_empty = is_null(node) or (isinstance(node, Scalar) and not node.text)
+    is_empty = is_null(node) or (isinstance(node, YamlScalar) and not node.text)
     # `pacemaker: no` must be an error. If it were only left unread, that very software could be inferred.
     product = product_key(key.text)
     is_cluster_software = product is not None and product.field == SERVICE
-    denies_software = is_cluster_software and isinstance(node, Scalar) and truth_of(node.text) is False
+    denies_software = is_cluster_software and isinstance(node, YamlScalar) and truth_of(node.text) is False
     if suggestion or denies_software or facts.is_strict:
         facts.problems.append(error)
     elif not is_empty:

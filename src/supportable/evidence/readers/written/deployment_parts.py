@@ -32,7 +32,7 @@ from supportable.evidence.readers.written.deployment_words import list_values, r
 from supportable.facts.component_tables import products_in
 from supportable.facts.field_names import ORDINARY_PARTS, REPLICATION, SERVICE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
-from supportable.files.yaml_nodes import Node, Scalar
+from supportable.files.yaml_nodes import YamlNode, YamlScalar
 from supportable.language.phrases import AFTER_FENCING, AFTER_STORAGE, AFTER_WITNESS, AMOUNT_KEY, FEATURE_KEY, NAME_KEY, NAMES_KEY
 from supportable.language.words import word_list
 
@@ -173,7 +173,7 @@ def _record_beyond_names(shortened: LeftValue, facts: WrittenFacts) -> bool:
     return _record_field(shortened, facts)
 
 
-def _record_use(name: Scalar, node: Node | None, facts: WrittenFacts) -> bool:
+def _record_use(name: YamlScalar, node: YamlNode | None, facts: WrittenFacts) -> bool:
     """Record an item of `uses`. `node` is its value, if it has one: `uses: [{jumbo frames: yes}]`."""
     if node is not None:
         return _record_key(name, node, None, facts)
@@ -185,7 +185,7 @@ def _record_use(name: Scalar, node: Node | None, facts: WrittenFacts) -> bool:
     return record_meaning(meaning, name.text, Line(name.place, TOPIC_LIST, name.text), None, facts)
 
 
-def _record_product(name: Scalar, facts: WrittenFacts) -> bool:
+def _record_product(name: YamlScalar, facts: WrittenFacts) -> bool:
     """Record a known third-party product, such as `Veeam`, as a component, because rules may depend on its kind."""
     is_only_a_product = any((start, end) == (0, len(name.text)) for start, end, _ in products_in(name.text))
     if not is_only_a_product:
@@ -193,7 +193,7 @@ def _record_product(name: Scalar, facts: WrittenFacts) -> bool:
     return bool(record_components([name], facts))
 
 
-def _record_key(key: Scalar, node: Node, item: str | None, facts: WrittenFacts) -> bool:
+def _record_key(key: YamlScalar, node: YamlNode, item: str | None, facts: WrittenFacts) -> bool:
     """Record a line whose key is no field, with each value of its list or mapping.
 
     Of `extensions: [PostGIS, Acme]`, the first value is recorded, although the line as a whole stays unread.

@@ -15,17 +15,17 @@ from supportable.evidence.readers.written.deployment_facts import Line, WrittenF
 from supportable.evidence.readers.written.deployment_keys import is_null
 from supportable.facts.fields import PROGRAMS, UNKNOWN_KEY
 from supportable.facts.programs import NAME_MAX, Presence, Program
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _KEYS = ("name", "version", "presence", "node")
 _PRESENCES = {presence.value: presence for presence in Presence}
 _HINT = f"write a name, or `{{name: NAME, presence: installed, node: NODE}}`; `presence` is one of {', '.join(_PRESENCES)}"
 
 
-def record_programs(node: Node, facts: WrittenFacts) -> None:
+def record_programs(node: YamlNode, facts: WrittenFacts) -> None:
     """Record each item as a program. One of another form stays unread, like an unknown key."""
-    for item in node.items if isinstance(node, Items) else [node]:
-        if is_null(item) or (isinstance(item, Scalar) and item.text.casefold() in ("", "none")):
+    for item in node.items if isinstance(node, YamlList) else [node]:
+        if is_null(item) or (isinstance(item, YamlScalar) and item.text.casefold() in ("", "none")):
             continue
         if program := _read_program(item):
             facts.add(program)
@@ -34,11 +34,11 @@ def record_programs(node: Node, facts: WrittenFacts) -> None:
             facts.leave_unread(PROGRAMS, Line(item.place, UNKNOWN_KEY), error)
 
 
-def _read_program(item: Node) -> Program | None:
-    parts = {key.text: value for key, value in item.pairs} if isinstance(item, Table) else {"name": item}
+def _read_program(item: YamlNode) -> Program | None:
+    parts = {key.text: value for key, value in item.pairs} if isinstance(item, YamlMapping) else {"name": item}
     texts = {}
     for key, value in parts.items():
-        if key not in _KEYS or not isinstance(value, Scalar) or len(value.text) > NAME_MAX:
+        if key not in _KEYS or not isinstance(value, YamlScalar) or len(value.text) > NAME_MAX:
             return None
         if not is_null(value):
             texts[key] = " ".join(value.text.split())

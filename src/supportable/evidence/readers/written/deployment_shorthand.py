@@ -13,7 +13,7 @@ from supportable.evidence.readers.written.deployment_facts import Line, WrittenF
 from supportable.facts.field_names import TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import family_of
 from supportable.facts.item_names import item_key
-from supportable.files.yaml_nodes import Items, Node, Scalar
+from supportable.files.yaml_nodes import YamlList, YamlNode, YamlScalar
 
 _SITE_KEYS = ("site", "datacenter", "datacentre", "data_center", "location")
 _SERVER_KEYS = ("server", "host")
@@ -34,7 +34,7 @@ def record_witness_server(name: str, line: Line, facts: WrittenFacts) -> bool:
         if nearest(word, _KIND_WORDS, _KIND_SIMILARITY_MIN) or any(kind in word for kind in _KIND_WORDS):
             return False
     facts.record("cluster.witness.kind", None, "file-share", line._replace(words=name))
-    _record_membership(Scalar(name, line.place), facts)
+    _record_membership(YamlScalar(name, line.place), facts)
     return True
 
 
@@ -44,7 +44,7 @@ def _is_exchange(facts: WrittenFacts) -> bool:
     return product == "exchange-server" or values.get(TOPOLOGY) == "database-availability-group"
 
 
-def _record_membership(witness: Scalar, facts: WrittenFacts) -> None:
+def _record_membership(witness: YamlScalar, facts: WrittenFacts) -> None:
     if item_key("nodes", witness.text) in {item_key("nodes", node) for node in facts.nodes()}:
         facts.record("cluster.witness.is_member", None, True, Line(witness.place, "cluster.witness.server"))
 
@@ -53,24 +53,24 @@ class Shorthand:
     """The names of sites and of the witness so far. Offer it lines with `keep_name` and `keep_witness`, and call `record` at the end."""
 
     def __init__(self) -> None:
-        self._sites: list[Scalar] = []
+        self._sites: list[YamlScalar] = []
         self._nodes_with_site: set[str] = set()
         self._lists_all_sites = False
-        self._witness: Scalar | None = None
+        self._witness: YamlScalar | None = None
 
-    def keep_name(self, prefix: str, key: Scalar, node: Node, item: str | None) -> bool:
+    def keep_name(self, prefix: str, key: YamlScalar, node: YamlNode, item: str | None) -> bool:
         """Keep a line of the group `prefix` if it names sites or the witness server, and return whether it did."""
         name = key.text.casefold()
-        if isinstance(node, Items):
+        if isinstance(node, YamlList):
             if name != "sites" or not node.items:
                 return False
-            sites = [site for site in node.items if isinstance(site, Scalar)]
+            sites = [site for site in node.items if isinstance(site, YamlScalar)]
             if len(sites) < len(node.items):
                 return False
             self._sites += sites
             self._lists_all_sites = True
             return True
-        if not isinstance(node, Scalar) or node.text in ("", "null", "none"):
+        if not isinstance(node, YamlScalar) or node.text in ("", "null", "none"):
             return False
         if prefix == "nodes." and item is not None and name in _SITE_KEYS:
             self._sites.append(node)
@@ -81,7 +81,7 @@ class Shorthand:
             return True
         return False
 
-    def keep_witness(self, value: Scalar, facts: WrittenFacts) -> bool:
+    def keep_witness(self, value: YamlScalar, facts: WrittenFacts) -> bool:
         """Keep the value of `witness` if it is the path of a share or a server's full name or address, and return whether it was."""
         if share := _SHARE.fullmatch(value.text):
             facts.record("cluster.witness.kind", None, "file-share", Line(value.place, "cluster.witness.kind", value.text))

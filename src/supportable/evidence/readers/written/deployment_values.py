@@ -30,7 +30,7 @@ from supportable.evidence.readers.written.deployment_keys import full_name
 from supportable.facts.component_tables import products_in
 from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, SERVICE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, THIRD_PARTY, topic_called
-from supportable.files.yaml_nodes import Items, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar
 
 IN_NODE = "nodes."
 """The prefix of a line inside an item of `nodes`."""
@@ -105,12 +105,14 @@ def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
     if THIRD_PARTY in meanings and not _is_topic(line):
         # `backup: Veeam`
         texts = [line.text]
-        if isinstance(line.value, Items):
-            texts = [item.text for item in line.value.items if isinstance(item, Scalar)]
+        if isinstance(line.value, YamlList):
+            texts = [item.text for item in line.value.items if isinstance(item, YamlScalar)]
         return line.rewrite(THIRD_PARTY if any(map(products_in, texts)) else fallback)
     if fallback == _WITNESS_SERVER:
         # `witness_server: fs01` becomes `cluster.witness: {server: fs01}`.
-        return line.rename("cluster.witness")._replace(value=Table([(line.key._replace(text="server"), line.value)], line.value.place))
+        return line.rename("cluster.witness")._replace(
+            value=YamlMapping([(line.key._replace(text="server"), line.value)], line.value.place)
+        )
     truth = truth_of(line.text)
     if truth is False and meanings[0] in (SERVICE, TOPOLOGY) and not line.is_understood:
         return line.rewrite(SERVICE, "none")

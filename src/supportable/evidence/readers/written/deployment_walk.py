@@ -43,7 +43,7 @@ from supportable.facts.fields import (
     topic_called,
 )
 from supportable.facts.item_names import is_placeholder_name
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _YEAR = re.compile(r"(?:19|20)[0-9]{2}(?:[ -]?[Rr]2)?$")
 _COUNT = re.compile(r"[1-9][0-9]{0,2}")
@@ -98,7 +98,7 @@ class Walk:
             entries += read_accepted(accepted, entries, self.problems)
         return iter(entries)
 
-    def _read_top_key(self, key: Scalar, node: Node, tree: Table) -> None:
+    def _read_top_key(self, key: YamlScalar, node: YamlNode, tree: YamlMapping) -> None:
         if key.text == "deployment":
             if _is_invalid_name(node):
                 self.add_problem("`deployment` must be a name", node.place, "write `deployment: NAME`")
@@ -113,7 +113,7 @@ class Walk:
             else:
                 self._read_key(key, node, prefix="", item=None, parent=tree)
 
-    def _check_physical(self, tree: Table) -> None:
+    def _check_physical(self, tree: YamlMapping) -> None:
         """Report the version of a hypervisor beside physical machines that run none themselves."""
         values = self.facts.values()
         is_physical = values.get(VIRTUAL) is False and values.keys().isdisjoint((HYPERVISOR, "nodes.hypervisor_host"))
@@ -121,7 +121,7 @@ class Walk:
             version = f"hypervisor version {values[HYPERVISOR_VERSION]}"
             self.facts.add(ParsedPhrase(version, "of physical machines", (), _source(tree.place, HYPERVISOR_VERSION)))
 
-    def _read_unconfirmed(self, tree: Table) -> None:
+    def _read_unconfirmed(self, tree: YamlMapping) -> None:
         # Imported lazily for fast startup: only saved questions have these keys.
         from supportable.evidence.readers.written.deployment_doubts import record_assumed, record_unclear
 
@@ -130,27 +130,27 @@ class Walk:
             if node is not None and not is_null(node):
                 record(node, self.facts)
 
-    def _read_topics(self, node: Node) -> None:
+    def _read_topics(self, node: YamlNode) -> None:
         """Read `uses`: a list of topics, some of them with a value, or a mapping of topics to their values."""
-        for item in node.items if isinstance(node, Items) else [node]:
-            if isinstance(item, Items):
+        for item in node.items if isinstance(node, YamlList) else [node]:
+            if isinstance(item, YamlList):
                 self.add_problem("`uses` must be a list of topics", item.place, "write `uses: [TOPIC, {TOPIC: VALUE}]`")
-            elif isinstance(item, Table):
+            elif isinstance(item, YamlMapping):
                 for key, value in item.pairs:
                     self._read_topic(key, value)
             elif not is_null(item) and item.text not in ("", "none"):
                 self._read_topic(item, None)
 
-    def _read_topic(self, key: Scalar, value: Node | None) -> None:
+    def _read_topic(self, key: YamlScalar, value: YamlNode | None) -> None:
         name = topic_called(key.text) or _feature_called(key.text)
         if name is None:
             self.left.features.append((key, value))
         elif value is None and FIELDS[name].kind != "boolean":
             self.add_problem(f"the topic `{key.text}` needs a value", key.place, f"write `{{{key.text}: VALUE}}` ({TOPICS[name].meaning})")
         else:
-            self._read_field(FIELDS[name], value or Scalar("true", key.place), None, key)
+            self._read_field(FIELDS[name], value or YamlScalar("true", key.place), None, key)
 
-    def _read_key(self, key: Scalar, node: Node, prefix: str, item: str | None, *, parent: Node) -> None:
+    def _read_key(self, key: YamlScalar, node: YamlNode, prefix: str, item: str | None, *, parent: YamlNode) -> None:
         """Read one key of the group `prefix`."""
         if key.text == "notes" and key.place in self.remarks:
             # A line such as `memory: 64 GB` was rewritten to `notes`. It is read later, under its original key.
@@ -163,7 +163,7 @@ class Walk:
             self._read_unknown_key(key, node, prefix, item)
             return
         field = FIELDS.get(name)
-        is_empty = isinstance(node, Scalar) and not node.text.strip()
+        is_empty = isinstance(node, YamlScalar) and not node.text.strip()
         if is_empty and (field is None or name in PRODUCT_FIELDS):
             # `name` is not quoted, because the user may have written an alias, such as `application`.
             self.add_problem("this key has no value", key.place, "write one after it, or delete the line")
@@ -183,12 +183,12 @@ class Walk:
         else:
             self._read_field(field, node, item, parent)
 
-    def _read_unknown_key(self, key: Scalar, node: Node, prefix: str, item: str | None) -> None:
+    def _read_unknown_key(self, key: YamlScalar, node: YamlNode, prefix: str, item: str | None) -> None:
         """Read a key that is no field as a topic, or leave it for later. A known key in the wrong group is only mentioned in the answer."""
         if key.text == "uses":
             self._read_topics(node)
             return
-        if isinstance(node, Scalar) and topic_called(key.text):
+        if isinstance(node, YamlScalar) and topic_called(key.text):
             self._read_topic(key, node)
             return
         from supportable.evidence.names.keys import misplaced
@@ -203,7 +203,7 @@ class Walk:
                 )
             )
 
-    def _read_field(self, field: Field, node: Node, item: str | None, parent: Node) -> None:
+    def _read_field(self, field: Field, node: YamlNode, item: str | None, parent: YamlNode) -> None:
         """Read the value of a field, whatever its shape."""
         name = field.name
         if is_null(node):
@@ -214,16 +214,16 @@ class Walk:
             return
         names = _list_texts(node) if name.endswith(_COUNT_FIELD_SUFFIXES) else None
         if names and " " not in "".join(names):
-            node = Scalar(str(len(names)), node.place)
-        if isinstance(node, Scalar):
+            node = YamlScalar(str(len(names)), node.place)
+        if isinstance(node, YamlScalar):
             self._read_scalar(name, node, item, parent)
-        elif isinstance(node, Table) and field.kind == "name":
+        elif isinstance(node, YamlMapping) and field.kind == "name":
             self._read_name_with_details(field, node, item)
         else:
             error = ErrorDetail(f"`{name}` takes a single value", node.place, field.meaning)
             self.facts.leave_unread(_quote_value(node, name), Line(node.place, name), error)
 
-    def _read_scalar(self, name: str, node: Scalar, item: str | None, parent: Node) -> None:
+    def _read_scalar(self, name: str, node: YamlScalar, item: str | None, parent: YamlNode) -> None:
         """Read the single value of the field `name` as an identifier, or else as a name."""
         # `2019` is a release of Exchange and of SQL Server, and people call it a version. `16` needs its product too.
         is_bare_release = name == "workload.release" and node.text[:1].isdigit()
@@ -245,7 +245,7 @@ class Walk:
         except ValueError as error:
             self._read_names([node.text], line, item, product, str(error))
 
-    def _read_name_with_details(self, field: Field, table: Table, item: str | None) -> None:
+    def _read_name_with_details(self, field: Field, table: YamlMapping, item: str | None) -> None:
         """Read a mapping where one name is expected: `storage: {type: iSCSI, file system: XFS}`."""
         for key, node in table.pairs:
             if key.text.casefold() in _KIND_KEYS:
@@ -255,7 +255,7 @@ class Walk:
             else:
                 self._read_key(key, node, field.name.partition(".")[0] + ".", item, parent=table)
 
-    def _read_version(self, field: Field, key: Scalar, node: Node, item: str | None) -> None:
+    def _read_version(self, field: Field, key: YamlScalar, node: YamlNode, item: str | None) -> None:
         version = FIELDS.get(f"{field.name}_version") or FIELDS.get(f"{field.name.rpartition('.')[0]}.version")
         if version is not None and (version.name.startswith(field.name) or field.name in MAIN_FIELD.values()):
             self._read_field(version, node, item, node)
@@ -280,7 +280,7 @@ class Walk:
             self.left.values.append(LeftValue(value, text, line, item, error))
             return
         may_be_a_server = field.name == "cluster.witness.kind" and not value.facts and value.unread == (UnreadWords(text),)
-        if may_be_a_server and self.shorthand.keep_witness(Scalar(text, line.place), self.facts):
+        if may_be_a_server and self.shorthand.keep_witness(YamlScalar(text, line.place), self.facts):
             return
         if list_open_variants(value, text):
             # Any other line may name the variant.
@@ -293,58 +293,58 @@ class Walk:
         if value.unread or may_say_more:
             self.left.values.append(LeftValue(value, text, line, item))
 
-    def _read_group(self, name: str, node: Node, item: str | None) -> None:
-        if isinstance(node, Scalar) and node.text == "none":
+    def _read_group(self, name: str, node: YamlNode, item: str | None) -> None:
+        if isinstance(node, YamlScalar) and node.text == "none":
             for field in FIELDS:
                 if field.startswith(name + "."):
                     self.facts.record(field, item, ABSENT, Line(node.place, name))
-        elif isinstance(node, Scalar) and name in MAIN_FIELD and node.text.strip():
+        elif isinstance(node, YamlScalar) and name in MAIN_FIELD and node.text.strip():
             self._read_field(FIELDS[MAIN_FIELD[name]], node, item, node)
-        elif isinstance(node, Table):
+        elif isinstance(node, YamlMapping):
             for key, child in _join_release(name, node):
                 self._read_key(key, child, name + ".", item, parent=node)
         else:
             error = ErrorDetail(f"`{name}` must be a group of fields", node.place, f"write its fields under it, or `{name}: none`")
             self.facts.leave_unread(_quote_value(node, name), Line(node.place, MAIN_FIELD.get(name, UNKNOWN_KEY)), error)
 
-    def _read_listing(self, listing: str, node: Node) -> None:
+    def _read_listing(self, listing: str, node: YamlNode) -> None:
         """Read a listing: a list, or `{partial: true, items: LIST}` if there may be more items."""
         if is_null(node):
             return
-        if not isinstance(node, Table):
+        if not isinstance(node, YamlMapping):
             self._read_items(listing, node, node.place, is_complete=True)
             return
         partial, items = node.get("partial"), node.get("items")
         unknown = [key for key, _ in node.pairs if key.text not in ("partial", "items")]
-        truth = partial.text if isinstance(partial, Scalar) else None
-        if not unknown and isinstance(items, Items) and truth in ("true", "false"):
+        truth = partial.text if isinstance(partial, YamlScalar) else None
+        if not unknown and isinstance(items, YamlList) and truth in ("true", "false"):
             self._read_items(listing, items, node.place, is_complete=truth == "false")
         else:
             where = (unknown[0] if unknown else node).place
             hint = f"write `{listing}:` with one `- name: ...` per item"
             self.add_problem(f"`{listing}` must be a list, or `partial: true` with `items:`", where, hint)
 
-    def _read_items(self, listing: str, items: Node, place: Place, *, is_complete: bool) -> None:
+    def _read_items(self, listing: str, items: YamlNode, place: Place, *, is_complete: bool) -> None:
         """Read the items of a listing. Only a complete one is recorded as a `NameList`, which says that there are no others."""
         source = _source(items.place, listing)
-        if isinstance(items, Scalar) and items.text in ("none", "[]"):
+        if isinstance(items, YamlScalar) and items.text in ("none", "[]"):
             self.facts.add(NameList(listing, (), source))
             return
         if listing == THIRD_PARTY:
             from supportable.evidence.readers.written.deployment_components import record_components
 
-            components = record_components(items.items if isinstance(items, Items) else [items], self.facts)
+            components = record_components(items.items if isinstance(items, YamlList) else [items], self.facts)
             if is_complete:
                 self.facts.add(NameList(listing, components, source))
             return
-        if listing == "nodes" and isinstance(items, Scalar):
+        if listing == "nodes" and isinstance(items, YamlScalar):
             if _COUNT.fullmatch(items.text):
-                items = Items([Table([], items.place) for _ in range(int(items.text))], items.place)
+                items = YamlList([YamlMapping([], items.place) for _ in range(int(items.text))], items.place)
             elif items.text.isdecimal():
                 self.add_problem("`nodes` must be a list, or a number from 1 to 999", place, "write the number of nodes in this cluster")
                 return
         # Only nodes may be given by their names alone.
-        if not isinstance(items, Items) or (listing != "nodes" and _list_texts(items)):
+        if not isinstance(items, YamlList) or (listing != "nodes" and _list_texts(items)):
             self._report_no_list(listing, items, place)
             return
         names: dict[str, Place] = {}
@@ -354,7 +354,7 @@ class Walk:
             every_name = tuple(_name_item(listing, number, entry) for number, entry in enumerate(items.items, 1))
             self.facts.add(NameList(listing, every_name, source))
 
-    def _report_no_list(self, listing: str, items: Node, place: Place) -> None:
+    def _report_no_list(self, listing: str, items: YamlNode, place: Place) -> None:
         short_form = "`nodes: 2`" if listing == "nodes" else f"`{listing}: none`"
         hint = f"write `{listing}:` with one `- name: ...` per item, or {short_form}"
         error = ErrorDetail(f"`{listing}` must be a list of items with fields", place, hint)
@@ -364,10 +364,10 @@ class Walk:
         else:
             self.problems.append(error)
 
-    def _read_item(self, listing: str, number: int, entry: Node, names: dict[str, Place]) -> None:
+    def _read_item(self, listing: str, number: int, entry: YamlNode, names: dict[str, Place]) -> None:
         """Read one item, and add its name to the `names` so far."""
-        is_node_name = listing == "nodes" and isinstance(entry, Scalar) and entry.text.strip()
-        if not isinstance(entry, Table) and not is_node_name:
+        is_node_name = listing == "nodes" and isinstance(entry, YamlScalar) and entry.text.strip()
+        if not isinstance(entry, YamlMapping) and not is_node_name:
             self.add_problem(f"an item of `{listing}` must be a group of fields", entry.place, "write `- name: ...`")
             return
         name = _name_item(listing, number, entry)
@@ -382,15 +382,15 @@ class Walk:
             doubt_name(name, Line(entry.place, listing), self.facts)
         # Record the item even if it has no fields.
         self.facts.add(Observation(field=listing, value=name, source=_source(entry.place, listing), item=name))
-        for key, child in entry.pairs if isinstance(entry, Table) else ():
+        for key, child in entry.pairs if isinstance(entry, YamlMapping) else ():
             if key.text != "name":
                 self._read_key(key, child, listing + ".", name, parent=entry)
             elif _is_invalid_name(child):
                 self.add_problem("`name` must be a non-empty string", child.place, "write `name: ...`")
 
 
-def _is_invalid_name(node: Node) -> bool:
-    return not isinstance(node, Scalar) or not node.text
+def _is_invalid_name(node: YamlNode) -> bool:
+    return not isinstance(node, YamlScalar) or not node.text
 
 
 def _feature_called(text: str) -> str | None:
@@ -399,10 +399,10 @@ def _feature_called(text: str) -> str | None:
     return feature_called(text)
 
 
-def _find_product_in(table: Node) -> dict[str, Value]:
+def _find_product_in(table: YamlNode) -> dict[str, Value]:
     """Return the product that the same mapping names."""
-    for key, node in table.pairs if isinstance(table, Table) else ():
-        if isinstance(node, Scalar) and full_name("workload.", key.text) == "workload.product":
+    for key, node in table.pairs if isinstance(table, YamlMapping) else ():
+        if isinstance(node, YamlScalar) and full_name("workload.", key.text) == "workload.product":
             if node.text in FIELDS["workload.product"].values:
                 return {"workload.product": node.text}
             from supportable.evidence.names import understand
@@ -412,13 +412,13 @@ def _find_product_in(table: Node) -> dict[str, Value]:
     return {}
 
 
-def _is_of_another_product(edition: str, parent: Node) -> bool:
+def _is_of_another_product(edition: str, parent: YamlNode) -> bool:
     """Return whether the only known meaning of an edition belongs to another product than the one stated beside it."""
     implied = read_value(edition, "workload.edition").implied.get("workload.product")
     return implied is not None and _find_product_in(parent).get("workload.product", implied) != implied
 
 
-def _join_release(group: str, table: Table) -> Iterator[tuple[Scalar, Node]]:
+def _join_release(group: str, table: YamlMapping) -> Iterator[tuple[YamlScalar, YamlNode]]:
     """Yield a group's entries, joining an operating system's name and release into one text: `{name: RHEL, release: 9.4}`."""
     if group not in _OS_GROUPS or all(f"{group}.{key.text}" in FIELDS for key, _ in table.pairs):
         yield from table.pairs
@@ -427,39 +427,39 @@ def _join_release(group: str, table: Table) -> Iterator[tuple[Scalar, Node]]:
     names = [(key, node) for key, node in other_pairs if full_name(f"{group}.", key.text) == f"{group}.release"]
     release = table.get("release")
     parts = [node for _, node in names] + ([release] if release is not None else [])
-    if not names or not all(isinstance(part, Scalar) for part in parts):
+    if not names or not all(isinstance(part, YamlScalar) for part in parts):
         yield from table.pairs
         return
-    text = " ".join(part.text for part in parts if isinstance(part, Scalar))
+    text = " ".join(part.text for part in parts if isinstance(part, YamlScalar))
     name_key, _ = names[0]
-    yield name_key._replace(text="release"), Scalar(text, parts[0].place)
+    yield name_key._replace(text="release"), YamlScalar(text, parts[0].place)
     yield from ((key, node) for key, node in table.pairs if node not in parts)
 
 
-def _name_item(listing: str, number: int, entry: Node) -> str:
-    name_node = entry.get("name") if isinstance(entry, Table) else entry
-    if isinstance(name_node, Scalar) and name_node.text and not is_null(name_node):
+def _name_item(listing: str, number: int, entry: YamlNode) -> str:
+    name_node = entry.get("name") if isinstance(entry, YamlMapping) else entry
+    if isinstance(name_node, YamlScalar) and name_node.text and not is_null(name_node):
         return name_node.text
     return f"{listing.removesuffix('s')} {number}"
 
 
-def _list_texts(node: Node) -> list[str] | None:
+def _list_texts(node: YamlNode) -> list[str] | None:
     """Return the texts of a list that holds nothing else."""
-    items = node.items if isinstance(node, Items) else []
-    texts = [item.text for item in items if isinstance(item, Scalar)]
+    items = node.items if isinstance(node, YamlList) else []
+    texts = [item.text for item in items if isinstance(item, YamlScalar)]
     return texts if len(texts) == len(items) else None
 
 
-def _quote_value(node: Node, key: str) -> str:
+def _quote_value(node: YamlNode, key: str) -> str:
     """Return the words for a value of the wrong shape. A mapping may hold secrets, so its key stands for it."""
-    return node.text if isinstance(node, Scalar) else ", ".join(_list_texts(node) or [key])
+    return node.text if isinstance(node, YamlScalar) else ", ".join(_list_texts(node) or [key])
 
 
-def _names_a_maker(field: Field, key: str, node: Node) -> bool:
+def _names_a_maker(field: Field, key: str, node: YamlNode) -> bool:
     """Return whether `vendor`, which is a key of a contract, stands elsewhere and has a company's name."""
     if field.name != "contracts.party" or key.startswith("contracts."):
         return False
-    if not isinstance(node, Scalar) or is_null(node):
+    if not isinstance(node, YamlScalar) or is_null(node):
         return False
     return not read_value(node.text, field.name).facts
 

@@ -35,7 +35,7 @@ from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import EXTENDED_RELEASES, HYPERVISOR, SERVICE, TOPOLOGY, VIRTUAL
 from supportable.facts.fields import FIELDS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, topic_called, topics_in
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.language.words import word_list
 
 _QUOTED_MAX = 80
@@ -114,7 +114,7 @@ def _answers_field(meaning: Meaning, field: str) -> bool:
     return any(meaning.stated.get(alternative) is True for alternative in alternatives)
 
 
-def record_key(key: Scalar, value: Scalar, item: str | None, facts: WrittenFacts, *, is_use: bool = False) -> bool:
+def record_key(key: YamlScalar, value: YamlScalar, item: str | None, facts: WrittenFacts, *, is_use: bool = False) -> bool:
     """Record a line whose key is no field, such as `ballooning: yes`, if all its words state something.
 
     A conflict with another line is an error, unless the line stands under `uses` (`is_use`), where it only stays unread.
@@ -133,7 +133,7 @@ def record_key(key: Scalar, value: Scalar, item: str | None, facts: WrittenFacts
     return True  # The line was understood, so it is not to be reported as unknown as well.
 
 
-def doubt_unread(key: Scalar, node: Node | None, facts: WrittenFacts) -> None:
+def doubt_unread(key: YamlScalar, node: YamlNode | None, facts: WrittenFacts) -> None:
     """Record what an unread key or feature might mean, so that accepting it hides no fault. Its value is never quoted."""
     if node is None:
         _doubt_line("", key.text, key, facts)
@@ -144,15 +144,15 @@ def doubt_unread(key: Scalar, node: Node | None, facts: WrittenFacts) -> None:
 
 def doubt_value(text: str, line: Line, facts: WrittenFacts) -> None:
     """Record what a value of the field `line.key` might mean beside the names in it."""
-    _doubt_line(label(line.key), text, Scalar(text, line.place), facts)
+    _doubt_line(label(line.key), text, YamlScalar(text, line.place), facts)
 
 
-def _doubt_line(key: str, value: str, quoted: Scalar, facts: WrittenFacts) -> None:
+def _doubt_line(key: str, value: str, quoted: YamlScalar, facts: WrittenFacts) -> None:
     meanings = [meaning for meaning in read_line(key, value, facts.values()) if _is_about_the_cluster(meaning, key, value)]
     _record_doubts(meanings, _quote(quoted.text), Line(quoted.place, SourceKind.REMARK.value), facts)
 
 
-def record_remark(key: Scalar, node: Node, item: str | None, facts: WrittenFacts) -> bool:
+def record_remark(key: YamlScalar, node: YamlNode, item: str | None, facts: WrittenFacts) -> bool:
     """Record a line such as `memory: ...`, which may hold anything, and return whether all its values were understood."""
     are_all_read = True
     for inner_keys, value in list_values(node):
@@ -202,7 +202,7 @@ def _read_long_value(key: str, text: str, facts: WrittenFacts) -> Iterator[Meani
             yield meaning
 
 
-def doubt_beside_products(key: Scalar, node: Node, facts: WrittenFacts) -> None:
+def doubt_beside_products(key: YamlScalar, node: YamlNode, facts: WrittenFacts) -> None:
     """Record what a line says besides the names of third parties' products: `backup: Acme, with VM snapshots`."""
     for _, value in list_values(node):
         remaining_text = blanked(value.text, [(start, end) for start, end, _ in products_in(value.text)])
@@ -211,7 +211,7 @@ def doubt_beside_products(key: Scalar, node: Node, facts: WrittenFacts) -> None:
             _record_doubts([meaning], _quote(f"{key.text}: {value.text}"), Line(value.place, SourceKind.REMARK.value), facts)
 
 
-def record_installed(name: Scalar, facts: WrittenFacts) -> None:
+def record_installed(name: YamlScalar, facts: WrittenFacts) -> None:
     """Record the topic that an unknown item of `third_party` states by being on the nodes: `Outlook` on an Exchange server.
 
     The phrases know such topics from questions, so the name is put into the words that a question would use.
@@ -241,13 +241,13 @@ def _quote(text: str) -> str:
     return shorten(text, _QUOTED_MAX, placeholder=" ...")
 
 
-def list_values(node: Node, keys: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], Scalar]]:
+def list_values(node: YamlNode, keys: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], YamlScalar]]:
     """Yield each value in a list or mapping, with the keys above it."""
-    if isinstance(node, Table):
+    if isinstance(node, YamlMapping):
         for key, child in node.pairs:
             if key.text.casefold() not in NOTES:
                 yield from list_values(child, (*keys, key.text))
-    elif isinstance(node, Items):
+    elif isinstance(node, YamlList):
         for child in node.items:
             yield from list_values(child, keys)
     elif node.text.strip() and not is_null(node):

@@ -17,7 +17,7 @@ from supportable.facts.fact import Source
 from supportable.facts.written_dates import iso_date
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems, known_keys, required_scalar
-from supportable.files.yaml_nodes import Items, Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _has_top_key = top_key_test(["waivers"])
 # `31 Dec 2026 +01:00`, but no end that is already in ISO form.
@@ -48,24 +48,24 @@ def read(evidence: Evidence) -> list[Waiver]:
     return waivers
 
 
-def _read_waivers(tree: Node, problems: Problems) -> list[Waiver]:
+def _read_waivers(tree: YamlNode, problems: Problems) -> list[Waiver]:
     entries = None
-    if isinstance(tree, Table):
+    if isinstance(tree, YamlMapping):
         known_keys(tree, ("waivers",), problems)
         entries = tree.get("waivers")
-    if not isinstance(entries, Items):
+    if not isinstance(entries, YamlList):
         problems.add("`waivers` must be a list", (entries or tree).place, "write `waivers:` with one `- clause: ...` per waiver")
         return []
     waivers = []
     for entry in entries.items:
-        if isinstance(entry, Table):
+        if isinstance(entry, YamlMapping):
             waivers.append(_read_waiver(entry, problems))
         else:
             problems.add("a waiver must be a mapping", entry.place, f"valid keys: {', '.join(_KEYS)}")
     return waivers
 
 
-def _read_waiver(table: Table, problems: Problems) -> Waiver:
+def _read_waiver(table: YamlMapping, problems: Problems) -> Waiver:
     known_keys(table, _KEYS, problems)
     nodes = {key: required_scalar(table, key, problems, _HINTS.get(key)) for key in _TEXTS}
     texts = {key: node.text.strip() if node is not None else "" for key, node in nodes.items()}
@@ -89,7 +89,7 @@ def _read_waiver(table: Table, problems: Problems) -> Waiver:
         except ValueError as error:
             problems.add(str(error), until.place, _HINTS["until"])
     leaves = table.get("leaves")
-    if leaves is not None and not (isinstance(leaves, Scalar) and leaves.text):
+    if leaves is not None and not (isinstance(leaves, YamlScalar) and leaves.text):
         problems.add(
             "`leaves` must be a support tier",
             leaves.place,
@@ -107,17 +107,17 @@ def _read_waiver(table: Table, problems: Problems) -> Waiver:
         clause_digest=texts["clause_digest"],
         ending=end,
         deployments=_read_deployments(table, problems),
-        leaves=leaves.text if isinstance(leaves, Scalar) else "",
+        leaves=leaves.text if isinstance(leaves, YamlScalar) else "",
         source=source,
     )
 
 
-def _read_deployments(table: Table, problems: Problems) -> tuple[str, ...]:
+def _read_deployments(table: YamlMapping, problems: Problems) -> tuple[str, ...]:
     node = table.get("deployments")
     if node is None:
         return ()
-    entries = node.items if isinstance(node, Items) else [node]
-    names = tuple(entry.text for entry in entries if isinstance(entry, Scalar))
+    entries = node.items if isinstance(node, YamlList) else [node]
+    names = tuple(entry.text for entry in entries if isinstance(entry, YamlScalar))
     if len(names) < len(entries) or not names or "" in names:
         problems.add(
             "`deployments` must be a list of names", node.place, "list the deployments that the waiver covers, or omit the key to cover all"

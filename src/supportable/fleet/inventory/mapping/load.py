@@ -15,7 +15,7 @@ from supportable.facts.vocabulary import per_catalogue
 from supportable.files.decoding import decode
 from supportable.files.strict_yaml import read_marked
 from supportable.files.yaml_checks import Problems
-from supportable.files.yaml_nodes import Table
+from supportable.files.yaml_nodes import YamlMapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping, NamesTable
 from supportable.fleet.inventory.mapping.parse import parse_mapping
 
@@ -65,7 +65,7 @@ def read_mapping(text: str, file: str) -> InventoryMapping:
     problems = Problems(yaml_problems)
     hint = "start with `mapping: NAME`; see `docs/fleets/mappings.md` for an example"
     mapping = None
-    if isinstance(tree, Table):
+    if isinstance(tree, YamlMapping):
         mapping = parse_mapping(tree, load_names(), problems)
     elif tree is not None:
         problems.add("a mapping file must consist of keys and values", tree.place, hint)

@@ -18,7 +18,7 @@ from collections.abc import Mapping
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import fold
 from supportable.files.yaml_checks import Problems, known_keys, near
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.cell_values import Meaning, read_cell
 from supportable.fleet.inventory.mapping.model import CLUSTER_SIGNS, Column, Completeness, InventoryMapping, NamesTable, listing_of
 from supportable.fleet.inventory.mapping.parse_columns import complete_columns, is_ignored, parse_columns
@@ -34,7 +34,7 @@ _TOP = (
 )  # fmt: skip
 
 
-def parse_mapping(tree: Table, built_in: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping:
+def parse_mapping(tree: YamlMapping, built_in: Mapping[str, NamesTable], problems: Problems) -> InventoryMapping:
     """Parse a mapping on top of the built-in name tables."""
     known_keys(tree, _TOP, problems)
     rows = word_at(tree, "rows", problems, ROWS)
@@ -74,17 +74,17 @@ def parse_mapping(tree: Table, built_in: Mapping[str, NamesTable], problems: Pro
     return mapping
 
 
-def _parse_leave_out(column: Scalar, node: Node, problems: Problems) -> tuple[str, frozenset[str]]:
+def _parse_leave_out(column: YamlScalar, node: YamlNode, problems: Problems) -> tuple[str, frozenset[str]]:
     """Parse an entry such as `Status: [retired]` into the column and the case-folded cells that exclude a row."""
-    words = words_at(Table([(column, node)], node.place), column.text, problems)
+    words = words_at(YamlMapping([(column, node)], node.place), column.text, problems)
     return column.text, frozenset(map(fold, words))
 
 
-def _parse_name_tables(tree: Table, built_in: Mapping[str, NamesTable], problems: Problems) -> dict[str, NamesTable]:
+def _parse_name_tables(tree: YamlMapping, built_in: Mapping[str, NamesTable], problems: Problems) -> dict[str, NamesTable]:
     """Return the built-in name tables, extended with the mapping's own entries."""
     tables = dict(built_in)
     for key, node in pairs_at(tree, "names", problems):
-        if not isinstance(node, Table):
+        if not isinstance(node, YamlMapping):
             problems.add(f"the name table `{key.text}` must be a mapping", node.place, "write `NAME: {FIELD: VALUE}` for each name")
             continue
         entries: dict[str, Meaning] = {}
@@ -92,9 +92,9 @@ def _parse_name_tables(tree: Table, built_in: Mapping[str, NamesTable], problems
         for name, facts in node.pairs:
             if fold(name.text) in entries:
                 problems.add(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
-            if isinstance(facts, Table):
+            if isinstance(facts, YamlMapping):
                 entries[fold(name.text)] = _parse_meaning(facts, problems)
-            elif not isinstance(facts, Scalar) or (facts.text and not table.targets):
+            elif not isinstance(facts, YamlScalar) or (facts.text and not table.targets):
                 problems.add(f"the name `{name.text}` sets no fields", facts.place, "write `{FIELD: VALUE}`")
             elif facts.text:
                 # An everyday product name. An empty entry is an unanswered question and stays unknown.
@@ -107,7 +107,7 @@ def _parse_name_tables(tree: Table, built_in: Mapping[str, NamesTable], problems
     return tables
 
 
-def _parse_meaning(facts: Table, problems: Problems) -> Meaning:
+def _parse_meaning(facts: YamlMapping, problems: Problems) -> Meaning:
     """Parse the fields that one name sets; all must belong to the deployment, or all to one listing."""
     meaning: dict[str, Value | Absence] = {}
     if not facts.pairs:
@@ -122,7 +122,7 @@ def _parse_meaning(facts: Table, problems: Problems) -> Meaning:
     return meaning
 
 
-def _parse_completeness(tree: Table, rows: str, problems: Problems) -> tuple[Completeness, ...]:
+def _parse_completeness(tree: YamlMapping, rows: str, problems: Problems) -> tuple[Completeness, ...]:
     """Parse `complete`, which says when the inventory has all items of a list. `{nodes: true}` says that no node is missing."""
     listings = ("nodes",) if rows == "node" else MAPPED_LISTINGS
     rules = []
@@ -130,11 +130,11 @@ def _parse_completeness(tree: Table, rows: str, problems: Problems) -> tuple[Com
         if key.text not in listings:
             hint = near(key.text, listings, f"lists: {', '.join(listings)}")
             problems.add(f"`{key.text}` is not a list of this mapping", key.place, hint)
-        elif isinstance(node, Scalar) and node.text in TRUTHS:
+        elif isinstance(node, YamlScalar) and node.text in TRUTHS:
             rules.append(Completeness(key.text, always=TRUTHS[node.text], place=key.place))
-        elif isinstance(node, Scalar) and node.text == "despite-lost-rows":
+        elif isinstance(node, YamlScalar) and node.text == "despite-lost-rows":
             rules.append(Completeness(key.text, always=True, despite_lost_rows=True, place=key.place))
-        elif isinstance(node, Table) and (node.get("column") is None) != (node.get("count") is None):
+        elif isinstance(node, YamlMapping) and (node.get("column") is None) != (node.get("count") is None):
             rules.append(_parse_completeness_column(key, node, problems))
         else:
             hint = "write `true`, `false`, `despite-lost-rows`, `{column: NAME}`, or `{count: NAME}` for a column with the item count"
@@ -142,12 +142,12 @@ def _parse_completeness(tree: Table, rows: str, problems: Problems) -> tuple[Com
     return tuple(rules)
 
 
-def _parse_completeness_column(listing: Scalar, node: Table, problems: Problems) -> Completeness:
+def _parse_completeness_column(listing: YamlScalar, node: YamlMapping, problems: Problems) -> Completeness:
     """Parse `{column: NAME}`, a column that says yes or no, or `{count: NAME}`, a column with the number of items."""
     known_keys(node, ("column", "values", "count"), problems)
     words = dict(TRUTHS)
     for word, value in pairs_at(node, "values", problems):
-        if isinstance(value, Scalar) and value.text in TRUTHS:
+        if isinstance(value, YamlScalar) and value.text in TRUTHS:
             words[fold(word.text)] = TRUTHS[value.text]
         else:
             problems.add("the `values` of `complete` must be `true` and `false`", value.place, "write `values: {Y: true, N: false}`")
@@ -187,15 +187,15 @@ def _check_consistency(mapping: InventoryMapping, problems: Problems) -> None:
             problems.add(f"`complete` refers to {complete.listing}, but no column maps to them", complete.place, hint)
 
 
-def _parse_everywhere(tree: Table, tables: Mapping[str, NamesTable], problems: Problems) -> Meaning:
+def _parse_everywhere(tree: YamlMapping, tables: Mapping[str, NamesTable], problems: Problems) -> Meaning:
     """Parse `everywhere`: facts for the whole fleet, in canonical (`cluster.service: mscs`) or everyday spelling (`WSFC`)."""
     facts: dict[str, Value | Absence] = {}
     for key, node in pairs_at(tree, "everywhere", problems):
         field = parse_field(key, problems)
         # An empty value is an unanswered question and is ignored.
-        if field is None or (isinstance(node, Scalar) and not node.text):
+        if field is None or (isinstance(node, YamlScalar) and not node.text):
             continue
-        text = node.text if isinstance(node, Scalar) else "none"
+        text = node.text if isinstance(node, YamlScalar) else "none"
         # An everyday name may set the other fields of its table too, as `RHEL 8.6` also sets the minor release.
         companions = []
         for table in tables.values():

@@ -18,7 +18,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold
 from supportable.files.yaml_checks import Problems, known_keys, near
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.cell_values import Meaning, fields_stated_with, implied_fields
 from supportable.fleet.inventory.mapping.model import (
     EVERY_ITEM,
@@ -47,7 +47,7 @@ COLUMN_KEYS = ("field", "names", "each", "columns", "values", "absent", "unknown
 
 
 def parse_columns(
-    tree: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems, inside: str | None = None
+    tree: YamlMapping, tables: Mapping[str, NamesTable], rows: str, problems: Problems, inside: str | None = None
 ) -> tuple[tuple[Column, ...], tuple[ListColumn, ...]]:
     """Return the plain columns and the columns of lists. Below an `each`, `inside` is its listing."""
     columns: list[Column] = []
@@ -58,7 +58,7 @@ def parse_columns(
     for key, node in pairs:
         if inside is None and is_ignored(node):
             continue
-        if isinstance(node, Table) and node.get("each") is not None:
+        if isinstance(node, YamlMapping) and node.get("each") is not None:
             if inside is not None:
                 problems.add("lists cannot be nested", node.place, "only one level of items can be read")
             elif list_column := _parse_list_column(key, node, tables, rows, problems):
@@ -70,7 +70,7 @@ def parse_columns(
         if misfit := _describe_misfit(column, rows, inside):
             message, hint = misfit
             problems.add(message, node.place, hint)
-        elif not isinstance(node, Table) or node.get("also") is None:
+        elif not isinstance(node, YamlMapping) or node.get("also") is None:
             columns.append(column)
         elif OS_RELEASE in column.reads and inside is None:
             also = parse_allowed_fields(node, "also", (KERNEL, WORKLOAD_PRODUCT), problems)
@@ -100,12 +100,14 @@ def _describe_misfit(column: Column, rows: str, inside: str | None) -> tuple[str
     return None
 
 
-def is_ignored(node: Node) -> bool:
+def is_ignored(node: YamlNode) -> bool:
     """Whether an entry is just the word `ignored`."""
-    return isinstance(node, Scalar) and node.text == IGNORED
+    return isinstance(node, YamlScalar) and node.text == IGNORED
 
 
-def _parse_list_column(key: Scalar, node: Table, tables: Mapping[str, NamesTable], rows: str, problems: Problems) -> ListColumn | None:
+def _parse_list_column(
+    key: YamlScalar, node: YamlMapping, tables: Mapping[str, NamesTable], rows: str, problems: Problems
+) -> ListColumn | None:
     known_keys(node, ("each", "columns"), problems)
     listing = word_at(node, "each", problems, MAPPED_LISTINGS)
     if rows == "node" and listing:
@@ -115,10 +117,10 @@ def _parse_list_column(key: Scalar, node: Table, tables: Mapping[str, NamesTable
     return ListColumn(name=key.text, listing=listing, columns=columns, place=key.place) if listing else None
 
 
-def _parse_column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
-    if isinstance(node, Scalar):
-        node = Table([(Scalar("field", node.place), node)], node.place)
-    if not isinstance(node, Table):
+def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
+    if isinstance(node, YamlScalar):
+        node = YamlMapping([(YamlScalar("field", node.place), node)], node.place)
+    if not isinstance(node, YamlMapping):
         hint = "write `COLUMN: FIELD`, or `COLUMN: {names: TABLE}`"
         problems.add(f"the column `{key.text}` must be a field or a mapping", node.place, hint)
         return None
@@ -134,7 +136,7 @@ def _parse_column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], pro
     for misplaced in _ONLY_WITH_NAMES:
         if node.get(misplaced) is not None:
             problems.add(f"`{misplaced}` applies only to a column of names", node.place, "use it together with `names: TABLE`")
-    if not isinstance(field, Scalar):
+    if not isinstance(field, YamlScalar):
         problems.add("`field` must be a single field", node.place, FIELDS_HINT)
         return None
     if field.text in ITEM_NAMES:
@@ -146,7 +148,7 @@ def _parse_column(key: Scalar, node: Node, tables: Mapping[str, NamesTable], pro
     return _add_field(column, node, definition, problems) if definition is not None else None
 
 
-def _add_field(column: Column, node: Table, definition: Field, problems: Problems) -> Column:
+def _add_field(column: Column, node: YamlMapping, definition: Field, problems: Problems) -> Column:
     """Complete a column that sets one field, with the words that stand for its values."""
     values: dict[str, Meaning] = {}
     for word, value_node in pairs_at(node, "values", problems):
@@ -162,7 +164,7 @@ def _add_field(column: Column, node: Table, definition: Field, problems: Problem
     return column._replace(fields=(definition.name,), translations=values, absent=absent, ignore_others=_ignores_others(node, problems))
 
 
-def _add_name_table(column: Column, node: Table, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
+def _add_name_table(column: Column, node: YamlMapping, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
     for misplaced in ("values", "absent"):
         if node.get(misplaced) is not None:
             problems.add(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
@@ -195,16 +197,16 @@ def _add_name_table(column: Column, node: Table, tables: Mapping[str, NamesTable
     )
 
 
-def _ignores_others(node: Table, problems: Problems) -> bool:
+def _ignores_others(node: YamlMapping, problems: Problems) -> bool:
     return optional_word_at(node, "others", problems, (IGNORED,)) == IGNORED
 
 
-def _parse_item(node: Table, problems: Problems) -> int | None:
+def _parse_item(node: YamlMapping, problems: Problems) -> int | None:
     """Return the number in `item: 2`, `EVERY_ITEM` for `item: all`, or `None` without a valid `item`."""
     value_node = node.get("item")
     if value_node is None:
         return None
-    text = value_node.text if isinstance(value_node, Scalar) else ""
+    text = value_node.text if isinstance(value_node, YamlScalar) else ""
     if text == "all":
         return EVERY_ITEM
     if text.isascii() and text.isdigit() and 1 <= int(text[:9]) <= ITEMS_AT_MOST:
@@ -222,7 +224,7 @@ def _widen_os_column(column: Column, also: Sequence[str], products: NamesTable) 
     return [column, column._replace(fields=products.targets, reads=products.targets, translations={}, also=(), item=None, is_extra=True)]
 
 
-def _copy_for_application(column: Column, node: Table, problems: Problems, *, is_nested: bool) -> list[Column]:
+def _copy_for_application(column: Column, node: YamlMapping, problems: Problems, *, is_nested: bool) -> list[Column]:
     """Apply `also` to a column of extended support: return a copy that sets the application's field, or nothing after a problem.
 
     The copy passes over the kinds of extended support that are sold only for operating systems.

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, Field
 from supportable.files.yaml_checks import Problems, near, place_of
-from supportable.files.yaml_nodes import Node, Scalar, Table
+from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, absent_value
 from supportable.fleet.inventory.mapping.yaml_values import words_at
 
@@ -21,7 +21,7 @@ ITEM_NAMES = tuple(f"{listing}.{NAME_OF_ITEM}" for listing in MAPPED_LISTINGS)
 TRUTHS = {"true": True, "false": False}
 
 
-def parse_field(key: Scalar, problems: Problems) -> Field | None:
+def parse_field(key: YamlScalar, problems: Problems) -> Field | None:
     """Return the field that a key names, or `None` if a mapping cannot set it."""
     field = FIELDS.get(key.text)
     if key.text.startswith(f"{THIRD_PARTY}."):
@@ -35,9 +35,9 @@ def parse_field(key: Scalar, problems: Problems) -> Field | None:
     return field
 
 
-def parse_value(field: Field, node: Node, problems: Problems) -> Value | Absence | None:
+def parse_value(field: Field, node: YamlNode, problems: Problems) -> Value | Absence | None:
     """Parse the value of a field. An unquoted `none` means that it is known to be absent."""
-    if not isinstance(node, Scalar):
+    if not isinstance(node, YamlScalar):
         problems.add(f"`{field.name}` takes one value", node.place, field.meaning)
         return None
     if node.text == "none" and not node.quoted:
@@ -51,7 +51,7 @@ def parse_value(field: Field, node: Node, problems: Problems) -> Value | Absence
     return absent_value(field.name) if value is ABSENT else value
 
 
-def parse_allowed_fields(table: Table, key: str, allowed: Sequence[str], problems: Problems) -> tuple[str, ...]:
+def parse_allowed_fields(table: YamlMapping, key: str, allowed: Sequence[str], problems: Problems) -> tuple[str, ...]:
     """Return the field, or list of fields, under a key. Each that is not `allowed` is a problem."""
     fields = words_at(table, key, problems)
     for field in fields:
