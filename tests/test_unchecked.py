@@ -103,7 +103,7 @@ def test_accepting_lifts_no_failure_and_no_doubt(lines, status):
 
 def test_a_stored_deployment_keeps_what_is_unread_and_what_is_accepted():
     deployment = read(f"{LINUX}|zork: 1|quux: 2|accept_unchecked: [zork]").deployment
-    answer = ADVISOR.check(snapshot.deployment_from(snapshot.plain_of(deployment)), as_of=DAY).answer
+    answer = ADVISOR.check(snapshot.restore_snapshot(snapshot.snapshot_of(deployment)), as_of=DAY).answer
     assert (answer.not_understood, answer.typed_words.not_checked) == (("quux",), (NotChecked("zork", accepted=True),))
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from supportable import Advisor, read_files
 from supportable.facts.fact import THIS_MACHINE, Source, UnclearInput
-from supportable.facts.snapshot import deployment_from, plain_of
+from supportable.facts.snapshot import restore_snapshot, snapshot_of
 
 DAY = "2026-12-30"
 FENCING = "cluster.fencing_enabled"
@@ -60,7 +60,7 @@ def test_what_can_fail_no_rule_costs_nothing(text, record):
 
 def test_a_record_is_stored_with_its_deployment():
     deployment = read(PACEMAKER, half_read(FENCING, False))
-    assert deployment_from(json.loads(json.dumps(plain_of(deployment)))).unclear_inputs == deployment.unsettled
+    assert restore_snapshot(json.loads(json.dumps(snapshot_of(deployment)))).unclear_inputs == deployment.unsettled
 
 
 def test_no_default_stands_in_for_a_value_that_was_not_recognised():

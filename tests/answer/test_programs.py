@@ -6,7 +6,7 @@ import pytest
 
 from supportable import Advisor, read_files
 from supportable.answer.groups import Group
-from supportable.facts.snapshot import deployment_from, plain_of
+from supportable.facts.snapshot import restore_snapshot, snapshot_of
 
 DAY = "2027-01-05"
 ADVISOR = Advisor()
@@ -57,7 +57,7 @@ def test_an_ended_release_is_never_fine_and_has_its_own_row(text, name):
 def test_a_stored_deployment_keeps_its_programs(text):
     deployment = read(text.format("MySQL 5.7", "MySQL 5.7")).deployment
 
-    assert deployment_from(plain_of(deployment)).programs == deployment.programs
+    assert restore_snapshot(snapshot_of(deployment)).programs == deployment.programs
 
 
 @pytest.mark.parametrize(

@@ -19,8 +19,8 @@ from supportable.evidence.read import read_files
 from supportable.evidence.updating import with_reading
 from supportable.facts.component_tables import products
 from supportable.facts.fields import FIELDS
-from supportable.facts.snapshot import deployment_from as restored
-from supportable.facts.snapshot import plain_of
+from supportable.facts.snapshot import restore_snapshot as restored
+from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import component_kinds, component_named, components_of, is_called, without_component
 from supportable.policy.engine.typecheck import check
 from supportable.policy.folders.pack_files import SHIPPED
@@ -66,7 +66,7 @@ def test_every_way_of_writing_datakeeper_gives_the_same_facts():
     newer = read_files({"b.yaml": b"third_party: {partial: true, items: [DataKeeper]}"})
     found.append(with_reading(read(WSFC), newer))
     found.append(with_reading(newer.deployment, read_files({"a.yaml": WSFC.encode()})))
-    found += [restored(json.loads(json.dumps(plain_of(found[0])))), deployment_from(values_from(found[0]))]
+    found += [restored(json.loads(json.dumps(snapshot_of(found[0])))), deployment_from(values_from(found[0]))]
 
     assert found[0].values["cluster.service"] == "mscs"
     for deployment in found:

@@ -81,7 +81,7 @@ def test_each_node_is_judged(name, group, words):
 def test_they_stay_apart_when_facts_are_stored_exported_merged_or_updated():
     both = deployment_from({"nodes": TWO_SYSTEMS})
     one = deployment_from({"nodes": {"partial": True, "items": [{"name": SOUTH, "os": "RHEL 10"}]}})
-    stored = snapshot.deployment_from(json.loads(json.dumps(snapshot.plain_of(both))))
+    stored = snapshot.restore_snapshot(json.loads(json.dumps(snapshot.snapshot_of(both))))
     exported = deployment_from(yaml.safe_load(yaml.safe_dump(values_from(both))))
     virtual = with_answers(stored, {"nodes.virtual": True})
 

@@ -53,7 +53,7 @@ def test_the_release_takes_the_nodes_along():
 
 def test_the_derived_release_follows_the_nodes():
     """This also holds after the deployment was stored."""
-    old = snapshot.deployment_from(snapshot.plain_of(cluster(OLD, OLD)))
+    old = snapshot.restore_snapshot(snapshot.snapshot_of(cluster(OLD, OLD)))
     one_upgraded = old.with_facts({NODE_WORKLOAD_RELEASE: Known(NEW)}, on=["n0"])
 
     assert releases_of(derive_again(one_upgraded, newer=[NODE_WORKLOAD_RELEASE], before=old)) == [None, NEW, OLD]

@@ -44,7 +44,7 @@ from supportable.case.summaries import summary
 from supportable.errors import CaseConflict, CaseError, ErrorDetail, Place, UsageError, reason_of
 from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.component import Component
-from supportable.facts.snapshot import plain_of
+from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import components_of
 from supportable.files.decoding import decode
 from supportable.instances import keep_worst_instance
@@ -116,7 +116,7 @@ def open_case(
         raise CaseError(f"case `{opening.name}` already exists", hint="choose another name, or omit it to have one generated")
     event = begin(name, at, body, token_hex(16), entry_details)
     case = build_case((event,), [CheckedEvidence(deployment, verdict, answer)], policy)
-    blobs = {sha256(data).hexdigest(): data for data in (canonical(plain_of(deployment)), *copies.values())}
+    blobs = {sha256(data).hexdigest(): data for data in (canonical(snapshot_of(deployment)), *copies.values())}
     store.append((event,), summary(case), {**blobs, **(contents or {})})
     return case._replace(store=store.option)
 
@@ -158,7 +158,7 @@ def read_for_case(paths: Sequence[Path | str] | Reading) -> Reading:
 
 def evidence_fields(reading: Reading, verdict: Verdict, answer: Mapping[str, Any] | None) -> dict[str, Any]:
     """Return the event fields that record evidence and its result."""
-    digest = sha256(canonical(plain_of(reading.deployment))).hexdigest()
+    digest = sha256(canonical(snapshot_of(reading.deployment))).hexdigest()
     return {
         "deployment": {"name": reading.deployment.name, "digest": digest},
         "verdict": {**stored_levels(verdict), "label": verdict.label},

@@ -32,7 +32,7 @@ from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.scopes import truth_for
-from supportable.facts.snapshot import plain_of
+from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import components_of, drop_words_of_absence
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.instances import keep_worst_instance
@@ -150,8 +150,8 @@ def _snapshot_of(environment: Deployment, case: CaseFile, store: CaseStore) -> b
     """Return the bytes that a case stores of an environment. If the same facts are already stored in an older format, return those."""
     # Up to 0.8.0, only the programs that run were stored. The first forms had no `other_names` either.
     earlier = environment.with_programs(environment.list_running_programs())
-    forms = {canonical(plain_of(form)) for form in (environment, earlier, earlier._replace(other_names=()))}
+    forms = {canonical(snapshot_of(form)) for form in (environment, earlier, earlier._replace(other_names=()))}
     for stored in case.ledger.environments.values():
-        if canonical(plain_of(stored_deployment(store, stored.digest))) in forms:
+        if canonical(snapshot_of(stored_deployment(store, stored.digest))) in forms:
             return store.content(stored.digest)
-    return canonical(plain_of(environment))
+    return canonical(snapshot_of(environment))

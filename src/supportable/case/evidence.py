@@ -26,7 +26,7 @@ from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.deployment import Deployment
-from supportable.facts.snapshot import plain_of
+from supportable.facts.snapshot import snapshot_of
 from supportable.facts.third_party import components_of
 from supportable.instances import keep_worst_instance
 from supportable.policy.engine.clauses import Clause
@@ -73,7 +73,7 @@ def judge_again(
     answer = vendor_answer(verdict, question, policy.others, every=every_pack(policy, question), waivers=waivers)
     fields = evidence_fields(reading._replace(deployment=deployment), verdict, answer)
     fields["third_party"] = [component.plain() for component in renamed(case.components, components_of(deployment, policy.issuer))]
-    snapshot = canonical(plain_of(deployment))
+    snapshot = canonical(snapshot_of(deployment))
     after = add(store, case, Judge(fields, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, entry_details)
     remarks = _list_remarks(case, after, deployment, reading)
     if answer is not None and (vendor_remark := vendor_line(answer, policy.issuer)):

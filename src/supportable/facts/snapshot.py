@@ -32,7 +32,7 @@ _PRESENCE_BY_TAG = {"further application": Presence.RUNNING, "mentioned release"
 """Up to 0.8.0, a program was stored among the words that were not understood, with one of these tags as its field."""
 
 
-def plain_of(deployment: Deployment) -> dict[str, Any]:
+def snapshot_of(deployment: Deployment) -> dict[str, Any]:
     """Return a deployment as JSON-compatible values."""
     unread = [
         {"words": redact_with_accounts(phrase.typed), "meanings": phrase.meaning, "field": phrase.field, "source": list(phrase.source)}
@@ -60,8 +60,8 @@ def plain_of(deployment: Deployment) -> dict[str, Any]:
     return dict(unmark(values))
 
 
-def deployment_from(plain: Mapping[str, Any]) -> Deployment:
-    """Rebuild a deployment from the output of `plain_of`. Raise `ValueError` for any other format."""
+def restore_snapshot(plain: Mapping[str, Any]) -> Deployment:
+    """Rebuild a deployment from the output of `snapshot_of`. Raise `ValueError` for any other format."""
     if plain.get("form") != FORM:
         raise ValueError(f"`{plain.get('form')}` is not a deployment format that this version can read")
     listings = {name: _listing_from(entry) for name, entry in plain["listings"].items()}

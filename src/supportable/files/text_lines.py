@@ -67,7 +67,7 @@ def describe_reading(encoding: Encoding, replaced_lines: int) -> str | None:
     return f"read as {code_page} because it is not UTF-8" if code_page else None
 
 
-def is_plain(path: Path) -> bool:
+def is_simple_csv(path: Path) -> bool:
     """Whether a simple CSV reader can be given this UTF-8 file.
 
     It may trip over invalid bytes, mixed line endings or a line with an odd number of quotes.

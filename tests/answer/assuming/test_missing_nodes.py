@@ -8,7 +8,7 @@ from answer.systems import DAY, SYSTEMS, deployment
 from supportable.advisor import Advisor
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.evidence.read import read_files
-from supportable.facts.snapshot import deployment_from, plain_of
+from supportable.facts.snapshot import restore_snapshot, snapshot_of
 
 STATUS = "Stack: corosync\nCurrent DC: a (version 2.1.5) - partition with quorum\n2 nodes configured\nOnline: [ a b ]\n"
 RHEL = 'NAME="Red Hat Enterprise Linux"\nID="rhel"\nVERSION_ID="9.6"\n'
@@ -44,7 +44,7 @@ def test_the_missing_node_is_named_also_after_the_facts_were_stored(answer, kind
 
     assert (found.status, found.assumed[0].text) == ("supported", "b is set up like a")
     assert found.questions[-1].text == "Is b set up like a?"
-    assert answer(deployment_from(plain_of(system))).headline == found.headline
+    assert answer(restore_snapshot(snapshot_of(system))).headline == found.headline
 
 
 @pytest.mark.sampled(one_in=3)

@@ -11,7 +11,7 @@ from prerequisites import INPUTS
 from supportable import Advisor, read_evidence, read_files
 from supportable.answer.output.support_bars import support_bar
 from supportable.facts.fact import Unknown
-from supportable.facts.snapshot import deployment_from, plain_of
+from supportable.facts.snapshot import restore_snapshot, snapshot_of
 from supportable.facts.updating import with_newer
 
 DAY = "2027-01-02"
@@ -158,7 +158,7 @@ def test_a_stored_dispute_ends_with_the_nodes_next_reports():
     stored = stored.with_facts({"workload.release": dispute})
     groups = []
     for node in ("n1", "n2", "n3"):
-        stored = deployment_from(plain_of(with_newer(stored, read_files(terminal(node, "10.11.14")).deployment)))
+        stored = restore_snapshot(snapshot_of(with_newer(stored, read_files(terminal(node, "10.11.14")).deployment)))
         groups.append(check(stored).group)
 
     # The nodes that have not reported again still have their ended build.

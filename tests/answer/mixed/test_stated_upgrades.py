@@ -84,7 +84,7 @@ def test_a_fleet_has_the_same_values():
 
 
 def test_it_keeps_following_the_nodes_after_it_was_stored():
-    stored = snapshot.deployment_from(snapshot.plain_of(deployment_from(cluster(NEWER_SYSTEM))))
+    stored = snapshot.restore_snapshot(snapshot.snapshot_of(deployment_from(cluster(NEWER_SYSTEM))))
     finished = moved(stored, {OS_RELEASE: "windows-server-2022"})
     next_begun = derive(finished.with_facts({"nodes.workload_release": Known("sql-server-2022")}, on=["new"]))
 

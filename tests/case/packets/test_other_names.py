@@ -11,7 +11,7 @@ from supportable import read_files
 from supportable.case.packets.pseudonyms import names_of
 from supportable.case.packets.redaction import Redaction
 from supportable.evidence.names.table import lines
-from supportable.facts.snapshot import deployment_from, plain_of
+from supportable.facts.snapshot import restore_snapshot, snapshot_of
 
 DAG = "deployment: post\napplication: Exchange SE DAG\nos: Windows Server 2022\n"
 NAMING_KEYS = (
@@ -43,7 +43,7 @@ PRINTED = [
 
 
 def redacted(evidence: str, text: str) -> str:
-    stored = deployment_from(plain_of(read_files({"evidence.yaml" if evidence.startswith(DAG) else "out.txt": evidence}).deployment))
+    stored = restore_snapshot(snapshot_of(read_files({"evidence.yaml" if evidence.startswith(DAG) else "out.txt": evidence}).deployment))
     return Redaction(names_of([stored], [text], "cluster-vendor", ()), ()).text(text)
 
 

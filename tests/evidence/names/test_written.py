@@ -158,7 +158,7 @@ def test_a_name_without_its_release_is_not_called_unknown():
 
 def test_an_unread_value_stays_until_its_field_is_stated_again():
     """It survives storage in a case, newer evidence and answers about other fields."""
-    stored = snapshot.deployment_from(snapshot.plain_of(written(RHEL + "storage: Zorblax")))
+    stored = snapshot.restore_snapshot(snapshot.snapshot_of(written(RHEL + "storage: Zorblax")))
     later = with_answers(with_newer(stored, written("sites: 1")), {"cluster.fencing_enabled": True})
     corrected = (with_newer(later, written("storage: SAN")), with_answers(later, {"cluster.storage": "SAN"}))
 

@@ -14,7 +14,7 @@ from zlib import crc32
 from supportable.authoring.importing.life_cycles import SkippedCycle
 from supportable.errors import Place
 from supportable.evidence.names import understand
-from supportable.evidence.names.atoms import atoms, plain
+from supportable.evidence.names.atoms import atoms, fold_accents
 from supportable.evidence.names.parsing import read_text
 from supportable.evidence.names.pieces import STANDALONE
 from supportable.evidence.names.table import names_in
@@ -248,7 +248,7 @@ def identifier_of(name: str) -> str:
     >>> identifier_of("Bücher & Co: 7.5"), identifier_of("会计")
     ('buecher-co-7.5', 'x0d799fe3')
     """
-    words = re.findall(r"(?:[^\W_]|(?<=[0-9])\.(?=[0-9]))+", plain(name)) or [name]
+    words = re.findall(r"(?:[^\W_]|(?<=[0-9])\.(?=[0-9]))+", fold_accents(name)) or [name]
     return "-".join(word if re.fullmatch(r"[a-z0-9.]*[a-z0-9]", word) else f"x{crc32(word.encode()):08x}" for word in words)
 
 

@@ -29,7 +29,7 @@ from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
-from supportable.facts.snapshot import deployment_from
+from supportable.facts.snapshot import restore_snapshot
 from supportable.facts.third_party import components_of, without_component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, truth_of
 from supportable.policy.engine.clauses import Level, Pack, select
@@ -238,7 +238,7 @@ def stored_levels(verdict: Verdict) -> dict[str, str | None]:
 def stored_deployment(store: Contents, digest: str) -> Deployment:
     """Load a deployment stored with a case."""
     try:
-        return deployment_from(json.loads(store.content(digest)))
+        return restore_snapshot(json.loads(store.content(digest)))
     except (ValueError, KeyError, TypeError):
         raise StoreError("a deployment of this case is stored in a format that this version cannot read") from None
 

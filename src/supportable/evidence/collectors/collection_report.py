@@ -10,7 +10,7 @@ import json
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.collectors.items import PATHS, Copy, Item, Run, Settings
-from supportable.evidence.layouts.manifest import CollectedItem, Manifest, plain
+from supportable.evidence.layouts.manifest import CollectedItem, Manifest, manifest_as_dict
 from supportable.pages.words import counted, printable, wrap_lines
 
 _HINTS = {
@@ -75,7 +75,7 @@ def _format_size(count: int) -> str:
 
 def render_json(manifest: Manifest, place: str) -> str:
     """Return the manifest and the bundle's path as JSON."""
-    manifest_data = plain(manifest)
+    manifest_data = manifest_as_dict(manifest)
     return json.dumps({**manifest_data, "schema": "supportable/collection/1", "bundle": place}, indent=2, ensure_ascii=False) + "\n"
 
 

@@ -71,7 +71,7 @@ class Manifest(NamedTuple):
         return tuple(item for item in self.items if item.outcome in outcomes)
 
 
-def plain(manifest: Manifest) -> dict[str, Any]:
+def manifest_as_dict(manifest: Manifest) -> dict[str, Any]:
     """Return a manifest as JSON-compatible values, in output order."""
     origin = {"tool": manifest.tool, "system": manifest.system, "host": manifest.host, "node": manifest.node, "when": manifest.when}
     items = [
@@ -94,7 +94,7 @@ def plain(manifest: Manifest) -> dict[str, Any]:
 
 def written(manifest: Manifest) -> str:
     """Return a manifest as JSON."""
-    return json.dumps(plain(manifest), indent=1, ensure_ascii=False) + "\n"
+    return json.dumps(manifest_as_dict(manifest), indent=1, ensure_ascii=False) + "\n"
 
 
 def parse_manifest(text: str) -> Manifest:

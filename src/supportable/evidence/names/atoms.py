@@ -85,13 +85,13 @@ def _normalise(text: str) -> str:
     """Return an atom as names are compared: in lower case, and with `2K12` as `2012`."""
     if text[:2] in ("2k", "2K"):
         return f"20{text[2:]:0>2}"
-    return text.lower() if text.isascii() else plain(text)
+    return text.lower() if text.isascii() else fold_accents(text)
 
 
-def plain(text: str) -> str:
+def fold_accents(text: str) -> str:
     """Return a text in lower case without accents.
 
-    >>> plain("Domänencontroller")
+    >>> fold_accents("Domänencontroller")
     'domaenencontroller'
     """
     lower = text.lower()
@@ -111,4 +111,4 @@ def joined(name: str) -> str:
     >>> joined("Microsoft Cluster Service (MSCS)")
     'microsoftclusterservicemscs'
     """
-    return plain(name).translate(_IGNORED_CHARACTERS)
+    return fold_accents(name).translate(_IGNORED_CHARACTERS)

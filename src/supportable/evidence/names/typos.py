@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 from functools import partial
 
-from supportable.evidence.names.atoms import Atom, plain
+from supportable.evidence.names.atoms import Atom, fold_accents
 from supportable.evidence.names.index import index
 from supportable.evidence.names.table import list_text, table
 from supportable.facts.vocabulary import per_catalogue
@@ -86,5 +86,5 @@ def typo_variants(text: str) -> Iterator[str]:
 def _vocabulary() -> frozenset[str]:
     """Return all known words that are long enough for typo correction."""
     names = (" ".join((name.field, name.value, *name.spellings)) for by_value in table().values() for name in by_value.values())
-    text = " ".join(map(plain, (*names, list_text("names/words.yaml"))))
+    text = " ".join(map(fold_accents, (*names, list_text("names/words.yaml"))))
     return frozenset(word for word in re.findall(r"[a-z]+", text) if len(word) >= _SWAP_LENGTH_MIN)

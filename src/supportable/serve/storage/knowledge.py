@@ -41,7 +41,7 @@ from supportable.facts.fact import (
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.namesakes import mark_namesakes
 from supportable.facts.programs import Presence, Program
-from supportable.facts.snapshot import deployment_from, plain_of, plain_program, program_from
+from supportable.facts.snapshot import plain_program, program_from, restore_snapshot, snapshot_of
 from supportable.facts.updating import without_foreign_release
 from supportable.serve.identifying.nodes import is_placeholder
 from supportable.serve.refusals import Refusal
@@ -133,7 +133,7 @@ def knowledge_to_json(evidence: Knowledge) -> str:
     words = [_store_phrase(phrase) for phrase in reading.deployment.parsed_phrases]
     unrecognised = reading.unrecognised[:FILES_LISTED]
     plain: dict[str, object] = {
-        "deployment": plain_of(reading.deployment),
+        "deployment": snapshot_of(reading.deployment),
         "words": words,
         "read": reading.read,
         "unread": reading.unread[:FILES_LISTED],
@@ -194,7 +194,7 @@ def check_size(lists: Iterable[int], size_bytes: int = 0) -> None:
 def knowledge_from_json(text: str) -> Knowledge:
     """Parse what `knowledge_to_json` returned."""
     plain = json.loads(text)
-    deployment = deployment_from(plain["deployment"])
+    deployment = restore_snapshot(plain["deployment"])
     written_for = {unread.typed: unread.field for unread in deployment.parsed_phrases}
     words = tuple(_load_phrase(phrase, written_for) for phrase in plain["words"])
     # Up to 0.8.0, the name of a program was also stored among the words.

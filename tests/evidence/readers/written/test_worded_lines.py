@@ -12,7 +12,7 @@ from supportable.case.packets.pseudonyms import names_of
 from supportable.case.packets.redaction import Redaction, redact_deployment
 from supportable.errors import DeploymentFileError
 from supportable.facts.fields import FIELDS
-from supportable.facts.snapshot import plain_of
+from supportable.facts.snapshot import snapshot_of
 
 DAY = "2026-12-30"
 INPUTS = Path(__file__).parents[3] / "inputs" / "worded-files"
@@ -138,7 +138,7 @@ def test_a_packet_keeps_a_doubt_without_its_names_and_secrets(advisor):
     deployment = read_files({"mbx01.yaml": text}).deployment
     redaction = Redaction(names_of([deployment], [], "microsoft", []), [])
     redacted = redact_deployment(deployment, redaction, frozenset(FIELDS)).deployment
-    assert not re.search("mbx01|Sommer12", str(plain_of(redacted)))
+    assert not re.search("mbx01|Sommer12", str(snapshot_of(redacted)))
     assert advisor.check(redacted, as_of=DAY).answer.status == "open"
 
 

@@ -28,7 +28,7 @@ from supportable.files.text_lines import (
     cells_of,
     describe_reading,
     encoding_of,
-    is_plain,
+    is_simple_csv,
     opened,
     opened_text,
     records,
@@ -232,7 +232,7 @@ class CsvFile(Source):
         path, layout = self._format.path, self._format
         through, folder = layout.header.through, self._workspace.folder
         with explain_errors(self.place, "the file cannot be read"):
-            if layout.encoding.codec == UTF_8.codec and is_plain(path) and not has_later_secrets(path, layout.encoding, layout.header):
+            if layout.encoding.codec == UTF_8.codec and is_simple_csv(path) and not has_later_secrets(path, layout.encoding, layout.header):
                 return _ReadableFile(path, through, 0)
             bad_lines = []
             replaced_lines = 0
